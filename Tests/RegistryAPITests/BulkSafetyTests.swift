@@ -119,6 +119,31 @@ struct BulkSafetyTests {
         _ = try await order(range)
         _ = try await order(#""operation": "release", "where": {"areaCode": "212"}, "dryRun": true"#, key: "o")
         #expect(try await job("o")?["routes"]?["lost"]?.integer == 3)
+        let listed = try await order(#""operation": "release", "numbers": ["+12122200000"], "dryRun": true"#)
+        #expect(listed.json?["routes"]?["lost"]?.integer == 1)
+    }
+
+    @Test("An administrator's job for one carrier selects only that carrier's numbers")
+    func oneCarrier() async throws {
+        _ = try await order(range)
+        let release = #""operation": "release", "ocn": "073H", "where": "#
+        #expect(try await order(release + #"{"ocn": "9104"}"#, as: root).status == 422)
+        #expect(try await order(release + #"{"areaCode": "212"}"#, as: root).status == 202)
+        await api.core.registry.orders.waitForJobs()
+        #expect(try await number("0000")?["state"] == "assigned")
+    }
+
+    @Test("A refusal ends a job")
+    func refusedJob() async throws {
+        try await api.must(.post, "/v1/customers", as: verizon, #"{"name": "Acme", "reference": "1001"}"#)
+        let key = RegisterKeys.key(RegistryFixture.number("+12122200000"))
+        api.core.registers.pause(key)
+        _ = try await order(range + #", "job": true, "allOrNothing": true, "fields": {"customer": "1001"}"#, key: "o")
+        await api.core.registers.arrival(key)
+        try await api.lagging().must(.delete, "/v1/customers/1001", as: verizon)
+        api.core.registers.resume(key)
+        #expect(try await job("o")?["problem"]?.string?.contains("refused") == true)
+        #expect(try await number("0000")?["state"] == "available")
     }
 
     @Test("A retry never reports the numbers of an undone order as done")

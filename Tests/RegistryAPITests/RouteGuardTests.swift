@@ -64,6 +64,31 @@ struct RouteGuardTests {
         #expect(try await api.ask(.patch, block, as: verizon, body("+12129990001")).status == 403)
     }
 
+    @Test("A transfer that strands a number without an LRN gets a warning, or a refusal", arguments: [false, true])
+    func stranded(isRequired: Bool) async throws {
+        try await api.must(.patch, block, as: verizon, body(""))
+        try await api.must(.patch, "/v1/policy", as: root, #"{"settings": {"porting.requireRoute": "\#(isRequired)"}}"#)
+        let reply = try await api.ask(.post, block + "/transfer", as: root, #"{"ocn": "073H"}"#)
+        #expect(isRequired ? reply.status == 422 : warnings(reply) == ["no-route"], "\(reply.text)")
+    }
+
+    @Test("A block's new holder does not get the switch whose LRN is in that block")
+    func homeBlock() async throws {
+        try await api.must(.patch, block, as: verizon, body("+12127360999"))
+        try await api.must(.post, block + "/transfer", as: root, #"{"ocn": "073H"}"#)
+        #expect(try await api.ask(.patch, block, as: telnyx, body("+12127360999")).text.contains("belongs to 9104"))
+    }
+
+    @Test("An order's list can have the losing carrier's references for its customers")
+    func strangers() async throws {
+        let rows = #", "numberRouting": [{"numbers": ["\#(number)"], "customer": "1001"}]"#
+        #expect(
+            warnings(try await api.must(.post, "/v1/port-orders", as: telnyx, order(rows))).contains(
+                "losing-carriers-values"
+            )
+        )
+    }
+
     @Test("A node that is catching up asks who holds a block before it allocates")
     func returningNode() async throws {
         let stale = await api.lagging()

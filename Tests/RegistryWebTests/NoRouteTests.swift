@@ -39,6 +39,15 @@ struct NoRouteTests {
         #expect(try await web.post("/ports/request", as: .carrier, routed).status == 303)
     }
 
+    @Test("Undoing a cancellation asks first, but only if the port has no route", arguments: [false, true])
+    func restoring(hasRoute: Bool) async throws {
+        if hasRoute { await web.core.setDefaultLRNs() }
+        _ = try await web.post("/ports/request", as: .carrier, ["number": number])
+        _ = try await web.post("/numbers/\(number)/port/cancel", as: .carrier, [:])
+        let reply = try await web.post("/numbers/\(number)/port/restore", as: .carrier, ["confirm": ""])
+        #expect(hasRoute ? reply.status == 303 : reply.text.contains("will have no route"))
+    }
+
     @Test("The home page, the list and the number's page say so until it has a route")
     func afterward() async throws {
         let request = RegistryFixture.request("h", web.core.telnyxCaller)

@@ -104,6 +104,13 @@ extension Maker {
             requests: requests
         )
         record.locks = NumberLocks(rawValue: UInt8(truncatingIfNeeded: anyNumber()))
+        record.arrivalLRN = record.ocn == nil ? nil : optional { $0.number() }
+        record.tenure = optional {
+            var mark = TenureMark()
+            (mark.version, mark.change) = ($0.anyNumber(), $0.element([.sameOwner, .firstLogIn, .doubtful, .newOwner]))
+            (mark.storesPort, mark.ownValues) = ($0.chance(), $0.element([0, 5, 15]))
+            return mark
+        }
         record.portedFrom = optional { $0.ocn() }
         record.originalOCN = chance() ? record.ocn : optional { $0.ocn() }
         record.allocatedBy = optional { $0.chance() ? requests.entries.first?.request ?? $0.mark() : $0.mark() }

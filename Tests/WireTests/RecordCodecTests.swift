@@ -20,7 +20,11 @@ struct RecordCodecTests {
     @Test("Blocks round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
     func blocks(seed: UInt64) throws {
         var maker = Maker(seed: seed)
-        let record = maker.blockRecord()
+        var record = maker.blockRecord()
+        let block = record.prefix
+        record.keptLRNs = maker.array(atMost: 2) {
+            KeptLRN(block: block, carrier: $0.ocn(), lrn: $0.number(), since: $0.time())
+        }
         let bytes = RecordCodec.encode(record)
         #expect(try RecordCodec.decodeBlock(bytes) == record)
         #expect(try RecordCodec.decodeBlockListing(bytes) == BlockListing(record))

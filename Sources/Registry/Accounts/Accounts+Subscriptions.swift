@@ -126,13 +126,12 @@ extension Accounts {
             }
             let start = ContinuousClock.now
             let compared = subscriptions.hash(for: subscription.key, at: records.now)
-            let newHash: [UInt8]
             let isRight = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)
             guard isRight, compared != nil else {
                 await secrets.pause(since: start)
                 return .rejected(.wrongCode)
             }
-            newHash = try await secrets.hasher.hash(password)
+            let newHash = try await secrets.hasher.hash(password)
             // Reveal that the email address already has a number only now, after the user has proven ownership of the
             // address.
             guard await !hasNumber(subscription.contact, besides: subscription.number) else {

@@ -11,6 +11,8 @@ public struct BlockGrant: Sendable {
     public let contaminated: [TelephoneNumber]
     /// Whether the block has more contaminated numbers than fit in `contaminated`.
     public let isTruncated: Bool
+    /// How many numbers in service had no LRN to keep, and can no longer be reached by their digits.
+    package var unrouted = 0
 }
 
 /// The filters for a list of blocks.
@@ -100,12 +102,19 @@ public final class Blocks: Sendable {
             case .correct: .correction
             }
         let key = RegisterKeys.key(prefix)
+        var unrouted = 0
         let decided = await records.deciding(about: prefix.numbers.lowerBound) {
             var put = blockPut(prefix, holder: change.holder, context: context)
             put.purpose = purpose
             put.mustExist = mustExist
             put.rateCenter = rateCenter
-            return await records.run(key, put.decide)
+            let command = Command(key: key, decide: put.decide)
+            let (_, impact) = await routes.surveying(if: true, for: request.caller) { await records.dryRun([command]) }
+            unrouted = impact?.lost ?? 0
+            let rule =
+                "has \(unrouted) numbers in service without an LRN, which would lose their route; give the block or their carrier an LRN first"
+            let isRefused = unrouted > 0 && records.tables.policy.porting.requiresRoute
+            return await records.run(key, unless: isRefused ? .notYet("block", rule) : nil, put.decide)
         }
         let answer = await deactivations.closed(decided, key)
         guard case .done(let entry, _) = answer else {
@@ -116,7 +125,7 @@ public final class Blocks: Sendable {
             holder: entry.record.holder,
             limit: records.limits.contaminatedNumbers
         )
-        return answer.map { BlockGrant(block: $0, contaminated: numbers, isTruncated: isTruncated) }
+        return answer.map { BlockGrant(block: $0, contaminated: numbers, isTruncated: isTruncated, unrouted: unrouted) }
     }
 
     /// Sets the LRN for the holder's numbers in a block. Pass `nil` to use the holder's default routing.

@@ -40,6 +40,20 @@ extension Customers {
         ids.filter { local($0)?.record.isRemoved == true }
     }
 
+    /// Ignores the customers in an order's rows if the gaining carrier knows none of them, as in the losing carrier's list.
+    /// Comparing them with that carrier's references instead would let a rival guess those.
+    func withoutStrangers(_ asked: PortOrderRouting.Changes, at gaining: OCN, for caller: Caller) async
+        -> PortOrderRouting.Changes
+    {
+        let names = asked.numbers.compactMapValues(\.changes.customer)
+        guard caller.mayRoutePort(to: gaining), names.values.allSatisfy({ CustomerID($0.text) == nil }),
+            await ids(of: names.values.map { ($0, gaining) }, for: caller).values.allSatisfy({ (try? $0.get()) == nil })
+        else { return asked }
+        var changes = asked
+        for number in names.keys { changes.numbers[number]?.ignore(.customer) }
+        return changes
+    }
+
     /// Resolves the customers that routing changes name. Another carrier's customer stays as it is, and the command
     /// refuses it.
     func naming(

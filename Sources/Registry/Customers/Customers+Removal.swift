@@ -56,13 +56,24 @@ extension Customers {
     }
 
     private func doubtfulRemovals() async -> [RegisterKey] {
-        let start = RegistryIndex.removedCustomers(since: records.now.adding(milliseconds: -Self.watchPeriod))
+        let start = RegistryIndex.removedCustomers(since: records.now.adding(days: -7))
+        let recent = RegistryIndex.removedCustomers(since: records.now.adding(milliseconds: -Self.watchPeriod))
         var keys: [RegisterKey] = []
         for await rows in records.registers.indexPages(prefix: IndexPrefix.removedCustomer.bytes, after: start) {
-            let withUsers = Set(records.tables.accounts.compactMap { $0.record.isDisabled ? nil : $0.record.customer })
-            for case let id? in rows.map({ CustomerID(String(decoding: $0.dropFirst(start.count), as: UTF8.self)) })
-            where (try? await obstacle(toRemoving: id)) != nil || withUsers.contains(id) {
-                keys.append(RegisterKeys.key(id))
+            let users = Dictionary(
+                grouping: records.tables.accounts.map(\.record).filter { !$0.isDisabled },
+                by: \.customer
+            )
+            for row in rows {
+                guard let id = CustomerID(String(decoding: row.dropFirst(start.count), as: UTF8.self)) else { continue }
+                // An account that has changed since the removal may have been enabled on purpose.
+                var isDoubtful = users[id, default: []].contains {
+                    $0.updatedAt < local(id)?.record.updatedAt ?? .epoch
+                }
+                if !isDoubtful, recent.lexicographicallyPrecedes(row) {
+                    isDoubtful = (try? await obstacle(toRemoving: id)) != nil
+                }
+                if isDoubtful { keys.append(RegisterKeys.key(id)) }
             }
         }
         return keys
@@ -70,10 +81,17 @@ extension Customers {
 
     /// Completes a stored removal, or takes it back and returns why.
     private func confirm(_ removed: CustomerRecord, by caller: Caller) async throws(RequestFailure) -> Refusal? {
-        guard let refusal = try await obstacle(toRemoving: removed.id) else {
-            try await closeUsers(of: removed.id, by: caller)
-            return nil
+        let refusal = try await obstacle(toRemoving: removed.id)
+        // This ID marks the accounts that the removal has disabled.
+        let mark = RequestID("removal-\(removed.updatedAt.millisecondsSinceEpoch)") ?? removed.provenance.requestID
+        for user in records.tables.accounts.map(\.record) where user.customer == removed.id {
+            if refusal == nil, !user.isDisabled {
+                try await change(user, isDisabled: true, RegistryRequest(id: mark, caller: caller))
+            } else if refusal != nil, user.isDisabled, user.provenance.requestID == mark {
+                try await change(user, isDisabled: false, records.ownRequest)
+            }
         }
+        guard let refusal else { return nil }
         let restore = RestoreCustomer(context: records.context(records.ownRequest))
         try await records.run(RegisterKeys.key(removed.id), restore.decide).value()
         return refusal
@@ -92,37 +110,39 @@ extension Customers {
         return .notYet("customer", "gets numbers from a pending port; change the port's routing first")
     }
 
-    private func closeUsers(of id: CustomerID, by caller: Caller) async throws(RequestFailure) {
-        for account in records.tables.accounts where account.record.customer == id && !account.record.isDisabled {
-            let context = records.context(records.ownRequest(of: caller))
-            let carrier = records.tables.ocn(id.ocn)?.record
-            var heir: CustomerID?
-            for other in account.record.linkedCustomers where heir == nil {
-                if try await records.read(RegisterKeys.key(other), as: CustomerRecord.self)?.isRemoved == false {
-                    heir = other
-                }
+    /// Disables or enables a customer's user. The user of a split customer moves to the other carrier instead.
+    private func change(_ user: AccountRecord, isDisabled: Bool, _ request: RegistryRequest)
+        async throws(RequestFailure)
+    {
+        guard let id = user.customer else { return }
+        let context = records.context(request)
+        let carrier = records.tables.ocn(id.ocn)?.record
+        var heir: CustomerID?
+        for other in user.linkedCustomers where heir == nil && isDisabled {
+            if try await records.read(RegisterKeys.key(other), as: CustomerRecord.self)?.isRemoved == false {
+                heir = other
             }
-            let move = heir.map {
-                MergerStep(splitCustomer: id, movingTo: $0.ocn, context: records.context(records.ownRequest))
-            }
-            let close = Command<AccountRecord>(key: RegisterKeys.key(account.record.mail)) { current, version in
-                // The account may have been erased or moved to another customer in the meantime.
-                guard let current, current.customer == id else { return .refuse(.notFound) }
-                if let move { return move.move(current, of: id) }
-                return PutAccount(
-                    context: context,
-                    mail: current.mail,
-                    name: current.name,
-                    role: current.role,
-                    ocn: current.ocn,
-                    ocnRecord: carrier,
-                    customer: id,
-                    isDisabled: true
-                ).decide(current: current, version: version)
-            }
-            let answer = await records.run(close)
-            if answer.refusal != .notFound { try answer.value() }
         }
+        let move = heir.map {
+            MergerStep(splitCustomer: id, movingTo: $0.ocn, context: records.context(records.ownRequest))
+        }
+        let command = Command<AccountRecord>(key: RegisterKeys.key(user.mail)) { current, version in
+            // The account may have been erased or moved to another customer in the meantime.
+            guard let current, current.customer == id else { return .refuse(.notFound) }
+            if let move { return move.move(current, of: id) }
+            return PutAccount(
+                context: context,
+                mail: current.mail,
+                name: current.name,
+                role: current.role,
+                ocn: current.ocn,
+                ocnRecord: carrier,
+                customer: id,
+                isDisabled: isDisabled
+            ).decide(current: current, version: version)
+        }
+        let answer = await records.run(command)
+        if answer.refusal != .notFound { try answer.value() }
     }
 
     /// Returns what to tell a carrier that removes a customer, if a port could still give that customer a number.

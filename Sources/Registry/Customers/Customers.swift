@@ -120,13 +120,15 @@ public final class Customers: Sendable {
     }
 
     /// Resolves a customer name. A carrier can use a customer ID or its own reference for the customer, while a
-    /// customer can use only an ID.
-    public func find(_ name: CustomerName, caller: Caller) async -> CustomerID? {
+    /// customer can use only an ID. If `isPatient`, an unknown reference gets a moment to arrive from another node.
+    public func find(_ name: CustomerName, caller: Caller, isPatient: Bool = true) async -> CustomerID? {
         switch name {
         case .id(let id): return id
         case .reference(let reference):
             guard let ocn = caller.carrier else { return nil }
-            _ = await records.wait(upTo: records.limits.gossipDelay) { await !ids(by: reference, ocn).isEmpty }
+            _ = await records.wait(upTo: isPatient ? records.limits.gossipDelay : .zero) {
+                await !ids(by: reference, ocn).isEmpty
+            }
             let found = await ids(by: reference, ocn)
             return found.count == 1 ? found[0] : nil
         }

@@ -7,9 +7,9 @@ import Wire
 /// Finds the numbers under a legal hold in the local replica, and the people in their histories.
 package final class LegalHolds: Sendable {
     private let records: Records
-    /// Earlier releases write no index row for a hold, so the first look reads the whole store. That is repeated while such
-    /// holds can still arrive.
-    private let inherited = Mutex<Task<[RegisterKey], Never>?>(nil)
+    /// Earlier releases write no index row for a hold, so the first look reads the whole store. While such holds can still
+    /// arrive, each erasure repeats that.
+    private let inherited = Mutex<(search: Task<[RegisterKey], Never>, isFinal: Bool)?>(nil)
 
     init(records: Records) {
         self.records = records
@@ -27,7 +27,7 @@ package final class LegalHolds: Sendable {
     func people() async throws(RequestFailure) -> Set<String> {
         guard (try? await records.catchUp()) != nil else { throw .unavailable(.overloaded) }
         var names: Set<String> = []
-        for key in await keys() {
+        for key in await keys(isForErasure: true) {
             guard let current = records.registers.local(key)?.version else { continue }
             await records.forEachVersion(of: key, current, through: current.number) { (record: NumberRecord, _) in
                 names.formUnion([record.provenance.actor, record.customer?.code].compactMap(\.self))
@@ -36,11 +36,12 @@ package final class LegalHolds: Sendable {
         return names
     }
 
-    private func keys() async -> [RegisterKey] {
+    private func keys(isForErasure: Bool = false) async -> [RegisterKey] {
         let isFinal = records.status.isCaughtUp && !records.hasMembers(below: .fifth)
         let search = inherited.withLock { [registers = records.registers] known in
-            let task = known ?? Task { await registers.keys(withContent: { (try? RecordCodec.showsHold($0)) == true }) }
-            if isFinal { known = task }
+            if let known, known.isFinal || !isFinal && !isForErasure { return known.search }
+            let task = Task { await registers.keys(withContent: { (try? RecordCodec.showsHold($0)) == true }) }
+            known = (task, isFinal)
             return task
         }
         var numbers = Set(await search.value.compactMap(RegisterKeys.number))

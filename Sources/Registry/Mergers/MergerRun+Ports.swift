@@ -41,7 +41,10 @@ extension MergerRun {
         let pin = Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: order.id)) {
             [step = inventory.step] current, _ in step.pin(lrns, in: current)
         }
-        return try await !write([pin.refusing { $1.refusalOfRouting(replacing: $0?.routing ?? .none) }]).isEmpty
+        // The LRNs can use some of the room that a full order has left for later changes.
+        let limit = PortOrderRecord.byteLimit + (8 << 10)
+        return try await !write([pin.refusing { $1.refusalOfRouting(replacing: $0?.routing ?? .none, limit: limit) }])
+            .isEmpty
     }
 
     /// Keeps the buyer's own port-ins from inheriting the LRNs of the blocks that are about to move.

@@ -80,6 +80,14 @@ extension Orders {
             query.after = nil
             query.limit = OrderJob.partSize
             query.isByNumber = true
+            if request.caller.role == .systemAdministrator, let ocn = order.ocn {
+                guard query.ocn ?? ocn == ocn else {
+                    throw .refused(
+                        .field(FieldError(field: "ocn", value: "\(ocn)", rule: "must be the same as where.ocn"))
+                    )
+                }
+                query.ocn = ocn
+            }
             if let refusal = numbers.refusalOfListing(&query, caller: request.caller) { throw .refused(refusal) }
             (selection, total) = (.holdings(query), records.limits.jobSize)
         case .numbers(let numbers): throw .tooLarge(count: numbers.count, limit: records.limits.orderSize)

@@ -21,9 +21,8 @@ extension Orders {
         if isComplete, !hits.allSatisfy(\.isDone) {
             throw hits.allSatisfy { $0.outcome == .unavailable } ? .unavailable : .unknown
         }
-        guard
-            try await verdict.propose(isComplete || hits.contains(where: isLongAllocated) ? .kept : .undone) == .undone
-        else {
+        let isKept = (isComplete || hits.contains(where: isLongAllocated)) && !wasUndone(hits.map(\.number), request)
+        guard try await verdict.propose(isKept ? .kept : .undone) == .undone else {
             return OrderReport(state: .done, results: isComplete ? hits : results)
         }
         let outcomes = await rollBack(hits.map(\.number), of: order, notBefore: earliestRetried, request)
@@ -42,6 +41,22 @@ extension Orders {
         guard result.isDone, let known = records.local(RegisterKeys.key(result.number), as: NumberRecord.self)?.record
         else { return false }
         return known.createdAt < earliestRetried && known.state != .available
+    }
+
+    /// Whether the local replica shows a rollback. An earlier release stores no verdict before it takes numbers back.
+    private func wasUndone(_ list: [TelephoneNumber], _ request: RegistryRequest) -> Bool {
+        let undo = UndoAllocation(
+            context: records.context(request),
+            notBefore: .latest,
+            gusi: records.identifiers.gusi()
+        )
+        return list.contains { number in
+            if case .repeated = undo.decide(current: records.local(RegisterKeys.key(number))?.record, version: 0) {
+                true
+            } else {
+                false
+            }
+        }
     }
 
     /// Frees the numbers and refunds their quota. Those that stay as they are have no outcome.

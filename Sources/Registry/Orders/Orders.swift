@@ -88,7 +88,8 @@ public final class Orders: Sendable {
             if isRefused { ChangePreview.current?.discard() }
             if order.isDryRun { return OrderReport(state: .notDone, results: trial) }
             // An earlier attempt that passed the check may have allocated some of the numbers.
-            if try await verdict?.propose(isRefused ? nil : .open) == nil, isRefused {
+            let state = try await verdict?.propose(isRefused ? nil : .open)
+            if isRefused, state == nil || state == .kept {
                 return OrderReport(state: .notDone, results: trial.map(\.skipped))
             }
         }

@@ -139,14 +139,14 @@ extension PortOrderRecord {
     static let byteLimit = 48 << 10
 
     /// Refuses a routing that makes the record too large, unless it takes no more room than `former` did.
-    func refusalOfRouting(replacing former: PortOrderRouting) -> Refusal? {
+    func refusalOfRouting(replacing former: PortOrderRouting, limit: Int = byteLimit) -> Refusal? {
         let size = content(over: nil).count
         var before = self
         before.routing = former
-        guard size > Self.byteLimit, size > before.content(over: nil).count else { return nil }
+        guard size > limit, size > before.content(over: nil).count else { return nil }
         let rule =
             "has too many different values for one order, which would take \((size + 1_023) >> 10) KiB and can have "
-            + "\(Self.byteLimit >> 10); split the numbers into several orders with the same due date"
+            + "\(limit >> 10); split the numbers into several orders with the same due date"
         return .field(FieldError(field: "numberRouting", value: "", rule: rule))
     }
 }

@@ -59,7 +59,7 @@ extension Records {
         let answer = command.answer(outcome, written: written)
         guard case .done(let entry, _) = answer else { return answer }
         take(entry)
-        await awaitOwnChange(of: command.key, version: entry.version)
+        await awaitOwn([(command.key, entry.version)])
         guard case .unchanged(let base?) = outcome else { return answer }
         return await firstAnswer(to: command, present: base.version) ?? answer
     }
@@ -101,7 +101,21 @@ extension Records {
         guard !commands.isEmpty else { return [] }
         let isMixed = hasMembers(below: .fifth)
         let changes = commands.map { (key: $0.key, change: $0.observed.change(hasOlderMembers: isMixed)) }
-        return await registers.propose(changes, timeout: limits.batchTimeout)
+        let outcomes = await registers.propose(changes, timeout: limits.batchTimeout)
+        // A batch of new records that lost none of them was hardly in a race, and lookups would slow large allocations.
+        let isContested = outcomes.contains {
+            if case .chosen(let accepted) = $0 { accepted.version.number > 1 } else { true }
+        }
+        guard isContested else { return outcomes }
+        await awaitOwn(
+            zip(changes, outcomes).compactMap { change, outcome in
+                switch outcome {
+                case .chosen(let accepted), .unchanged(let accepted?): (change.key, accepted.version.number)
+                case .unchanged(nil), .refused, .unknown: nil
+                }
+            }
+        )
+        return outcomes
     }
 
     /// Returns the result that a command would have, based on a quorum read. Nothing is written.

@@ -16,10 +16,14 @@ extension Records {
     /// Whether the local replica has a version of a record, or a later one.
     func has(_ key: RegisterKey, version: UInt64) -> Bool { registers.local(key)?.version.number ?? 0 >= version }
 
-    /// Lets the caller's next local read find its change. In a race, the peers can choose it without this node's vote.
-    func awaitOwnChange(of key: RegisterKey, version: UInt64) async {
+    /// Lets the caller's next local read find its changes. In a race, the peers can choose one without this node's vote.
+    func awaitOwn(_ changes: [(key: RegisterKey, version: UInt64)]) async {
         guard !isDryRun, limits.gossipDelay > .zero else { return }
-        _ = await wait(upTo: limits.gossipDelay * 2) { has(key, version: version) || status.storeTrouble != nil }
+        var missing = changes[...]
+        _ = await wait(upTo: limits.gossipDelay * 2) {
+            missing = missing.drop { has($0.key, version: $0.version) }
+            return missing.isEmpty || status.storeTrouble != nil
+        }
     }
 
     /// Waits until the local replica has every change that the reachable peers have announced so far.

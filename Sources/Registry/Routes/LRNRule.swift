@@ -53,13 +53,17 @@ extension Routes {
 
     private func localRule(for lrn: TelephoneNumber, routing number: TelephoneNumber?) -> LRNRule {
         let (tables, route) = (records.tables, route(of: lrn))
-        let near = (number.map(blocks) ?? []).flatMap { BlockListing($0).lrnUses }.filter { $0.lrn == lrn }.map(
-            \.carrier
-        )
+        let home = blocks(around: lrn)
+        // A switch stays with its carrier when the block that its LRN is in changes hands.
+        let isKept = home.contains { $0.keptLRNs.contains { $0.lrn == lrn } }
+        let near = (home + (number.map(blocks) ?? [])).flatMap { BlockListing($0).lrnUses }.filter { $0.lrn == lrn }
+            .map(
+                \.carrier
+            )
         let declared = tables.defaultLRNUsers[lrn] + tables.foreignBlocks.lrnUsers[lrn] + near
         var rule = LRNRule(declaring: lrn, tables.policy)
         rule.users =
-            [route.ocn, route.blockHolder].compactMap(\.self)
+            [route.ocn, isKept ? nil : route.blockHolder].compactMap(\.self)
             + declared.filter { tables.ocn($0)?.record.isActive == true }.sorted()
         return rule
     }

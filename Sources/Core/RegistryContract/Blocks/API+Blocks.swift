@@ -20,6 +20,7 @@ extension API {
         public let availability = Member(
             "availability", optional: .text, "Outside +1: open, closed (no new numbers) or withheld (by the regulator)."
         )
+        public let warnings = Member.warnings
         public let contaminated = Member(
             "contaminated", optional: .list(.number),
             "After a change of holder, the numbers that stay with other carriers."

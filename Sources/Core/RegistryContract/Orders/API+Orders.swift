@@ -74,6 +74,7 @@ extension API {
         public let id = Member("id", .text)
         public let state = Member("state", .openChoice(State.self))
         public let counts = Member("counts", .object(OrderCounts.self))
+        public let routes = OrderJob().routes
         public let results = Member("results", .list(.object(OrderResult.self)))
         public let next = Member("next", nullable: .text, "Always null, because the report has every result.")
     }
@@ -95,7 +96,8 @@ extension API {
         public let total = Member("total", .count)
         public let position = Member("position", .count, "How many numbers the job has processed in this state.")
         public let counts = Member("counts", .object(OrderCounts.self))
-        public let routes = Member("routes", optional: .object(RouteCounts.self), "Only in a dry run.")
+        public let routes = Member(
+            "routes", optional: .object(RouteCounts.self), "In a dry run that could change routes.")
         public let node = Member("node", .count)
         public let createdAt = Member("createdAt", .time)
         public let updatedAt = Member("updatedAt", .time)

@@ -33,10 +33,17 @@ struct OrderController: Controller {
         }
         guard !order.isAllOrNothing || unread.isEmpty else { throw unread[0].problem }
         do throws(OrderError) {
-            let report = try await orders.place(order, command)
+            let isSurveyed = order.isDryRun && order.operation != .allocate && ChangePreview.current == nil
+            let (placed, impact) = await callRoutes.surveying(if: isSurveyed, for: command.caller) {
+                () -> Result<OrderReport, OrderError> in
+                do throws(OrderError) { return .success(try await orders.place(order, command)) } catch {
+                    return .failure(error)
+                }
+            }
+            let report = try placed.get()
             try Self.check(report)
             orders.noteLater { [order] in await $0.note(order, report, command) }
-            return reply(report, order, unread: unread, command)
+            return reply(report, order, impact, unread: unread, command)
         } catch {
             throw Self.problem(error, command)
         }
@@ -177,7 +184,13 @@ struct OrderController: Controller {
         }
     }
 
-    private func reply(_ report: OrderReport, _ order: Order, unread: [Unread], _ command: RegistryRequest) -> Reply<
+    private func reply(
+        _ report: OrderReport,
+        _ order: Order,
+        _ impact: RouteImpact?,
+        unread: [Unread],
+        _ command: RegistryRequest
+    ) -> Reply<
         API.OrderResponse
     > {
         var counts = OrderCounts(rejected: unread.count)
@@ -186,6 +199,7 @@ struct OrderController: Controller {
             $0.id = command.id.text
             $0[text: \.state] = report.state.rawValue
             $0.counts = counts.model
+            $0.routes = impact.map { Model($0) }
             $0.results = unread.map { entry in
                 Model {
                     $0.number = entry.text

@@ -22,7 +22,9 @@ package struct PortWarning: Sendable {
     /// Returns `nil` if there are no fields.
     package static func losingValues(in fields: [NumberField]) -> Self? {
         guard !fields.isEmpty else { return nil }
-        let names = fields.map { $0 == .routingNumber ? "LRNs" : $0 == .customer ? "customers" : "SIP addresses" }
+        let names = fields.map {
+            $0 == .routingNumber ? "LRNs" : $0 == .customer ? "customers that aren't yours" : "SIP addresses"
+        }
         return Self(
             code: "losing-carriers-values",
             detail:

@@ -20,7 +20,7 @@ extension PageRoute {
     ]
 
     /// The forms that revive or reroute a port. They ask first only if a number would be left without a route.
-    static let rerouting: Set<String> = [
+    package static let rerouting: Set<String> = [
         "/numbers/{number}/port/restore", "/numbers/{number}/port/resubmit", "/numbers/{number}/port/routing",
         "/port-orders/{id}/routing",
     ]

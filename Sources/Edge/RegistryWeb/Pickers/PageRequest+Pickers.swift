@@ -32,7 +32,7 @@ extension PageRequest {
     func customer(named text: String, field: String = "customer") async throws(Explanation) -> CustomerName {
         if let id = CustomerID(text) ?? PickerText.identifier(in: text).flatMap({ CustomerID($0) }) { return .id(id) }
         guard let caller, caller.carrier != nil else { return .reference(text) }
-        if let id = await site.customers.find(.reference(text), caller: caller) { return .id(id) }
+        if let id = await site.customers.find(.reference(text), caller: caller, isPatient: false) { return .id(id) }
         let starting = await site.customers.named(startingWith: text, caller: caller)
         let matches = PickerText.matches(of: text, in: starting, name: \.name)
         if matches.count == 1 { return .id(matches[0].id) }

@@ -8,7 +8,7 @@ struct OrderPrinter {
     let options: OutputOptions
 
     /// Prints the results and exits with the status of the worst one. `wanted` defaults to the count of results.
-    func show(_ report: Model<API.OrderReport>, wanted: Int? = nil) throws {
+    func show(_ report: Model<API.OrderReport>, wanted: Int? = nil, isSearch: Bool = false) throws {
         let results = report.results
         let wanted = wanted ?? results.count
         let outcomes = results.map(\.outcome)
@@ -30,10 +30,8 @@ struct OrderPrinter {
         Terminal.say(
             possible > 0 ? "\(done) of \(wanted) possible; nothing was written." : "\(done) of \(wanted) done."
         )
-        if results.count < wanted {
-            Terminal.say(
-                "The search found only \(results.count) that the carrier can take. Widen it, or order fewer numbers."
-            )
+        if isSearch, results.count < wanted {
+            Terminal.say("Only \(results.count) available numbers match the search and fit the carrier's quota.")
         }
         if outcomes.contains(.unknown) {
             Terminal.complain("The outcome is unknown for some numbers. Retry with --request-id \(report.id)")

@@ -11,7 +11,9 @@ struct OrderFollower {
     /// Prints the results of an order that was processed immediately, or follows its job. `wanted` is how many numbers
     /// were ordered, and defaults to the count of results.
     func show(_ response: Model<API.OrderResponse>, wanted: Int?) async throws {
-        if let report = response.report { try OrderPrinter(options: output).show(report, wanted: wanted) }
+        if let report = response.report {
+            try OrderPrinter(options: output).show(report, wanted: wanted, isSearch: true)
+        }
         if let job = response.job { try await follow(job.id) }
     }
 
