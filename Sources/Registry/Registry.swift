@@ -133,7 +133,7 @@ public final class Registry: Sendable {
 
         ports = Ports(records: records, numbers: numbers, routes: routes, secrets: secrets, messenger: messenger)
         portOrders = PortOrders(records: records, ports: ports)
-        portReversals = PortReversals(records: records, ports: ports, portOrders: portOrders)
+        portReversals = PortReversals(records: records, ports: ports)
         portQueue = PortQueue(records: records, customers: customers, portOrders: portOrders, reversals: portReversals)
         let noticeSources = NoticeSources()
         erasures = Erasures(

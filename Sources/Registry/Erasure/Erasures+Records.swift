@@ -60,7 +60,12 @@ extension Erasures {
             // Preparing can take a second, so doing it in every attempt would never let a busy record be erased.
             if !isPrepared, record is NumberRecord || record is PortOrderRecord {
                 isPrepared = true
-                await noticeSources.prepareErasure(of: key, current, writtenAt: lastEvent(of: record), records)
+                await noticeSources.prepareErasure(
+                    of: key,
+                    current,
+                    writtenAt: lastEvent(of: record, chosen.plan),
+                    records
+                )
             }
             var next = record.successor(ordering: rules, version: current.number, records.context(request))
             next.follow(record, version: current.number, hasOlderMembers: records.hasMembers(below: .fifth))
@@ -82,12 +87,23 @@ extension Erasures {
         return .unavailable(.overloaded)
     }
 
-    /// The latest time at which a notice can have been addressed from a record. An order tells its numbers' owners.
-    private func lastEvent(of record: some RegistryRecord) -> Timestamp {
-        guard let id = (record as? NumberRecord)?.port?.order,
-            let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record
-        else { return record.updatedAt }
-        return order.state == .moving ? records.now : max(record.updatedAt, order.updatedAt)
+    /// The latest time at which a notice can have been addressed from a record. Orders and reversals tell their numbers'
+    /// owners when they end, which can be long after the numbers have changed.
+    private func lastEvent(of record: some RegistryRecord, _ plan: NumberErasurePlan?) async -> Timestamp {
+        guard let number = record as? NumberRecord else { return record.updatedAt }
+        let orders = Set([number.port?.order] + (plan?.tenures.ports.suffix(2).map(\.id.order) ?? [])).compactMap(
+            \.self
+        )
+        var times = orders.compactMap {
+            records.local(RegisterKeys.key(portOrder: $0), as: PortOrderRecord.self)?.record
+        }
+        .map { $0.state == .moving ? records.now : $0.updatedAt }
+        for subject in [.number(number.number)] + orders.map(ReversalSubject.order) {
+            times += await PortReversals.reversals(about: subject, in: records).map {
+                $0.record.state == .approved ? records.now : $0.record.updatedAt
+            }
+        }
+        return times.reduce(record.updatedAt, max)
     }
 
     /// Determines what data the erasure rules would remove, and which of the rules have any effect.

@@ -84,7 +84,7 @@ extension MergerInventory {
                 }
             )
         }
-        for answer in await records.run(copies) { _ = try answer.value() }
+        // The users come first, so that they get the notices of any number that the copy is given.
 
         let links = records.tables.accounts.map(\.record).compactMap { user -> Command<AccountRecord>? in
             guard let id = user.customers.first(where: { copied[$0] != nil }), case .write = step.link(user, of: id)
@@ -92,6 +92,7 @@ extension MergerInventory {
             return Command(key: RegisterKeys.key(user.mail)) { current, _ in step.link(current, of: id) }
         }
         for answer in await records.run(links) { _ = try answer.finalRefusal() }
+        for answer in await records.run(copies) { _ = try answer.value() }
         return copied
     }
 

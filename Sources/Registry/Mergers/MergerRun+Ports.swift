@@ -59,7 +59,10 @@ extension MergerRun {
     /// Returns whether all of the numbers in a port-in order now name the receiving carrier.
     func moveNumbers(in order: PortOrderRecord) async throws -> Bool {
         for part in (order.numbers + order.failedNumbers).parts(of: MergerInventory.pageSize) {
-            let listed = await inventory.numbers(Array(part)).filter { $0.port?.order == order.id }
+            // This node may not have heard yet that a number is in the order.
+            let listed = try await OrderBook(records: records).latest(Array(part)).compactMap(\.self).filter {
+                $0.port?.order == order.id
+            }
             guard try await merge(listed, in: order.id).count == listed.count else { return false }
         }
         return true

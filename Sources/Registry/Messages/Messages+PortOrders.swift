@@ -52,7 +52,9 @@ extension Messages {
         of order: PortOrderRecord,
         includingLines: Bool
     ) async -> [OrderListener] {
-        await listeners(to: numbers, id: order.id, includingLines: includingLines) { [await beforePort($0, by: order)] }
+        await listeners(to: numbers, id: order.id, includingLines: includingLines) {
+            [await lastVersion(of: $0, in: order)]
+        }
     }
 
     /// `id` identifies the order or reversal that the message is about. `owned` returns the versions of a number's
@@ -95,18 +97,12 @@ extension Messages {
         return listeners
     }
 
-    /// Returns the number's record as it was while the losing carrier held the number. After the port, the record no
-    /// longer names the losing carrier's customer.
-    private func beforePort(_ entry: Versioned<NumberRecord>, by order: PortOrderRecord) async -> NumberRecord {
-        let number = entry.record.number
-        // A merger can have brought the number back since.
-        guard entry.record.ocn != order.losing || order.state == .completed else { return entry.record }
-        let tenures = await recentTenures(of: number)
-        // If the order was ported in the middle of a merger, its losing carrier never had the number.
-        let port = tenures.ports.last { $0.id.order == order.id }
-        guard let last = port.map({ $0.version - 1 }) ?? tenures.lastVersion(of: order.losing) else {
-            return entry.record
+    /// Returns the last version in which a number was in an order. The number may have had other owners since.
+    private func lastVersion(of entry: Versioned<NumberRecord>, in order: PortOrderRecord) async -> NumberRecord {
+        for earlier in (1..<entry.version).reversed().prefix(64) where entry.record.boundOrder != order.id {
+            guard let record = await version(earlier, of: entry.record.number, isPatient: false) else { break }
+            if record.boundOrder == order.id { return record }
         }
-        return await version(last, of: number, isPatient: false) ?? entry.record
+        return entry.record
     }
 }

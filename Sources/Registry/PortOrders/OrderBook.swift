@@ -34,6 +34,23 @@ public final class OrderBook: Sendable {
         }
     }
 
+    /// Returns the numbers' records from a quorum read.
+    func latest(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> [NumberRecord?] {
+        var found: [NumberRecord?] = []
+        found.reserveCapacity(numbers.count)
+        for part in numbers.parts(of: OrderBook.partSize) {
+            let commands = part.map { number in
+                Command<NumberRecord>(key: RegisterKeys.key(number)) { current, _ in
+                    current.map { .repeated($0) } ?? .refuse(.notAssigned)
+                }
+            }
+            for answer in await records.dryRun(commands) {
+                found.append(answer.refusal == .notAssigned ? nil : try answer.value())
+            }
+        }
+        return found
+    }
+
     /// Returns the caller's customer if all of the numbers belong to it, and `nil` otherwise.
     func customer(of numbers: [TelephoneNumber]?, for caller: Caller) async -> CustomerID? {
         guard caller.role == .customer, let numbers, !numbers.isEmpty else { return nil }

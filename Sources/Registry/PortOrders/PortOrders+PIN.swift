@@ -30,7 +30,7 @@ extension PortOrders {
         // numbers that it finds are confirmed by a quorum, so none is ported without the PIN.
         let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: limit)
         let numbers = rows.compactMap { RegistryIndex.number(ofPINRow: $0, start) }
-        let present = try await latest(.sortedOnce(numbers))
+        let present = try await orderBook.latest(.sortedOnce(numbers))
         let now = records.now
         let own = present.compactMap(\.self).filter { record in
             record.settled(at: now).pin.map { $0.hash == hash && $0.isUsable(at: now) } ?? false
@@ -49,7 +49,7 @@ extension PortOrders {
         _ gaining: OCN,
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> WantedNumbers {
-        let present = try await latest(numbers)
+        let present = try await orderBook.latest(numbers)
         let now = records.now
         let held = present.compactMap { $0?.settled(at: now) }
         var counts: [[UInt8]: Int] = [:]

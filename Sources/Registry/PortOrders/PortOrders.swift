@@ -68,7 +68,7 @@ public final class PortOrders: Sendable {
         if let pin = draft.pin {
             wanted = try await open(pin, listed, gaining, request).value()
         } else {
-            wanted = WantedNumbers(numbers: listed ?? [], records: try await latest(listed ?? []))
+            wanted = WantedNumbers(numbers: listed ?? [], records: try await orderBook.latest(listed ?? []))
         }
         var checked = if let early { early } else { try await routed(wanted.numbers) }
         var report = report(of: wanted, draft, to: gaining, checked.place.gainingRecord)
@@ -237,23 +237,6 @@ public final class PortOrders: Sendable {
             routing: order.routing,
             unrouted: ports.routes.unrouted(in: order)
         )
-    }
-
-    /// Returns the numbers' records from a quorum read.
-    func latest(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> [NumberRecord?] {
-        var found: [NumberRecord?] = []
-        found.reserveCapacity(numbers.count)
-        for part in numbers.parts(of: OrderBook.partSize) {
-            let commands = part.map { number in
-                Command<NumberRecord>(key: RegisterKeys.key(number)) { current, _ in
-                    current.map { .repeated($0) } ?? .refuse(.notAssigned)
-                }
-            }
-            for answer in await records.dryRun(commands) {
-                found.append(answer.refusal == .notAssigned ? nil : try answer.value())
-            }
-        }
-        return found
     }
 
     // MARK: - Changing

@@ -6,13 +6,12 @@ import Wire
 public final class PortReversals: Sendable {
     let records: Records
     let ports: Ports
-    let portOrders: PortOrders
+
     var mergers: CarrierMergers { CarrierMergers(records: records) }
 
-    init(records: Records, ports: Ports, portOrders: PortOrders) {
+    init(records: Records, ports: Ports) {
         self.records = records
         self.ports = ports
-        self.portOrders = portOrders
     }
 
     // MARK: - Asking and answering
@@ -49,7 +48,8 @@ public final class PortReversals: Sendable {
         }
 
         // On a retry, the numbers may have moved on, so only the reversal's record shows what the request did.
-        let known = await reversals(about: subject, caller: caller)
+        var known = await reversals(about: subject, caller: caller)
+        if let twin = twin(of: subject) { known += await reversals(about: twin, caller: caller) }
         if let own = known.first(where: { entry(in: $0) != nil }) { return await join(own) }
         return await .of {
             let (port, numbers) = try await completedPort(subject, caller: caller).value()
@@ -61,7 +61,7 @@ public final class PortReversals: Sendable {
             if case .refuse(let refusal) = ask.decide(current: nil, version: 0) { return .rejected(refusal) }
             // Both carriers' requests get the same ID, so consensus decides which one asks and which one agrees.
             for attempt in 0... {
-                ask.id = Self.id(of: subject, port, attempt: attempt)
+                ask.id = Self.id(of: numbers.count == 1 ? .number(numbers[0]) : subject, port, attempt: attempt)
                 let key = RegisterKeys.key(portReversal: ask.id)
                 if let closed = local(ask.id), !closed.record.isOpen(at: records.now), entry(in: closed) == nil {
                     continue
@@ -85,6 +85,20 @@ public final class PortReversals: Sendable {
     private static func id(of subject: ReversalSubject, _ port: CompletedPort, attempt: Int) -> Identifier {
         let time = port.portedAt.millisecondsSinceEpoch
         return Identifier(hashing: "port reversal \(subject) \(port.firstGaining) \(port.losing) \(time) \(attempt)")
+    }
+
+    /// An order with one number can be reversed under either name. This returns the other one.
+    private func twin(of subject: ReversalSubject) -> ReversalSubject? {
+        func only(in id: Identifier) -> TelephoneNumber? {
+            ports.orderBook.localPortOrder(id).flatMap { $0.count == 1 ? $0.numbers.first : nil }
+        }
+        switch subject {
+        case .order(let id): return only(in: id).map { .number($0) }
+        case .number(let number):
+            return records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.port?.order.flatMap {
+                only(in: $0) == number ? .order($0) : nil
+            }
+        }
     }
 
     /// Stores a new request for those of the numbers that can be returned.
@@ -181,7 +195,7 @@ public final class PortReversals: Sendable {
     /// Returns the numbers' records from a quorum read, each with its latest port that did not fail.
     private func latest(_ numbers: [TelephoneNumber]) async -> Answer<[NumberRecord?]> {
         await .of {
-            let found = try await portOrders.latest(numbers)
+            let found = try await ports.orderBook.latest(numbers)
             var recalled: [NumberRecord?] = []
             for stored in found {
                 var record = stored?.settled(at: records.now)

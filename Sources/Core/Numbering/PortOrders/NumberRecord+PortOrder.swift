@@ -27,6 +27,9 @@ extension NumberRecord {
                 by: removal?.by ?? order.changedBy
             )
             record.port?.cause = removal?.cause
+            // A merger may have reached the order and not yet the number.
+            record.port?.gaining = order.gaining
+            record.port?.losing = order.losing
         }
         return record
     }
