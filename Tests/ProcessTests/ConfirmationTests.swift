@@ -131,5 +131,10 @@ struct ConfirmationTests {
         #expect(refused.contains("obstructed") && !refused.contains("[y/N]"), "\(refused)")
         let whole = try await cluster.runOnTerminal(place + ["--dry-run"], answer: "")
         #expect(whole.contains("No order would be placed") && whole.contains("Dry run"), "\(whole)")
+        let single = try await cluster.runOnTerminal(
+            ["port", "request", "+12122100100", "--ocn", "073H", "--without-pin"],
+            answer: "n"
+        )
+        #expect(single.contains("have no route") && single.contains("Nothing was changed"), "\(single)")
     }
 }

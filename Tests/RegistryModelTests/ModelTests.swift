@@ -13,11 +13,16 @@ struct ModelTests {
     /// Further worlds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
     private static let seedLimit = (checksCoverage ? 4 : 1) * seeds.upperBound
 
+    /// The deep tier repeats every seed that has ever failed.
+    private static func onceFailed(_ seeds: [UInt64]) -> [UInt64] { checksCoverage ? seeds : [] }
+
     @Test("Numbers stay with their owners, private values stay private, and every route is exercised")
     func randomWorlds() async throws {
         var coverage = RouteCoverage()
         var violations: [Rule: Violation] = [:]
-        for seed in Self.seeds.lowerBound..<Self.seedLimit where Self.seeds.contains(seed) || !coverage.gaps.isEmpty {
+        let required = Array(Self.seeds) + Self.onceFailed([1014, 2020, 2040])
+        for seed in required + Array(Self.seeds.upperBound..<Self.seedLimit)
+        where required.contains(seed) || !coverage.gaps.isEmpty {
             let world = try await World(seed: seed)
             do {
                 try await world.run(World.allActions, steps: Self.steps)
@@ -38,7 +43,7 @@ struct ModelTests {
     @Test("A number in service keeps its route, customer and state until somebody asks to change them")
     func numbersInService() async throws {
         var violations: [Rule: Violation] = [:]
-        for seed in Budget.seeds(brief: 2, deep: 40) {
+        for seed in Array(Budget.seeds(brief: 2, deep: 40)) + Self.onceFailed([1001, 1292, 2002]) {
             let world = try await World(seed: seed)
             try await world.run(World.serviceActions, steps: 200)
             violations.merge(world.violations) { first, _ in first }

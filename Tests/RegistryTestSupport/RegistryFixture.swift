@@ -228,8 +228,10 @@ public final class TestClock: Sendable {
         time.withLock { $0 = $0.adding(days: days) }
     }
 
-    public func advance(seconds: Int) {
-        time.withLock { $0 = $0.adding(milliseconds: Int64(seconds) * 1_000) }
+    public func advance(seconds: Int) { advance(milliseconds: Int64(seconds) * 1_000) }
+
+    package func advance(milliseconds: Int64) {
+        time.withLock { $0 = $0.adding(milliseconds: milliseconds) }
     }
 }
 

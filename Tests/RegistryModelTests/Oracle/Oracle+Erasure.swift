@@ -17,7 +17,9 @@ extension Oracle {
         case "POST /v1/numbers/{number}/erase":
             eraseNumber(subject, by: party)
         case "POST /v1/port-orders/{id}/erase":
-            require(oneOf: [portOrders[subject]?.gaining, portOrders[subject]?.losing])
+            if portOrders[subject]?.heirs.contains(party) != true {
+                require(oneOf: [portOrders[subject]?.gaining, portOrders[subject]?.losing])
+            }
             erase { _, place in if case .port(_, _, _, order: subject) = place { true } else { false } }
         case "POST /v1/customers/{id}/erase":
             require(oneOf: [customerCarriers[subject]])

@@ -108,7 +108,7 @@ extension Oracle {
                 )
             }
         } else if wasTaken, !isNewSubscriber, let exchange, !speaks(exchange.party, for: number),
-            Self.differ(old, facts)
+            Self.differ(old, facts) || old.locks != facts.locks && !protects(exchange.party, number)
         {
             report(.unauthorizedChange(route: exchange.request.route), "", about: number)
         }
@@ -151,7 +151,7 @@ extension Oracle {
     }
 
     private static func differ(_ old: NumberFacts, _ new: NumberFacts) -> Bool {
-        old.state != new.state || old.customer != new.customer || old.locks != new.locks || old.contacts != new.contacts
+        old.state != new.state || old.customer != new.customer || old.contacts != new.contacts
             || old.fields != new.fields
     }
 

@@ -117,6 +117,7 @@ extension Oracle {
                 && !["/v1/numbers", "/v1/port", "/v1/snapshots"].contains { output.contains($0) }
         case .carrier(let carrier):
             return reader == .administrator || reader == .carrier(carrier)
+                || isRegistry && output.contains("/identity-provider")
         case .creator(let carrier):
             return reader == .carrier(carrier) && !output.contains("/v1/numbers") && !output.hasSuffix("/history")
         }

@@ -18,8 +18,8 @@ extension Ledger {
         let operation = new.provenance.operation
         // Any command first completes a port that is due.
         let isPort =
-            old.port?.isOpen == true && new.ocn != nil && new.ocn != old.ocn
-            && (operation != .mergeCarriers || new.port?.state == .completed)
+            old.port?.isOpen == true
+            && (operation == .mergeCarriers ? new.port?.state == .completed : new.ocn != nil && new.ocn != old.ocn)
         if operation == .mergeCarriers, !isPort { checkEvents(from: old, to: new) }
         guard new.number == Cast.number else { return }
 
@@ -51,7 +51,7 @@ extension Ledger {
             report(.keptData, "the record does not show whether there is a hold")
         }
         recentTenures.insert(tenure)
-        carriersOfTenures[tenure, default: []].insert(new.ocn)
+        holders.append((tenure, new.ocn))
         stored[write.key, default: []].formUnion(Self.values(in: new) + details)
         for value in Self.values(in: new) {
             tenuresOfValues[value, default: []].insert(tenure)
@@ -92,6 +92,9 @@ extension Ledger {
         self.port = nil
         tenure = port.tenure
         portedAtWrite = port.formerArrival
+        for index in port.versionBefore..<holders.count where holders[index].tenure == tenure {
+            holders[index].carrier = nil
+        }
         // The tenure resumes from before the port, so a name that the port brought is no part of it.
         for name in origins.keys
         where name.hasPrefix("name-") && origins[name] == tenure && !port.formerValues.contains(name) {
@@ -114,7 +117,8 @@ extension Ledger {
     // MARK: - Ports
 
     private mutating func observeRequest(from old: NumberRecord, to new: NumberRecord) {
-        guard let request = new.port, request.state != old.port?.state else { return }
+        guard let request = new.port, request.state != old.port?.state || request.requestedAt != old.port?.requestedAt
+        else { return }
         let operation = new.provenance.operation
         rejected = request.state == .rejected ? (request.gaining, now) : nil
         if operation == .approvePort { mayCompleteUnanswered = true }
@@ -154,8 +158,7 @@ extension Ledger {
             before: old,
             versionBefore: write.history.count - 1,
             formerArrival: portedAtWrite,
-            formerValues: Set(origins.keys),
-            formerCarriers: carriersOfTenures[tenure, default: []]
+            formerValues: Set(origins.keys)
         )
         portedAtWrite = writeCount
         let events = ["port-completed", "port-order-completed"]
@@ -216,12 +219,16 @@ extension Ledger {
         var kept = Set([isVacant ? nil : tenure, port?.tenure].compactMap(\.self)).union(
             isVacant ? [] : doubtfulTenures
         )
-        // A carrier's versions are erased oldest first, so its later ones wait with them.
-        if isReversible, let port {
-            kept.formUnion(
-                carriersOfTenures.filter { $0.key > port.tenure && !$0.value.isDisjoint(with: port.formerCarriers) }
-                    .keys
-            )
+        // A carrier's versions are erased oldest first, so its later ones wait for those that must stay.
+        var waiting: Set<OCN?> = []
+        for (index, (tenure, carrier)) in holders.enumerated() {
+            if tenure == self.tenure && !isVacant
+                || isReversible && tenure == port?.tenure && index < port?.versionBefore ?? 0
+            {
+                waiting.insert(carrier)
+            } else if waiting.contains(carrier) {
+                kept.insert(tenure)
+            }
         }
         guard stored.values.joined().contains(where: { tenuresOfValues[$0]?.isDisjoint(with: kept) == true }) else {
             return

@@ -24,8 +24,6 @@ struct Ledger {
         /// The `portedAtWrite` and the known values from before the port.
         let formerArrival: Int
         let formerValues: Set<String>
-        /// The carriers that had the number in its tenure before the port.
-        let formerCarriers: Set<OCN?>
         /// Whether a merger has joined the port's two carriers, or was stopped while it moved the number.
         var hasMergerFollowed = false
     }
@@ -77,7 +75,8 @@ struct Ledger {
     var origins: [String: Int] = [:]
     /// Tenures whose owner may not have left, so that their data may be kept or erased.
     var doubtfulTenures: Set<Int> = []
-    var carriersOfTenures: [Int: Set<OCN?>] = [:]
+    /// The tenure and carrier of each version.
+    var holders: [(tenure: Int, carrier: OCN?)] = []
     var tenuresOfCustomers: [String: Set<Int>] = [:]
     /// The caller names that the number had while it belonged to each customer.
     var namesOfCustomers: [String: Set<String>] = [:]

@@ -42,6 +42,20 @@ struct OwnershipTests {
         "port@hurried subscriber@with:subscriber:2",
         "buyout port@with:offerBack:56 merger@with:offerBack:11 routedPort@lagging order@lagging merger askBack@with:customerLeaves:1 retention",
         "order retention@dies2 buyout@lagging routedPort failedPort resubmit@hurried reversal@hurried",
+        "merger routedOrder@dies3 buyout@dies8 retention@with:buyout:66",
+        "port@hurried reversal@hurried port",
+        "routedPort reversal@dies3 retention",
+        "order reversal@dies3 release@dies1 retention",
+        "port order@hurried reversal reversal@lagging",
+        "port order@dies5 reversal offerBack",
+        "routedOrder@dies1 allocate rivalMerger@lagging",
+        "routedRequest partialMerger port@with:wait:12",
+        "partialMerger@hurried routedPort@lagging retention",
+        "routedOrder@hurried quarantine@hurried release",
+        "openOrder@hurried buyout@dies5 subscriber",
+        "order@dies5 rivalMerger routedPort reversal retention",
+        "partialMerger@dies8 failedPort@hurried resubmit",
+        "rivalMerger@dies2 retention@dies5 customer@hurried order",
     ]
 
     /// The operations that a test starts with: all of them, or those in `E164_TEST_FIRST`.

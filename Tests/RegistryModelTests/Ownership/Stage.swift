@@ -172,6 +172,9 @@ actor Stage {
 
     @discardableResult
     func send(_ request: Request, as client: Client?, to node: Node) async throws -> Reply {
+        // Real requests that follow each other are never decided in the same millisecond.
+        clock.advance(milliseconds: 5)
+        ledger.now = clock.now
         var token = client?.token
         if let client, let session = cast.sessions[client.name] {
             let isFresh = ledger.now < session.time.adding(milliseconds: 20 * Time.hour)
