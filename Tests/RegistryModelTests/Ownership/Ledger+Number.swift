@@ -41,6 +41,9 @@ extension Ledger {
             } else {
                 observeOwner(from: old, to: new, isPort: isPort)
                 observeRequest(from: old, to: new)
+                if operation == .updateNumber, new.provenance.role == .subscriber, port?.tenure == tenure {
+                    port?.ownName = new.cnam
+                }
             }
             checkCredentials(from: old, to: new)
         }
@@ -101,7 +104,7 @@ extension Ledger {
             origins[name] = nil
         }
         sessionEpoch += 1
-        if new.cnam != port.before.cnam { report(.reversalRestores, "the caller name differs") }
+        if new.cnam != port.ownName ?? port.before.cnam { report(.reversalRestores, "the caller name differs") }
         if new.customer?.code != port.before.customer?.code { report(.reversalRestores, "the customer differs") }
         if let contact = chosenContacts[tenure], stored.values.contains(where: { $0.contains(contact) }),
             new.contacts.mail?.address.text != contact

@@ -26,6 +26,8 @@ struct Ledger {
         let formerValues: Set<String>
         /// Whether a merger has joined the port's two carriers, or was stopped while it moved the number.
         var hasMergerFollowed = false
+        /// The caller name that the subscriber has set since the port, which a reversal keeps.
+        var ownName: String?
     }
 
     struct Merger {
