@@ -93,7 +93,15 @@ struct CarrierMergers {
         for merger in chain {
             let inventory = MergerInventory(records: records, id: merger.id, scope: merger.scope)
             let owners = Set(numbers.compactMap(\.customer)).filter { $0.ocn == merger.scope.source }
-            _ = try await inventory.copy(owners, known: [:])
+            // A carrier in the middle of the chain has sold the number, and needs no record.
+            if let last = chain.last?.scope.target, last != merger.scope.source {
+                let direct = MergerInventory(
+                    records: records,
+                    id: merger.id,
+                    scope: .init(source: merger.scope.source, target: last)
+                )
+                _ = try await direct.copy(owners, known: [:])
+            }
             for index in numbers.indices { numbers[index].port = nil }
             numbers = inventory.commands(for: numbers, movedOrders: []).map { record, merge in
                 if case .write(let merged) = merge.decide(current: record, version: 0) { merged } else { record }

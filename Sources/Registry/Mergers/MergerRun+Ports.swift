@@ -52,7 +52,9 @@ extension MergerRun {
         try await inventory.forTargetPortIns { _ = try await merge($0) }
         let open = RegistryIndex.portOrders(.gaining, isEnded: false, of: scope.target)
         for order in try await inventory.orders(under: [open]) where order.gaining == scope.target {
-            _ = try await pinLRNs(of: order)
+            guard try await pinLRNs(of: order) else {
+                throw Setback.temporary("port order \(order.id.uuid) must complete or get an LRN first")
+            }
         }
     }
 

@@ -52,16 +52,16 @@ public final class PortReversals: Sendable {
         if let twin = twin(of: subject) { known += await reversals(about: twin, caller: caller) }
         if let own = known.first(where: { entry(in: $0) != nil }) { return await join(own) }
         return await .of {
-            let (port, numbers) = try await completedPort(subject, caller: caller).value()
+            let (port, numbers) = try await completedPort(subject, caller: caller)
             // A request that an earlier release stored has an ID of another kind.
             if let open = known.first(where: { $0.record.port == port && $0.record.isOpen(at: records.now) }) {
                 return await join(open)
             }
-            var ask = command(Self.id(of: subject, port, attempt: 0), port)
+            var ask = command(id(of: subject, port, numbers, attempt: 0), port)
             if case .refuse(let refusal) = ask.decide(current: nil, version: 0) { return .rejected(refusal) }
             // Both carriers' requests get the same ID, so consensus decides which one asks and which one agrees.
             for attempt in 0... {
-                ask.id = Self.id(of: numbers.count == 1 ? .number(numbers[0]) : subject, port, attempt: attempt)
+                ask.id = id(of: subject, port, numbers, attempt: attempt)
                 let key = RegisterKeys.key(portReversal: ask.id)
                 if let closed = local(ask.id), !closed.record.isOpen(at: records.now), entry(in: closed) == nil {
                     continue
@@ -82,9 +82,15 @@ public final class PortReversals: Sendable {
     }
 
     /// Returns the ID for a request that follows `attempt` closed requests to reverse the same port.
-    private static func id(of subject: ReversalSubject, _ port: CompletedPort, attempt: Int) -> Identifier {
-        let time = port.portedAt.millisecondsSinceEpoch
-        return Identifier(hashing: "port reversal \(subject) \(port.firstGaining) \(port.losing) \(time) \(attempt)")
+    private func id(of subject: ReversalSubject, _ port: CompletedPort, _ numbers: [TelephoneNumber], attempt: Int)
+        -> Identifier
+    {
+        // Older members include the losing carrier, which a merger can change between the two requests.
+        let name =
+            records.hasMembers(below: .fifth)
+            ? "\(subject) \(port.firstGaining) \(port.losing)"
+            : "\(numbers.count == 1 ? .number(numbers[0]) : subject) \(port.firstGaining)"
+        return Identifier(hashing: "port reversal \(name) \(port.portedAt.millisecondsSinceEpoch) \(attempt)")
     }
 
     /// An order with one number can be reversed under either name. This returns the other one.
@@ -135,77 +141,56 @@ public final class PortReversals: Sendable {
     }
 
     /// Returns the port that a reversal of `subject` would undo, and the numbers that it ported.
-    private func completedPort(
-        _ subject: ReversalSubject,
-        caller: Caller
-    ) async -> Answer<(port: CompletedPort, numbers: [TelephoneNumber])> {
+    private func completedPort(_ subject: ReversalSubject, caller: Caller) async throws(RequestFailure) -> (
+        port: CompletedPort, numbers: [TelephoneNumber]
+    ) {
+        let (stored, numbers, state, denial): (CompletedPort?, [TelephoneNumber], PortState, Refusal?)
         switch subject {
         case .order(let id):
-            return await PortOrderRecord.latest(id, in: records).flatMap { entry in
-                let order = entry.record
-                return await succeeded(CompletedPort(order, at: records.now), order.numbers).flatMap { port in
-                    guard
-                        order.isReadable(by: caller) || caller.isCarrier(port?.losing)
-                            || caller.isCarrier(port?.gaining)
-                    else {
-                        return .rejected(.notFound)
-                    }
-                    guard let port else { return .rejected(.portState(order.state.portState)) }
-                    return .done((port, order.numbers), isReplay: false)
-                }
-            }
+            let order = try await PortOrderRecord.latest(id, in: records).value().record
+            (stored, numbers, state) = (CompletedPort(order, at: records.now), order.numbers, order.state.portState)
+            denial = order.isReadable(by: caller) ? nil : .notFound
         case .number(let number):
             // Store a port that is due, so that its notices go out even if it is reversed at once.
             _ = await ports.numbers.held(number)
-            return await latest([number]).flatMap { found in
-                guard let record = found[0], !record.isAvailable(at: records.now) else {
-                    return .rejected(.notAssigned)
-                }
-                return await succeeded(CompletedPort(record.port), [number]).flatMap { port in
-                    guard
-                        record.shows(.port, to: caller) || caller.isCarrier(port?.losing)
-                            || caller.isCarrier(port?.gaining)
-                    else {
-                        return .rejected(.notHolder)
-                    }
-                    guard let port else { return .rejected(.portState(record.portState)) }
-                    return .done((port, [number]), isReplay: false)
-                }
+            guard let record = try await latest([number])[0], !record.isAvailable(at: records.now) else {
+                throw .rejected(.notAssigned)
             }
+            (stored, numbers, state) = (CompletedPort(record.port), [number], record.portState)
+            denial = record.shows(.port, to: caller) ? nil : .notHolder
         }
+        guard let stored else { throw .rejected(denial ?? .portState(state)) }
+        let port = try await succeeded(stored, numbers)
+        if let denial, !caller.isCarrier(port.losing), !caller.isCarrier(port.gaining) { throw .rejected(denial) }
+        return (port, numbers)
     }
 
     /// Returns a port with each carrier's successor in its place, if all of the numbers have the same one. A
     /// running merger does that itself.
-    private func succeeded(_ port: CompletedPort?, _ numbers: [TelephoneNumber]) async -> Answer<CompletedPort?> {
-        guard var port else { return .done(nil, isReplay: false) }
+    private func succeeded(_ stored: CompletedPort, _ numbers: [TelephoneNumber]) async throws(RequestFailure)
+        -> CompletedPort
+    {
+        var port = stored
         for side in [\CompletedPort.losing, \.gaining] {
             let carrier = port[keyPath: side]
             guard let chains = try? await mergers.successions(at: port, of: numbers.map { ($0, carrier) }) else {
-                return .unavailable(.noQuorum)
+                throw .unavailable(.noQuorum)
             }
             let successors = Set(chains.map { $0.last { $0.state != .running }?.scope.target ?? carrier })
             if successors.count == 1, let successor = successors.first, successor != port.losing {
                 port[keyPath: side] = successor
             }
         }
-        return .done(port, isReplay: false)
+        return port
     }
 
     /// Returns the numbers' records from a quorum read, each with its latest port that did not fail.
-    private func latest(_ numbers: [TelephoneNumber]) async -> Answer<[NumberRecord?]> {
-        await .of {
-            let found = try await ports.orderBook.latest(numbers)
-            var recalled: [NumberRecord?] = []
-            for stored in found {
-                var record = stored?.settled(at: records.now)
-                if let hiding = record, hiding.mayHideLastPort {
-                    record = hiding.recalling(await Tenures.read(RegisterKeys.key(hiding.number), in: records).lastPort)
-                }
-                recalled.append(record)
-            }
-            return .done(recalled, isReplay: false)
+    private func latest(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> [NumberRecord?] {
+        var found = try await ports.orderBook.latest(numbers).map { $0?.settled(at: records.now) }
+        for case (let index, let record?) in found.enumerated() where record.mayHideLastPort {
+            found[index] = record.recalling(await Tenures.read(RegisterKeys.key(record.number), in: records).lastPort)
         }
+        return found
     }
 
     /// Sorts numbers into those that can be returned and those that cannot. If none can, the result is the reason.
@@ -213,10 +198,9 @@ public final class PortReversals: Sendable {
         _ numbers: [TelephoneNumber],
         of port: CompletedPort
     ) async -> Answer<(returnable: [TelephoneNumber], skipped: [String: [TelephoneNumber]])> {
-        _ = await records.ask(for: records.grounds(against: port.losing))
-        let losing = records.tables.ocn(port.losing)?.record
-        return await latest(numbers).flatMap { found in
-            let now = records.now
+        await records.deciding(for: port.losing) {
+            let found = try await latest(numbers)
+            let (losing, now) = (records.tables.ocn(port.losing)?.record, records.now)
             var returnable: [TelephoneNumber] = []
             var skipped: [String: [TelephoneNumber]] = [:]
             var first: Refusal?

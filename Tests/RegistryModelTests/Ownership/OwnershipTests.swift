@@ -56,6 +56,9 @@ struct OwnershipTests {
         "order@dies5 rivalMerger routedPort reversal retention",
         "partialMerger@dies8 failedPort@hurried resubmit",
         "rivalMerger@dies2 retention@dies5 customer@hurried order",
+        "subscriber@with:port:2 reversal",
+        "port merger@dies3 reversal@with:routedPort:83 reversal@lagging",
+        "order askBack partialMerger reversal@with:partialMerger:26 routedOrder@with:buyout:78 askBack",
     ]
 
     /// The operations that a test starts with: all of them, or those in `E164_TEST_FIRST`.
