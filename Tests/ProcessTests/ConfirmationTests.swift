@@ -16,7 +16,7 @@ struct ConfirmationTests {
         "number allocate", "number reserve", "number resume", "number administrative", "port dispute", "port restore",
         "port resubmit", "port reversal reject", "port reversal cancel", "contact update", "contact verify",
         "customer add", "country add",
-        "customer ports", "block request", "block requests", "block grant", "ocn activate", "ocn contacts",
+        "customer ports", "block request", "block requests", "ocn activate", "ocn contacts",
         "ocn certificate add", "area open", "account add", "account enable", "account password", "key add", "hook add",
         "hook deliveries", "hook resend", "account invite", "merger stop", "port routing", "port order routing",
         "erase list-holds",
@@ -91,6 +91,9 @@ struct ConfirmationTests {
         let release = try e164("number release \(number)", answering: "n")
         #expect(release.status == 1 && release.output.contains("assigned -> aging"), "\(release.output)")
         #expect(try e164("number release \(number)").status == 64)
+        #expect(try e164("order place release --block 1212736-1 --ends-with 99 --yes").status == 64)
+        #expect(try e164("order place release --customer Z --yes").output.contains("'Z': customer"))
+        #expect(try e164("customer list --node http://127.0.0.1:\(demo.basePort)").output.contains("Bolt"))
         for words in ["number release 2127361000", "port request 2127361000 --without-pin"] {
             let asked = try e164(words, answering: "n")
             #expect(asked.status == 1 && asked.output.contains("read as North America (+1)"), "\(asked.output)")
@@ -136,5 +139,26 @@ struct ConfirmationTests {
             answer: "n"
         )
         #expect(single.contains("have no route") && single.contains("Nothing was changed"), "\(single)")
+    }
+
+    @Test("A script's list of blocks reports the routes that it takes away, and its dry run the policy's refusal")
+    func blockList() async throws {
+        let demo = try TestDemo(["--nodes", "1"])
+        defer { demo.stopAndRemove() }
+        try await demo.waitUntilReady()
+        let shell = try TestShell(in: demo.directory, basePort: demo.basePort)
+        defer { shell.end() }
+        for (command, expected) in [
+            ("e164 ocn add 555K --company Unrouted", "555K"),
+            ("e164 number allocate +12127361000 --ocn 555K", "assigned"),
+            ("printf 'NPA,NXX,X,OCN\\n212,736,1,073H\\n' | tee list.csv", "073H"),
+            ("e164 policy update porting.requireRoute=true", "requireRoute"),
+            ("e164 block import list.csv --dry-run", "would be left without a route"),
+            ("e164 policy update porting.requireRoute=false", "requireRoute"),
+            ("e164 block import list.csv --quiet", "1 number in service will have no route"),
+        ] {
+            let output = try shell.run(command).output
+            #expect(output.contains(expected), "\(command): \(output)")
+        }
     }
 }

@@ -228,4 +228,50 @@ struct BulkSafetyTests {
         try await api.must(.post, "/v1/numbers/+12122200001/release", as: api.core.telnyxToken)
         #expect(try await job("o")?["results"] == first)
     }
+
+    @Test(
+        "An administrator's order for one carrier leaves the others' numbers in its range alone",
+        arguments: [false, true]
+    )
+    func oneCarriersRange(isJob: Bool) async throws {
+        _ = try await order(range)
+        try await api.must(.post, "/v1/numbers/+12122200001/port/hand-over", as: verizon, #"{"ocn": "073H"}"#)
+        _ = try await order(
+            range.replacing("allocate", with: "release") + #", "ocn": "9104", "job": \#(isJob)"#,
+            as: root
+        )
+        await api.core.registry.orders.waitForJobs()
+        #expect(try await number("0000")?["state"] == "aging")
+        #expect(try await number("0001")?["state"] == "assigned")
+    }
+
+    @Test("A job that lists its numbers late selects those that matched when it was placed")
+    func lateListing() async throws {
+        _ = try await order(range + #", "fields": {"tags": ["old"]}"#)
+        try await api.must(.post, "/v1/numbers/+12122200003/allocate", as: verizon)
+        api.core.registers.prepare(.unknown(isWritten: true))
+        #expect(
+            try await order(#""operation": "release", "where": {"tag": "old"}"#, key: "o").code == "unknown-outcome"
+        )
+        api.core.clock.advance(seconds: 1)
+        try await api.must(.patch, "/v1/numbers/+12122200002", as: verizon, #"{"cnam": "JANE"}"#)
+        try await api.must(.patch, "/v1/numbers/+12122200003", as: verizon, #"{"tags": ["old"]}"#)
+        try await api.must(.post, "/v1/numbers/+12122200004/allocate", as: verizon, #"{"tags": ["old"]}"#)
+        try await api.must(.get, "/v1/orders/o", as: verizon)
+        #expect(try await job("o")?["counts"]?["done"]?.integer == 3)
+        for line in ["0003", "0004"] { #expect(try await number(line)?["state"] == "assigned") }
+    }
+
+    @Test("A late retry of an order that succeeded reports the numbers that it still has")
+    func lateRetry() async throws {
+        let members = range + #", "allOrNothing": true"#
+        _ = try await order(members, key: "o")
+        api.core.clock.advance(days: 1)
+        for note in 0..<9 {
+            try await api.must(.patch, "/v1/numbers/+12122200000", as: verizon, #"{"notes": "\#(note)"}"#)
+        }
+        try await api.must(.post, "/v1/numbers/+12122200000/port/hand-over", as: verizon, #"{"ocn": "073H"}"#)
+        let retry = try await order(members, key: "o")
+        #expect(retry.json?["state"] == "done" && retry.json?["counts"]?["done"]?.integer == 2, "\(retry.text)")
+    }
 }

@@ -258,4 +258,21 @@ struct LastingNeedsTests {
         #expect(try await api.must(.get, path, as: verizon)["customer"]?.string == customer)
         #expect(try await api.must(.get, "/v1/customers/" + customer, as: verizon)["name"] == "Acme")
     }
+
+    @Test("Only an administrator lifts or overrides a hold, and an override shows beforehand and in the history")
+    func override() async throws {
+        try await api.must(.post, path + "/release", as: verizon)
+        try await api.must(.post, path + "/lock", as: root, hold)
+        #expect(try await api.ask(.post, path + "/unlock", as: verizon, hold).status == 403)
+        for query in ["?dryRun=true", ""] {
+            let report = try await api.ask(
+                .post,
+                path + "/erase" + query,
+                as: root,
+                headers: [.known("Override-Hold"): "true"]
+            )
+            #expect(report.json?["warnings"]?.elements?.first?["code"] == "hold-overridden")
+        }
+        #expect(try await api.must(.get, path + "/history", as: root).text.contains("legal hold overridden"))
+    }
 }

@@ -254,4 +254,85 @@ struct RouteGuardTests {
             try await api.ask(.post, "/v1/port-orders", as: telnyx, body, key: "o").json?["id"] == placed.json?["id"]
         )
     }
+
+    @Test("An export doesn't carry the losing carrier's LRN to the new holder of that LRN's block")
+    func exportAfterTransfer() async throws {
+        try await api.must(.patch, "/v1/ocns/9104", as: root, body("+12127360999"))
+        try await api.must(.post, block + "/transfer", as: root, #"{"ocn": "073H"}"#)
+        let rows = #", "numberRouting": [{"numbers": ["\#(number)"], "routingNumber": "+12127360999"}]"#
+        #expect(
+            warnings(try await api.must(.post, "/v1/port-orders", as: telnyx, order(rows))).contains(
+                "losing-carriers-values"
+            )
+        )
+    }
+
+    @Test(
+        "An ambiguous customer, or a mistyped exception to the order's customer, is refused",
+        arguments: [("Twin", ""), ("Apx", #""customer": "Acme""#)]
+    )
+    func doubtfulCustomer(name: String, common: String) async throws {
+        for name in ["Acme", "Twin", "Twin"] {
+            try await api.must(.post, "/v1/customers", as: telnyx, #"{"name": "\#(name)"}"#)
+        }
+        try await api.must(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
+        let rows = #", "routing": {\#(common)}, "numberRouting": [{"numbers": ["\#(number)"], "customer": "\#(name)"}]"#
+        let both = order(rows).replacing("[", with: #"["+12127360002", "#, maxReplacements: 1)
+        #expect(try await api.ask(.post, "/v1/port-orders", as: telnyx, both).json?["value"]?.string == name)
+    }
+
+    @Test(
+        "Under the policy, a list moves only the blocks whose numbers keep a route, and a check says what a port needs"
+    )
+    func requiredInLists() async throws {
+        try await api.must(.patch, block, as: verizon, body(""))
+        try await api.must(.patch, "/v1/policy", as: root, #"{"settings": {"porting.requireRoute": "true"}}"#)
+        for query in ["?dryRun=true", ""] {
+            let report = try await api.ask(
+                .post,
+                "/v1/blocks/import" + query,
+                as: root,
+                "NPA,NXX,X,OCN\n212,736,0,073H\n212,736,1,073H\n",
+                headers: [.contentType: "text/csv"]
+            )
+            #expect(report.text.contains("1 number in service"), "\(report.text)")
+        }
+        #expect(try await api.must(.get, block, as: root)["ocn"] == "9104")
+        #expect(try await api.must(.get, "/v1/blocks/1212736-1", as: root)["ocn"] == "073H")
+        #expect(
+            warnings(try await api.must(.get, "/v1/numbers/\(number)/portability", as: telnyx)).contains(
+                "route-required"
+            )
+        )
+    }
+
+    @Test("Granting a requested block warns of the numbers in it that lose their route")
+    func grantedRequest() async throws {
+        try await api.must(.post, "/v1/numbers/+12127370001/allocate", as: verizon)
+        let id =
+            try await api.must(.post, "/v1/block-requests", as: telnyx, #"{"areaCode": "212", "purpose": "Growth"}"#)[
+                "id"
+            ]?.string ?? ""
+        #expect(
+            warnings(try await api.must(.post, "/v1/block-requests/\(id)/grant", as: root, #"{"block": "1212737-0"}"#))
+                == ["no-route"]
+        )
+    }
+
+    @Test("A merger's blocks wait for an order of the buyer that can no longer be changed")
+    func lastMinuteOrder() async throws {
+        await api.core.setDefaultLRNs()
+        try await api.must(.post, "/v1/numbers/\(number)/port/hand-over", as: verizon, #"{"ocn": "6529"}"#)
+        let id = try await api.must(.post, "/v1/port-orders", as: telnyx, order())["id"]?.string ?? ""
+        try await api.must(.post, "/v1/port-orders/\(id)/approve", as: root, "{}")
+        api.core.clock.advance(seconds: 14 * 86_400 - 30)
+        try await merge(#""from": "9104", "to": "073H""#)
+        #expect(try await api.must(.get, block, as: root)["ocn"] == "9104")
+        for _ in 0..<3 {
+            api.core.clock.advance(seconds: 60)
+            await api.core.registry.runDueWork()
+        }
+        #expect(try await api.must(.get, block, as: root)["ocn"] == "073H")
+        #expect(try await lrn(number) == "+13129990000")
+    }
 }

@@ -61,4 +61,17 @@ struct NoRouteTests {
             await web.core.setDefaultLRNs()
         }
     }
+
+    @Test(
+        "Granting a block asks first, but only if a number in it would lose its route",
+        arguments: ["1212736-0", "1212737-0"]
+    )
+    func granting(block: String) async throws {
+        let reply = try await web.post(
+            "/blocks",
+            as: .systemAdministrator,
+            ["block": block, "ocn": "9104", "confirm": ""]
+        )
+        #expect(block == "1212736-0" ? reply.text.contains("will have no route") : reply.status == 303)
+    }
 }

@@ -54,17 +54,10 @@ public final class Accounts: Sendable {
         _ draft: AccountDraft,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<AccountRecord>> {
-        if let ocn = draft.ocn ?? nil { _ = await records.ask(for: records.grounds(against: ocn)) }
-        if let customer = draft.customer {
-            do throws(FieldError) {
-                _ = try await customers.id(of: .id(customer), at: customer.ocn)
-            } catch {
-                return .rejected(.field(error))
-            }
-        }
-        let put = put(mail, draft, over: nil, records.context(request))
-        let answer = await records.run(
-            Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
+        let answer: Answer<Versioned<AccountRecord>> = await records.deciding(for: draft.ocn ?? nil) {
+            if let customer = draft.customer { _ = try await customers.id(of: .id(customer), at: customer.ocn) }
+            let put = put(mail, draft, over: nil, records.context(request))
+            return await records.run(RegisterKeys.key(mail)) { current, version in
                 let decision = put.decide(current: current, version: version)
                 guard current != nil else { return decision }
                 switch decision {
@@ -75,7 +68,7 @@ public final class Accounts: Sendable {
                     return .refuse(.addressInUse)
                 }
             }
-        )
+        }
         if case .rejected(.addressInUse) = answer { adviseHolder(of: mail, invitedBy: request.caller) }
         return answer
     }
@@ -98,11 +91,12 @@ public final class Accounts: Sendable {
     ) async -> Answer<Versioned<AccountRecord>> {
         let context = records.context(request)
         if let denial = denial(of: request.caller) { return .rejected(denial) }
-        if let ocn = draft.ocn ?? nil { _ = await records.ask(for: records.grounds(against: ocn)) }
-        return await manage(mail, by: request.caller) { current, version in
-            var put = self.put(mail, draft, over: current, context)
-            put.edit = draft.values
-            return put.decide(current: current, version: version)
+        return await records.deciding(for: draft.ocn ?? nil) {
+            await manage(mail, by: request.caller) { current, version in
+                var put = self.put(mail, draft, over: current, context)
+                put.edit = draft.values
+                return put.decide(current: current, version: version)
+            }
         }
     }
 

@@ -104,7 +104,7 @@ public final class BlockRequests: Sendable {
         _ block: BlockPrefix,
         rateCenter: RateCenter? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<BlockRequestRecord>> {
+    ) async -> Answer<(request: Versioned<BlockRequestRecord>, unrouted: Int)> {
         await .of {
             let answer = AnswerBlockRequest(context: records.context(request), answer: .grant(block))
             guard let entry = try await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self).value() else {
@@ -114,7 +114,7 @@ public final class BlockRequests: Sendable {
             }
             let news = "You were granted block \(block.written)."
             if case .repeated = answer.decide(current: entry.record, version: entry.version) {
-                return await end(id, answer, news)
+                return await end(id, answer, news).map { ($0, 0) }
             }
             if let refusal = answer.refusal(by: entry.record) ?? answer.context.mismatch(with: entry.version) {
                 return .rejected(refusal)
@@ -124,8 +124,9 @@ public final class BlockRequests: Sendable {
             var grant = request
             // The expected version refers to the block request, not to the block.
             grant.expectedVersion = nil
-            try await blocks.change(block, .grant(entry.record.ocn), rateCenter: rateCenter, grant).value()
-            return await end(id, answer, news)
+            let granted = try await blocks.change(block, .grant(entry.record.ocn), rateCenter: rateCenter, grant)
+                .value()
+            return await end(id, answer, news).map { ($0, granted.unrouted) }
         }
     }
 

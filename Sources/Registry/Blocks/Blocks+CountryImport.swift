@@ -22,7 +22,7 @@ extension Blocks {
         let mergers = await CarrierMergers(records: records).known()
         var taken = BlockMap<BlockPrefix>()
         var lines: [BlockPrefix: Int] = [:]
-        var planned: [(line: Int, command: Command<BlockRecord>)] = []
+        var planned: [(line: Int, block: ListedBlock, holder: OCN?)] = []
         for (line, row) in rows {
             if let first = lines[row.prefix] {
                 report.problems.append(.init(line: line, reason: .duplicate(of: first)))
@@ -36,18 +36,23 @@ extension Blocks {
             case .done(let listed, _):
                 let holder = listed.map { self.holder(listedAs: $0, of: row.prefix, after: mergers) }
                 taken.note(row.prefix, row.prefix, version: 1, occupies: row.isHeld || row.availability == .withheld)
-                planned.append((line, command(for: row, holder: holder, context)))
+                planned.append((line, row, holder))
             case .rejected(let refusal): report.problems.append(.init(line: line, reason: .rejected(refusal)))
             // No block has been written yet, so the client can send the whole list again.
             case .unavailable(let reason): return .unavailable(reason)
             case .unknown, .unreadable: return .unavailable(.noQuorum)
             }
         }
-        for (row, answer) in zip(planned, await records.run(planned.map(\.command))) {
-            report.note(answer, line: row.line, request: request)
+        return await records.deciding {
+            let listed = planned.map { command(for: $0.block, holder: $0.holder, context) }
+            let (commands, impact) = try await guardingRoutes(listed, request.caller)
+            report.routes = impact
+            for (row, answer) in zip(planned, await records.run(commands)) {
+                report.note(answer, line: row.line, request: request)
+            }
+            report.problems.sort { $0.line < $1.line }
+            return .done(report, isReplay: false)
         }
-        report.problems.sort { $0.line < $1.line }
-        return .done(report, isReplay: false)
     }
 
     /// Checks what doesn't depend on a row's holder, so that no carrier is added for a row that will be rejected.

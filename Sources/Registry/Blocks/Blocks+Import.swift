@@ -56,12 +56,30 @@ extension Blocks {
         // Import the thousands-blocks before the CO codes. Consecutive thousands-blocks are sent as one message, and a
         // CO code between them would split that message.
         let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
-        let answers = await records.runInBulk(grants(of: rows, addsOCNs: addsOCNs, context: context))
-        for (row, answer) in zip(rows, answers) {
-            report.note(answer, line: row.line, request: request)
+        return await records.deciding {
+            var commands = grants(of: rows, addsOCNs: addsOCNs, context: context)
+            if await hasNumbers(near: rows) {
+                let guarded = try await guardingRoutes(commands, request.caller)
+                (commands, report.routes) = (guarded.commands, guarded.impact)
+            }
+            for (row, answer) in zip(rows, await records.runInBulk(commands)) {
+                report.note(answer, line: row.line, request: request)
+            }
+            report.problems.sort { $0.line < $1.line }
+            return .done(report, isReplay: false)
         }
-        report.problems.sort { $0.line < $1.line }
-        return .done(report, isReplay: false)
+    }
+
+    /// Whether the rows' area codes have any numbers. If not, as in a first import, there are no routes to check.
+    private func hasNumbers(near rows: [BlockImportRow]) async -> Bool {
+        for code in Set(rows.lazy.map(\.prefix.areaCode)) {
+            if await !records.registers.scan(prefix: RegisterKeys.numberPrefix("1\(code)"), after: nil, limit: 1)
+                .isEmpty
+            {
+                return true
+            }
+        }
+        return false
     }
 
     /// Ensures that no row is refused only because this node does not know the row's carrier or area code yet.

@@ -109,12 +109,9 @@ public final class Blocks: Sendable {
             put.mustExist = mustExist
             put.rateCenter = rateCenter
             let command = Command(key: key, decide: put.decide)
-            let (_, impact) = await routes.surveying(if: true, for: request.caller) { await records.dryRun([command]) }
-            unrouted = impact?.lost ?? 0
-            let rule =
-                "has \(unrouted) numbers in service without an LRN, which would lose their route; give the block or their carrier an LRN first"
-            let isRefused = unrouted > 0 && records.tables.policy.porting.requiresRoute
-            return await records.run(key, unless: isRefused ? .notYet("block", rule) : nil, put.decide)
+            let guarded = try await guardingRoutes([command], request.caller)
+            unrouted = guarded.impact.lost
+            return await records.run(guarded.commands[0])
         }
         let answer = await deactivations.closed(decided, key)
         guard case .done(let entry, _) = answer else {

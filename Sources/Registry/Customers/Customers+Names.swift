@@ -47,19 +47,8 @@ extension Customers {
     /// Returns the ID of an existing customer. A reference takes precedence over a name.
     ///
     /// Names are easy to guess, so they count only for a `caller` that may list the customers of `ocn`.
-    func id(of name: CustomerName, at ocn: OCN?, for caller: Caller? = nil) async throws(FieldError) -> CustomerID {
-        do { return try await knownID(of: name, at: ocn, for: caller) } catch {
-            guard case .reference = name, ocn != nil else { throw error }
-        }
-        // No record has a reference as its key, so a quorum can't be asked for a customer that another node has just added.
-        _ = await records.wait(upTo: records.limits.gossipDelay) {
-            (try? await knownID(of: name, at: ocn, for: caller)) != nil
-        }
-        return try await knownID(of: name, at: ocn, for: caller)
-    }
-
-    private func knownID(of name: CustomerName, at ocn: OCN?, for caller: Caller?) async throws(FieldError)
-        -> CustomerID
+    func id(of name: CustomerName, at ocn: OCN?, for caller: Caller? = nil, isPatient: Bool = true)
+        async throws(FieldError) -> CustomerID
     {
         switch name {
         case .id(let id):
@@ -76,25 +65,38 @@ extension Customers {
             guard let ocn else { throw problem(name, CustomerID.rule) }
             // A reference that was just moved can still name its previous customer, who belongs to the same carrier. A
             // client that moves references between customers should use IDs.
-            let found = await ids(by: reference, ocn)
-            guard let id = found.first else {
-                let matchesNames =
-                    caller != nil
-                    && records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn)) == nil
-                let named = matchesNames ? await ids(named: reference, ocn) : []
-                if named.count == 1 { return try await knownID(of: .id(named[0]), at: ocn, for: caller) }
-                guard named.isEmpty else {
-                    throw problem(name, "is the name of several customers; use the customer's reference or ID")
-                }
-                let kinds = matchesNames ? "name, reference or ID" : "ID or reference"
-                throw problem(
-                    name,
-                    "is not the \(kinds) of a customer of \(ocn); check the spelling, or add the customer first"
-                )
+            let found = await matches(of: reference, at: ocn, for: caller, isPatient: isPatient)
+            if found.count == 1 { return try await id(of: .id(found[0]), at: ocn) }
+            if let first = found.first {
+                let kind = local(first)?.record.reference == reference ? "reference" : "name"
+                throw problem(name, "is the \(kind) of several customers; use a unique reference or the customer's ID")
             }
-            guard found.count == 1 else { throw problem(name, "matches several customers; use a customer ID") }
-            return try await knownID(of: .id(id), at: ocn, for: caller)
+            guard knowsNames(caller, at: ocn) else {
+                throw problem(name, "is not the ID or reference of a customer of \(ocn); check the spelling")
+            }
+            throw problem(
+                name,
+                "is not the name, reference or ID of a customer of \(ocn); check the spelling, or add the customer first"
+            )
         }
+    }
+
+    /// Returns the customers that have a text as their reference, or else as their name.
+    ///
+    /// No record has a reference as its key, so a quorum can't be asked for a customer that another node has just added.
+    /// If `isPatient`, it gets a moment to arrive.
+    func matches(of text: String, at ocn: OCN, for caller: Caller? = nil, isPatient: Bool) async -> [CustomerID] {
+        var found: [CustomerID] = []
+        _ = await records.wait(upTo: isPatient ? records.limits.gossipDelay : .zero) {
+            found = await ids(by: text, ocn)
+            if found.isEmpty, knowsNames(caller, at: ocn) { found = await ids(named: text, ocn) }
+            return !found.isEmpty
+        }
+        return found
+    }
+
+    private func knowsNames(_ caller: Caller?, at ocn: OCN) -> Bool {
+        caller != nil && records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn)) == nil
     }
 
     /// Resolves many customer names to IDs, looking up each name only once.
@@ -108,9 +110,7 @@ extension Customers {
             let customer = CarriersCustomer(name: name, ocn: ocn)
             guard ids[customer] == nil else { continue }
             do throws(FieldError) {
-                ids[customer] = .success(
-                    try await hasWaited ? knownID(of: name, at: ocn, for: caller) : id(of: name, at: ocn, for: caller)
-                )
+                ids[customer] = .success(try await id(of: name, at: ocn, for: caller, isPatient: !hasWaited))
             } catch {
                 (ids[customer], hasWaited) = (.failure(error), true)
             }

@@ -42,13 +42,19 @@ extension Customers {
 
     /// Ignores the customers in an order's rows if the gaining carrier knows none of them, as in the losing carrier's list.
     /// Comparing them with that carrier's references instead would let a rival guess those.
-    func withoutStrangers(_ asked: PortOrderRouting.Changes, at gaining: OCN, for caller: Caller) async
+    /// `count` is the order's size, if that is known.
+    func withoutStrangers(_ asked: PortOrderRouting.Changes, count: Int?, at gaining: OCN, for caller: Caller) async
         -> PortOrderRouting.Changes
     {
         let names = asked.numbers.compactMapValues(\.changes.customer)
-        guard caller.mayRoutePort(to: gaining), names.values.allSatisfy({ CustomerID($0.text) == nil }),
-            await ids(of: names.values.map { ($0, gaining) }, for: caller).values.allSatisfy({ (try? $0.get()) == nil })
-        else { return asked }
+        // Ignoring a mistyped exception would give its number to the order's customer.
+        let areExceptions = asked.common.changes.customer != nil && names.count * 2 <= count ?? .max
+        guard caller.mayRoutePort(to: gaining), !areExceptions else { return asked }
+        for (index, text) in Set(names.values.map(\.text)).enumerated() {
+            guard CustomerID(text) == nil,
+                await matches(of: text, at: gaining, for: caller, isPatient: index == 0).isEmpty
+            else { return asked }
+        }
         var changes = asked
         for number in names.keys { changes.numbers[number]?.ignore(.customer) }
         return changes

@@ -126,10 +126,7 @@ public final class Customers: Sendable {
         case .id(let id): return id
         case .reference(let reference):
             guard let ocn = caller.carrier else { return nil }
-            _ = await records.wait(upTo: isPatient ? records.limits.gossipDelay : .zero) {
-                await !ids(by: reference, ocn).isEmpty
-            }
-            let found = await ids(by: reference, ocn)
+            let found = await matches(of: reference, at: ocn, isPatient: isPatient)
             return found.count == 1 ? found[0] : nil
         }
     }

@@ -16,6 +16,8 @@ public struct ErasureReport: Hashable, Sendable {
     public var otherRecords = 0
     /// The record's version before the erasure.
     public var baseVersion: UInt64 = 0
+    /// Whether the record is a number under a legal hold.
+    package var isOnHold = false
 }
 
 /// The erasure details that a record's history shows for one version.

@@ -44,7 +44,7 @@ extension Erasures {
             case .unknown: return .unavailable(.noQuorum)
             }
             // This node can read the history only up to its local version, so that version must be current.
-            guard records.registers.local(key)?.version.number ?? 0 >= current.number else { continue }
+            guard records.has(key, version: current.number) else { continue }
             guard let record = Record(content: current.content) else { return .unreadable }
             let chosen: ErasureScope
             switch await scope(record, current) {
@@ -68,6 +68,7 @@ extension Erasures {
                 )
             }
             var next = record.successor(ordering: rules, version: current.number, records.context(request))
+            if report.isOnHold { next.provenance.source = "legal hold overridden" }
             next.follow(record, version: current.number, hasOlderMembers: records.hasMembers(below: .fifth))
             let earlier = ErasureCodec.rules(in: current.content)
             let content = ErasureCodec.content(
@@ -113,7 +114,7 @@ extension Erasures {
         _ scope: ErasureScope,
         as type: Record.Type
     ) async -> (report: ErasureReport, rules: [ErasureRule]) {
-        var report = ErasureReport(baseVersion: current.number)
+        var report = ErasureReport(baseVersion: current.number, isOnHold: scope.plan?.tenures.isOnHold == true)
         let end = scope.plan == nil ? scope.rules.map(\.through).max() : current.number
         guard let last = end else { return (report, []) }
         var needed: Set<ErasureRule> = []
@@ -163,8 +164,9 @@ extension Erasures {
                 case .chosen(let accepted), .unchanged(.some(let accepted)):
                     guard NumberRecord(content: accepted.version.content) != nil else { throw .unreadable }
                     // This node can read the history only up to its local version, and a gap could hide a hold.
-                    let known = records.registers.local(change.key)?.version.number ?? 0
-                    guard known + 1 >= accepted.version.number else { throw .unavailable(.overloaded) }
+                    guard records.has(change.key, version: accepted.version.number - 1) else {
+                        throw .unavailable(.overloaded)
+                    }
                     if await Tenures.read(change.key, in: records, through: accepted.version).isOnHold {
                         throw .rejected(.locked(.holds))
                     }

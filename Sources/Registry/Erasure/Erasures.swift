@@ -168,7 +168,7 @@ public final class Erasures: Sendable {
         _ request: RegistryRequest,
         _ scope: (Record, UInt64) -> Result<ErasureScope, Refusal>
     ) async throws(RequestFailure) {
-        guard let found = try await records.latest(key, as: Record.self).value() else { throw .rejected(.notFound) }
+        let found: Versioned<Record> = try await records.existing(key).value()
         if case .failure(let refusal) = scope(found.record, found.version) { throw .rejected(refusal) }
         guard request.expectedVersion ?? found.version == found.version else {
             throw .rejected(.versionMismatch(current: found.version))

@@ -156,7 +156,7 @@ struct JobRunner {
             var items = listed
             if case .holdings(let query) = job.selection {
                 for index in items.indices {
-                    items[index].command = items[index].command.whileHeld(as: job.resolved(query), at: records.now)
+                    items[index].require(query.ocn, job.resolved(query).customer, at: records.now)
                 }
             }
             guard job.step == .checking else { return await orders.decide(items) }
@@ -220,19 +220,6 @@ extension OrderReport.Outcome {
         switch self {
         case .unknown, .unavailable, .rejected(.clockOff), .rejected(.portOrderUnread): true
         case .done, .rejected, .released, .skipped: false
-        }
-    }
-}
-
-extension Command<NumberRecord> {
-    /// A variant of this command that leaves a number alone if it has left the carrier or customer that it was listed for.
-    fileprivate func whileHeld(as query: HoldingsQuery, at now: Timestamp) -> Command {
-        refusing { current, _ in
-            let record = current?.settled(at: now)
-            let isSame =
-                query.ocn ?? record?.ocn == record?.ocn
-                && (query.customer == nil || query.customer == record?.customer.map(CustomerName.id))
-            return isSame ? nil : .notHolder
         }
     }
 }

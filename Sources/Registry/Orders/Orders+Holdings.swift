@@ -1,3 +1,4 @@
+import Wire
 import Numbering
 import Paxos
 import Replication
@@ -5,13 +6,15 @@ import Replication
 /// Jobs on held numbers that are selected by filters.
 extension Orders {
     /// Returns the numbers in one part of a job. The list of numbers is stored only once, so the list stays the same
-    /// even if the numbers' records change or another node continues the job.
+    /// even if the numbers' records change or another node continues the job. Unless the job `isNew`, a number must also
+    /// have matched when the job was placed.
     ///
     /// - Throws: An error if too few nodes are reachable.
     func listedPart(
         _ part: Int,
         of job: OrderJob,
-        _ query: HoldingsQuery
+        _ query: HoldingsQuery,
+        isNew: Bool = false
     ) async throws(OrderError) -> [TelephoneNumber] {
         if let written = try await writtenPart(part, of: job) { return written }
         var query = job.resolved(query)
@@ -25,7 +28,10 @@ extension Orders {
             query.limit = OrderJob.partSize - found.count
             let answer = await numbers.list(query, caller: job.caller)
             guard case .done(let page, _) = answer else { throw answer.refusal.map(OrderError.refused) ?? .unavailable }
-            found += page.items.map(\.record.number)
+            for record in page.items.map(\.record) {
+                if !isNew, try await !matched(record, query, at: job.createdAt) { continue }
+                found.append(record.number)
+            }
             guard let next = page.next else { break }
             query.after = next
         }
@@ -37,6 +43,19 @@ extension Orders {
         // If another node wrote the plan first, use the numbers in that node's plan.
         case .chosen(let accepted), .unchanged(.some(let accepted)): return try Self.numbers(accepted)
         case .unchanged(nil), .unknown, .refused: throw .unavailable
+        }
+    }
+
+    private func matched(_ record: NumberRecord, _ query: HoldingsQuery, at time: Timestamp) async throws(OrderError)
+        -> Bool
+    {
+        guard record.updatedAt > time else { return true }
+        switch await numbers.standing(at: time, of: RegisterKeys.key(record.number)) {
+        case .done(let past, _):
+            return past.record.gusi == record.gusi && query.admits(past.record, at: time)
+                && (!query.lacksRoute || numbers.routes.lacksRoute(past.record))
+        case .rejected: return false
+        case .unknown, .unavailable, .unreadable: throw .unavailable
         }
     }
 

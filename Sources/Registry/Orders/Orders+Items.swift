@@ -23,6 +23,21 @@ extension Orders {
         var earlyOutcome: OrderReport.Outcome? {
             refusal.map { .rejected($0) } ?? (isUnavailable ? .unavailable : nil)
         }
+
+        /// Leaves the number alone unless it has the carrier and customer that the order is for.
+        mutating func require(_ ocn: OCN?, _ customer: CustomerName? = nil, at now: Timestamp) {
+            command = Command(key: command.key) { [decide = command.decide] current, version in
+                let (decision, record) = (decide(current, version), current?.settled(at: now))
+                let isSame =
+                    ocn ?? record?.ocn == record?.ocn
+                    && (customer == nil || customer == record?.customer.map(CustomerName.id))
+                switch decision {
+                // `exit` would answer this refusal by ending the number's port.
+                case .write, .refuse(.portOrdered): return isSame ? decision : .refuse(.notHolder)
+                case .repeated, .refuse: return decision
+                }
+            }
+        }
     }
 
     /// Returns the items, marking those that exceed their carrier's open pool quota as refused. The calling code must
@@ -71,7 +86,12 @@ extension Orders {
             order.changes.alternativeProvider.map { [$0] } ?? []
         )
         return try await records.deciding(confirming: doubts) { () async throws(OrderError) in
-            await work(try await items(order, list, request))
+            var items = try await items(order, list, request)
+            if let ocn = order.ocn, order.operation != .allocate, request.caller.role == .systemAdministrator {
+                guard await records.ocn(ocn) != nil else { throw .refused(.ocnUnknown(ocn)) }
+                for index in items.indices { items[index].require(ocn, at: records.now) }
+            }
+            return await work(items)
         }
     }
 

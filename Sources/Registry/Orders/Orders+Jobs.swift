@@ -31,7 +31,8 @@ extension Orders {
         if case .holdings(let query) = known.selection, known.step == .listing {
             // What the caller does after the response must not change the selection. The job lists any further numbers.
             for part in 0..<max(1, records.limits.orderSize / OrderJob.partSize) {
-                guard (try? await listedPart(part, of: known, query))?.count == OrderJob.partSize else { break }
+                let listed = try? await listedPart(part, of: known, query, isNew: known.createdAt == job.createdAt)
+                guard listed?.count == OrderJob.partSize else { break }
             }
         }
         ensureRunning(key, known)

@@ -32,6 +32,17 @@ extension Orders {
         )
     }
 
+    /// Reports on an order that has succeeded, without writing. Returns `nil` if none of its numbers remembers it.
+    func replay(_ order: Order, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(OrderError)
+        -> OrderReport?
+    {
+        let results = try await deciding(order, list, request) { items in
+            await decide(items.map { Item(number: $0.number, command: $0.command.refusing { _, _ in .notAssigned }) })
+        }
+        guard results.allSatisfy({ $0.isDone || $0.outcome.isRejected }) else { throw .unknown }
+        return results.contains(where: \.isDone) ? OrderReport(state: .done, results: results) : nil
+    }
+
     /// Since when every record is sure to remember a request.
     private var earliestRetried: Timestamp { records.now.adding(milliseconds: -RequestRing.retention) }
 

@@ -89,6 +89,7 @@ public final class Orders: Sendable {
             if order.isDryRun { return OrderReport(state: .notDone, results: trial) }
             // An earlier attempt that passed the check may have allocated some of the numbers.
             let state = try await verdict?.propose(isRefused ? nil : .open)
+            if isRefused, state == .kept, let report = try await replay(order, numbers, request) { return report }
             if isRefused, state == nil || state == .kept {
                 return OrderReport(state: .notDone, results: trial.map(\.skipped))
             }

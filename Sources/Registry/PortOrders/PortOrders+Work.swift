@@ -52,7 +52,7 @@ extension PortOrders {
         // Reading the order also records its time-based transitions.
         let entry = try await PortOrderRecord.latest(id, in: records).value()
         if entry.record.state == .placing {
-            _ = try await bind(entry)
+            _ = try await records.deciding(confirming: []) { try await bind(entry) }
         } else if entry.record.hasLooseEnds {
             try await tidy(entry)
         }

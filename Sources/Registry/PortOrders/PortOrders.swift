@@ -48,7 +48,12 @@ public final class PortOrders: Sendable {
         if let refusal = place.refusal(at: records.now) { throw .rejected(refusal) }
         var earlier: PortOrderRecord?
         if let id = draft.corrects { earlier = try await original(id, gaining: gaining, request.caller).value() }
-        let rows = await ports.numbers.customers.withoutStrangers(draft.routing, at: gaining, for: request.caller)
+        let rows = await ports.numbers.customers.withoutStrangers(
+            draft.routing,
+            count: listed?.count,
+            at: gaining,
+            for: request.caller
+        )
         let own = await ports.routes.withoutLosingValues(rows, gaining: gaining)
         func routed(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> Plan {
             var place = self.place(draft, numbers, to: gaining, from: gaining, request)

@@ -36,14 +36,11 @@ public final class Ports: Sendable {
             return .rejected(denial)
         }
         let gaining = ocn ?? caller.carrier
-        if let gaining { _ = await records.ask(for: records.grounds(against: gaining)) }
-        let gainingRecord = gaining.flatMap { records.tables.ocn($0)?.record }
-        switch await numbers.held(number) {
-        case .done(let entry, _):
-            let obstacles = entry.record.obstaclesToPorting(to: gaining, gainingRecord, at: records.now)
-            return .done(obstacles, isReplay: false)
-        case .rejected(.notAssigned): return .done([.notAssigned], isReplay: false)
-        case let other: return other.map { _ in [] }
+        return await records.deciding(for: gaining) {
+            let held = await numbers.held(number)
+            guard held.refusal != .notAssigned else { return .done([.notAssigned], isReplay: false) }
+            let carrier = gaining.flatMap { records.tables.ocn($0)?.record }
+            return held.map { $0.record.obstaclesToPorting(to: gaining, carrier, at: records.now) }
         }
     }
 
@@ -153,10 +150,7 @@ public final class Ports: Sendable {
         var context = records.context(request)
         context.expectedVersion = nil
         let count = CountPortAttempt(context: context, event: event)
-        let key = RegisterKeys.key(ocn)
-        let answer = await records.run(key, count.decide)
-        if case .done(let entry, _) = answer { records.tables.note(entry.record, entry.version) }
-        return answer
+        return await records.run(RegisterKeys.key(ocn), count.decide)
     }
 
     /// Transfers a number to another carrier immediately. Only the number's current carrier or a system administrator

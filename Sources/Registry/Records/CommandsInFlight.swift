@@ -15,6 +15,8 @@ final class CommandsInFlight: Sendable {
 
     private let state = Mutex(State())
 
+    var isEmpty: Bool { state.withLock { $0.counts.isEmpty } }
+
     /// Registers a command. Pass the result to `leave`.
     func enter() -> UInt64 {
         state.withLock { state in

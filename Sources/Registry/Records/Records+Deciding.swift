@@ -27,9 +27,9 @@ extension Records {
         }
     }
 
-    /// Runs work that gives numbers to a carrier. It runs only once, because it can count an attempt at a PIN.
-    func deciding<Value>(for carrier: OCN, _ work: () async throws -> Answer<Value>) async -> Answer<Value> {
-        await deciding(confirming: grounds(against: carrier)) { await Answer.of(work) }
+    /// Runs work that needs a carrier to be active. It runs only once, because it can count an attempt at a PIN.
+    func deciding<Value>(for carrier: OCN? = nil, _ work: () async throws -> Answer<Value>) async -> Answer<Value> {
+        await deciding(confirming: carrier.map(grounds) ?? []) { await Answer.of(work) }
     }
 
     /// Runs work that is too large to repeat. `doubtful` are the records that would refuse it.
@@ -41,6 +41,9 @@ extension Records {
         if !doubtful.isEmpty { _ = await ask(for: doubtful) }
         return try await work()
     }
+
+    /// Whether a deactivation would have to wait for any work.
+    package var isDeciding: Bool { !inFlight.isEmpty }
 
     /// Whether even a block that permits an allocation is doubtful. An import moves blocks without waiting for any node.
     var isBehind: Bool {

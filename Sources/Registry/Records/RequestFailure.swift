@@ -2,7 +2,7 @@ import Numbering
 import Replication
 
 /// Why a step of a request failed. Steps throw it, and the request returns the `Answer` of the same name.
-public enum RequestFailure: Error, Equatable {
+package enum RequestFailure: Error, Equatable {
     case rejected(Refusal)
     case unknown
     case unavailable(Outcome.Refusal)

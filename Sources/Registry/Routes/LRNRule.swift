@@ -8,7 +8,10 @@ struct LRNRule: Sendable {
     let lrn: TelephoneNumber
     private let isWellFormed: Bool
     /// The carriers that may use the LRN. Anybody may if there are none.
-    fileprivate(set) var users: [OCN] = []
+    var users: [OCN] { operators + [blockHolder].compactMap(\.self) }
+    /// The carriers that have the LRN as a number or have declared it, and their buyers.
+    fileprivate(set) var operators: [OCN] = []
+    fileprivate var blockHolder: OCN?
 
     /// The rule for a carrier's defaults and an administrator's lists, which declare whose switch an LRN is.
     init(declaring lrn: TelephoneNumber, _ policy: PolicyInForce) {
@@ -41,13 +44,16 @@ extension Routes {
     func rule(for lrn: TelephoneNumber?, at carrier: OCN?, routing number: TelephoneNumber?) async -> LRNRule? {
         guard let lrn else { return nil }
         var rule = localRule(for: lrn, routing: number)
-        let isDoubtful = carrier == nil && !rule.users.isEmpty || rule.refusal(for: carrier, in: lrn.callingCode) != nil
+        let isDoubtful =
+            !rule.users.isEmpty && carrier == nil
+            || !rule.operators.isEmpty && !rule.operators.contains { $0 == carrier }
+            || rule.refusal(for: carrier, in: lrn.callingCode) != nil
         guard isDoubtful else { return rule }
         // The carrier may just have declared the LRN at another node. Missing a rival's declaration only lets it pass.
         _ = await records.ask(for: lrn.planKeys.union(carrier.map { [RegisterKeys.key($0)] } ?? []))
         rule = localRule(for: lrn, routing: number)
         // A buyer gets the seller's switches.
-        rule.users += await CarrierMergers(records: records).known().buyers(of: rule.users)
+        rule.operators += await CarrierMergers(records: records).known().buyers(of: rule.users)
         return rule
     }
 
@@ -57,13 +63,12 @@ extension Routes {
         // A switch stays with its carrier when the block that its LRN is in changes hands.
         let isKept = home.contains { $0.keptLRNs.contains { $0.lrn == lrn } }
         let near = (home + (number.map(blocks) ?? [])).flatMap { BlockListing($0).lrnUses }.filter { $0.lrn == lrn }
-            .map(
-                \.carrier
-            )
+            .map(\.carrier)
         let declared = tables.defaultLRNUsers[lrn] + tables.foreignBlocks.lrnUsers[lrn] + near
         var rule = LRNRule(declaring: lrn, tables.policy)
-        rule.users =
-            [route.ocn, isKept ? nil : route.blockHolder].compactMap(\.self)
+        rule.blockHolder = isKept ? nil : route.blockHolder
+        rule.operators =
+            [route.ocn].compactMap(\.self)
             + declared.filter { tables.ocn($0)?.record.isActive == true }.sorted()
         return rule
     }

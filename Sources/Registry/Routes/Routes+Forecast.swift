@@ -63,7 +63,7 @@ extension Routes {
         _ = await records.ask(for: [RegisterKeys.key(gaining)])
         return unrouted(numbers, portedTo: gaining, with: routing()).first.map { number in
             let rule =
-                "must include an LRN or a SIP address. Carrier \(gaining) has no default LRN for \(number), and this registry refuses ports that leave a number without a route"
+                "is required in this registry, and carrier \(gaining) has no default LRN for \(number). That carrier must set one, or request the port with an LRN or a SIP address"
             return .field(FieldError(field: "routing", value: "", rule: rule))
         }
     }

@@ -12,12 +12,14 @@ extension Routes {
     }
 
     /// Runs commands and, if they are a dry run, returns what they would do to calls.
-    package func surveying<Value>(if isDryRun: Bool, for caller: Caller, _ commands: () async -> Value) async -> (
-        Value, RouteImpact?
-    ) {
-        guard isDryRun else { return (await commands(), nil) }
+    package func surveying<Value, Failure>(
+        if isDryRun: Bool,
+        for caller: Caller,
+        _ commands: () async throws(Failure) -> Value
+    ) async throws(Failure) -> (Value, RouteImpact?) {
+        guard isDryRun else { return (try await commands(), nil) }
         let preview = ChangePreview(for: caller)
-        return (await preview.observing(commands), await impact(of: preview))
+        return (try await preview.observing(commands), await impact(of: preview))
     }
 }
 

@@ -8,7 +8,7 @@ extension Routes {
     package func withoutLosingValues(_ asked: PortOrderRouting.Changes, gaining: OCN) async -> PortOrderRouting.Changes
     {
         var changes = asked
-        var users: [TelephoneNumber: [OCN]] = [:]
+        var rules: [TelephoneNumber: LRNRule] = [:]
         for (number, row) in asked.numbers {
             // A node that lags behind the export misses a new address, which the order's response then shows.
             guard
@@ -22,9 +22,11 @@ extension Routes {
                 changes.numbers[number]?.ignore(addresses: used)
             }
             guard let lrn = routing.routingNumber else { continue }
-            if users[lrn] == nil { users[lrn] = await rule(for: lrn, at: gaining, routing: number)?.users }
-            let known = users[lrn, default: []]
-            if !known.contains(gaining), known.contains(losing) || route(of: record).lrn == lrn {
+            if rules[lrn] == nil { rules[lrn] = await rule(for: lrn, at: gaining, routing: number) }
+            // Getting the block that an LRN is in doesn't give the gaining carrier that switch.
+            if let rule = rules[lrn], !rule.operators.contains(gaining),
+                rule.users.contains(losing) || route(of: record).lrn == lrn
+            {
                 changes.numbers[number]?.ignore(.routingNumber)
             }
         }

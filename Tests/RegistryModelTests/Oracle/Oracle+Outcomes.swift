@@ -45,7 +45,7 @@ extension Oracle {
     /// A later retry may count as a new request, and `checkService` then limits it to what it asks for.
     private func checkRetry(_ exchange: Exchange) {
         let request = exchange.request
-        guard let key = request.idempotencyKey, exchange.tookEffect, case .carrier = exchange.party else { return }
+        guard let key = request.idempotencyKey, exchange.tookEffect else { return }
         let attempt = Attempt(
             party: exchange.party,
             idempotencyKey: key,
@@ -89,6 +89,20 @@ extension Oracle {
             if !isLater, counts != [real.rerouted.changed, real.rerouted.lost] { fail("the count of routes") }
         }
         if !dryRun.request.isPreview, Self.outcome(in: dryRun) != Self.outcome(in: real) { fail("the outcome") }
+    }
+
+    /// Compares a finished job with its finished dry run.
+    func checkPrediction(_ trial: JSONValue, ofJob job: JSONValue, placedIn real: Exchange) {
+        func count(_ json: JSONValue, _ group: String, _ name: String) -> Int { Int(json[group]?[name]?.integer ?? 0) }
+        var isRight =
+            count(trial, "counts", "possible") == count(job, "counts", "done") + count(job, "counts", "possible")
+        if job["state"] == "done", (count(trial, "routes", "changed"), count(trial, "routes", "lost")) != real.rerouted
+        {
+            isRight = false
+        }
+        if !isRight {
+            report(.dryRun("of a job was wrong"), "It said \(trial), and the job \(job).", about: "/v1/policy")
+        }
     }
 
     /// What a response says was done, without IDs and the stages of work that goes on afterward.

@@ -43,6 +43,7 @@ extension Oracle {
         guard effects.wrote else { return }
         if let exchange, exchange.tookEffect { learnLRNs(exchange) }
         let cause = exchange?.request.route ?? "the passing of time"
+        for operation in effects.unfenced { report(.unfenced("\(operation) in \(cause)"), "") }
         for (number, model) in before.sorted(by: { $0.key < $1.key }) where model.facts.isInService {
             guard let new = numbers[number]?.facts else { continue }
             let (old, isMerger) = (model.facts, cause == "POST /v1/mergers")
@@ -55,6 +56,13 @@ extension Oracle {
                 if route.addresses != former.addresses { changes.append("SIP address") }
                 // After a merger, a number that had no LRN uses the buyer's.
                 if route.lrn != former.lrn, former.lrn != nil || !isMerger { changes.append("LRN") }
+                // A number that has only its digits can't keep them as a route when its block moves. The response says so.
+                let isAnnounced =
+                    exchange?.reply.text.contains("no-route") == true
+                    || exchange?.reply.json?["routes"]?["lost"]?.integer ?? 0 > 0
+                if changes.isEmpty, former.isReachable, !route.isReachable, !isAnnounced {
+                    changes.append("reachability")
+                }
             }
             if isMerger, new.hasOpenPort, let planned = service.plannedLRNs[number],
                 planned != effects.plannedLRNs[number]

@@ -22,6 +22,7 @@ enum Rule: Hashable, CustomStringConvertible {
     case wrongSwitch(String)
     case leftBehind(String)
     case retry(route: String)
+    case unfenced(String)
     case serverError(route: String)
 
     var description: String {
@@ -45,6 +46,7 @@ enum Rule: Hashable, CustomStringConvertible {
         case .wrongSwitch(let whose): "A number's calls go to a switch of \(whose)."
         case .leftBehind(let what): "A refused or failed request left behind \(what)."
         case .retry(let route): "Repeating \(route) changed what it had done."
+        case .unfenced(let cause): "A deactivation would not have waited for \(cause). Run it in Records.deciding."
         case .serverError(let route): "\(route) answered with an internal error."
         }
     }

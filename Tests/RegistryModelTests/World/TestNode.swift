@@ -19,6 +19,7 @@ final class TestNode {
     /// The index prefix of bulk jobs that are still running.
     private static let unfinishedJobs = Array("j".utf8)
 
+    private let fence: FenceWatch
     private var feedPosition: UInt64 = 0
     private var seenVersions: [RegisterKey: UInt64] = [:]
     private var seenOutboxCount = 0
@@ -28,6 +29,7 @@ final class TestNode {
         fixture = try await RegistryFixture(sessions: TestServer.sessions)
         fixture.registry.messages.show(TestDeliveries())
         fixture.registry.hooks.show(AcceptingReceiver())
+        fence = FenceWatch(fixture)
         server = TestServer(fixture.registry)
         routes = RegistryAPI.names(registry: fixture.registry, configuration: TestServer.configuration)
     }
@@ -55,6 +57,7 @@ final class TestNode {
         let page = await registers.changes(after: feedPosition, limit: 10_000)
         feedPosition = page.next
         var effects = Effects(keys: page.entries.map(\.register.key.text))
+        effects.unfenced = fence.takeUnfenced()
         effects.hasWaitingJob = await !registers.scanIndex(prefix: Self.unfinishedJobs, after: nil, limit: 1).isEmpty
         for register in page.entries.map(\.register) {
             guard let kind = RegisterKeys.kind(of: register.key), [.number, .customer, .account].contains(kind) else {
@@ -130,6 +133,8 @@ struct Effects {
     /// The keys of the records that changed.
     let keys: [String]
     var hasWaitingJob = false
+    /// The operations that gave a carrier something outside `Records.deciding`.
+    var unfenced: [String] = []
     /// If a record changed, what a switch is now told about each number in service.
     var routes: [String: ServedRoute] = [:]
     /// The LRN that each number will have if its pending port completes.

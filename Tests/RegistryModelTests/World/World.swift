@@ -111,8 +111,18 @@ final class World {
             oracle.compare(dryRun: dryRun, with: real)
             if !isKeyUsed || dryRun.request.idempotencyKey != nil { oracle.checkPrediction(dryRun, of: real) }
         }
+        if !isKeyUsed, let trial = try await job(placedIn: dryRuns.first), let job = try await job(placedIn: real) {
+            oracle.checkPrediction(trial, ofJob: job, placedIn: real)
+        }
         collectViolations()
         return real.reply
+    }
+
+    private func job(placedIn exchange: Exchange?) async throws -> JSONValue? {
+        guard let exchange, exchange.request.route == "POST /v1/orders", exchange.reply.status == 202,
+            let id = exchange.reply["id"]
+        else { return nil }
+        return try await node.server.respond(to: Request("GET /v1/orders/{id}", id), token: exchange.client.token).json
     }
 
     /// Moves the clock forward, and has the oracle judge what time alone did.

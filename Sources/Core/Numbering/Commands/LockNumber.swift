@@ -110,6 +110,10 @@ extension CommandContext {
         version: UInt64,
         change: (NumberLocks) -> NumberLocks
     ) -> Decision<NumberRecord> {
+        // The number's state would otherwise be given as the reason.
+        if locks.contains(.legalHold), caller.role != .systemAdministrator {
+            return .refuse(.denied(.otherLock(.legalHold)))
+        }
         let digest = digest(of: operation, locks)
         return decide(operation, digest: digest, current: current, version: version) { (current, _) throws(Refusal) in
             guard !locks.isEmpty else {

@@ -13,12 +13,14 @@ package struct RouteImpact: Hashable, Codable, Sendable {
         self = RouteImpact(changed: changed + other.changed, lost: lost + other.lost, isExact: isExact && other.isExact)
     }
 
+    package static func numbers(_ count: Int) -> String { "\(count) number\(count == 1 ? "" : "s") in service" }
+
     /// What to tell a user before the change. There are no sentences if it affects no calls.
     package var sentences: [String] {
-        func numbers(_ count: Int) -> String { "\(count) number\(count == 1 ? "" : "s") in service" }
-        return [
-            lost == 0 ? nil : "\(numbers(lost)) will have no route, so \(lost == 1 ? "its" : "their") calls will fail.",
-            changed == 0 ? nil : "\(numbers(changed)) will get another route.",
+        [
+            lost == 0
+                ? nil : "\(Self.numbers(lost)) will have no route, so \(lost == 1 ? "its" : "their") calls will fail.",
+            changed == 0 ? nil : "\(Self.numbers(changed)) will get another route.",
             isExact ? nil : "There are too many numbers to check them all, so more routes may change.",
         ].compactMap(\.self)
     }

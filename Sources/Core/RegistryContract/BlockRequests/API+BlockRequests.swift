@@ -14,6 +14,7 @@ extension API {
         public let purpose = Member("purpose", .text)
         public let block = Member("block", nullable: .block, "The block that was granted.")
         public let reason = Member("reason", nullable: .text, "Why the request was denied.")
+        public let warnings = Member.warnings
         public let createdAt = Member("createdAt", .time)
         public let updatedAt = Member("updatedAt", .time)
         public let version = Member("version", .version)

@@ -6,7 +6,9 @@ extension API {
     public struct Warning: ResponseBody {
         public static let shape = Shape(Self())
         public let code = Member(
-            "code", .text, "`no-route`, `losing-carriers-values`, `port-needs-customer` or `shared-lrn`.")
+            "code", .text,
+            "`no-route`, `route-required`, `losing-carriers-values`, `port-needs-customer`, `shared-lrn` or `hold-overridden`."
+        )
         public let detail = Member("detail", .text)
     }
 

@@ -53,5 +53,6 @@ extension API {
         public let otherRecords = Member(
             "otherRecords", .count, "The number of other records from which the account's email address was erased."
         )
+        public let warnings = Member.warnings
     }
 }

@@ -89,7 +89,8 @@ extension API {
             "warnings", optional: .list(.text), "In a number import, the ignored columns that may be the status."
         )
         public let problems = Member("problems", .list(.object(ImportProblem.self)))
-        public let routes = Member("routes", optional: .object(RouteCounts.self), "Only in a dry run.")
+        public let routes = Member(
+            "routes", optional: .object(RouteCounts.self), "In a dry run, and for blocks that could change routes.")
     }
 
     /// What a row would change in a number that the carrier already holds.

@@ -84,7 +84,12 @@ struct BlockRequestController: Controller {
             RateCenter($0)
         }
         let answer = await blockRequests.grant(try Self.id(call), body.block, rateCenter: center, try call.command())
-        return try Reply(answer, to: call, model)
+        let unrouted = try answer.get(call.requestID).unrouted
+        return try Reply(answer.map(\.request), to: call) { entry in
+            var granted = model(entry)
+            granted.warnings = PortWarning.stranded(unrouted).map { [$0.model] }
+            return granted
+        }
     }
 
     private func refuse(

@@ -81,9 +81,7 @@ struct BlockController: Controller {
         var changed = model(grant.block)
         changed.contaminated = grant.contaminated
         changed.isContaminatedTruncated = grant.isTruncated
-        changed.warnings = RouteImpact(lost: grant.unrouted).sentences.first.map {
-            [Model(code: "no-route", $0 + " Their carrier needs a default LRN.")]
-        }
+        changed.warnings = PortWarning.stranded(grant.unrouted).map { [$0.model] }
         return Reply(changed, version: grant.block.version, isReplay: answer.isReplay)
     }
 

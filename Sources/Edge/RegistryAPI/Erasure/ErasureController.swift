@@ -32,6 +32,9 @@ struct ErasureController: Controller {
                 $0.remainingVersions = report.remainingVersions
                 $0.accounts = report.accounts
                 $0.otherRecords = report.otherRecords
+                if report.isOnHold {
+                    $0.warnings = [Model(code: "hold-overridden", "This erasure overrides a legal hold.")]
+                }
             }
         }
     }

@@ -48,11 +48,8 @@ struct ImportController: Controller {
                 plan: plan
             )
             let rows = ImportedRows(table)
-            let (answer, impact) = await callRoutes.surveying(if: isDryRun, for: command.caller) {
-                await write(rows.entries)
-            }
-            var report = try answer.get(command.id)
-            report.routes = impact
+            var report = try await write(rows.entries).get(command.id)
+            if isDryRun { report.routes = report.routes ?? RouteImpact() }
             if !isDryRun { note(.blocks, report, unread: rows.problems.count, command) }
             return try Reply(
                 report,

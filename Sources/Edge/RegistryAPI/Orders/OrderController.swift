@@ -34,13 +34,9 @@ struct OrderController: Controller {
         guard !order.isAllOrNothing || unread.isEmpty else { throw unread[0].problem }
         do throws(OrderError) {
             let isSurveyed = order.isDryRun && order.operation != .allocate && ChangePreview.current == nil
-            let (placed, impact) = await callRoutes.surveying(if: isSurveyed, for: command.caller) {
-                () -> Result<OrderReport, OrderError> in
-                do throws(OrderError) { return .success(try await orders.place(order, command)) } catch {
-                    return .failure(error)
-                }
+            let (report, impact) = try await callRoutes.surveying(if: isSurveyed, for: command.caller) {
+                () async throws(OrderError) in try await orders.place(order, command)
             }
-            let report = try placed.get()
             try Self.check(report)
             orders.noteLater { [order] in await $0.note(order, report, command) }
             return reply(report, order, impact, unread: unread, command)

@@ -48,6 +48,7 @@ struct PortController: Controller {
                 callRoutes.unrouted([number], portedTo: gaining, with: .none),
                 at: "carrier \(gaining)"
             ).map { [$0.model] }
+            if ports.policy.requiresRoute { $0.warnings?.append(PortWarning.routeRequired.model) }
         }
     }
 

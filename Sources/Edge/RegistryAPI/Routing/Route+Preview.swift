@@ -24,15 +24,7 @@ extension Route {
     /// Handles a request, and responds with its losses. This route must be the dry-run version.
     func preview(_ call: APIRequest, _ routes: Routes) async throws(Problem) -> Response {
         let preview = ChangePreview(for: try call.identifiedCaller())
-        let problem = await preview.observing { () async -> Problem? in
-            do throws(Problem) {
-                _ = try await handle(call)
-                return nil
-            } catch {
-                return error
-            }
-        }
-        if let problem { throw problem }
+        _ = try await preview.observing { () async throws(Problem) in try await handle(call) }
         let entries = preview.entries.filter { !$0.losses.isEmpty }
         let impact = await routes.impact(of: preview)
         let reply = Reply<API.Preview> {

@@ -12,6 +12,9 @@ extension Problem: CustomStringConvertible {
         case "block-held": "In a block held by " + (holder ?? "another carrier")
         case "rule": "Violates rule \(rule ?? "of the numbering plan")" + (detail.map { ": \($0)" } ?? "")
         case "version-mismatch": "The record was changed by another request" + (detail.map { ": \($0)" } ?? "")
+        // A file can name hundreds of customers.
+        case "field" where members["field"] == "customer":
+            (members["value"]?.string.map { "'\($0)': " } ?? "") + (detail ?? title)
         case "field", "unknown-field": detail ?? title
         case "no-quorum" where members["isRemoved"] != nil: "This node was removed from the cluster; use another node"
         case "no-quorum": "This node can't reach a quorum; nothing was written"

@@ -12,7 +12,7 @@ package struct BlockImport: ImportFormat {
     package let plan: BlockPlan
     /// CO codes whose rows in the file contradict each other, so that none of those rows can be trusted.
     package let contested: ContestedCodes
-    /// In a preview, the blocks to compare the rows with instead of sending them.
+    /// In a preview, the blocks to compare the rows with.
     private var held: HeldBlocks?
 
     package init(client: RegistryClient, addsOCNs: Bool, plan: BlockPlan, contested: ContestedCodes = ContestedCodes())
@@ -42,22 +42,17 @@ package struct BlockImport: ImportFormat {
     /// Sends the rows, except those whose block can't be granted. A node would reject such a row but would still create
     /// its carrier.
     package func send(_ rows: [BlockList.Entry], requestID: RequestID, node: Int) async throws -> SentRows {
-        var outcomes = rows.map { problem($0).map { RowOutcome.rejected($0) } }
-        let places = outcomes.indices.filter { outcomes[$0] == nil }
-        guard !places.isEmpty else { return SentRows(outcomes.compactMap(\.self)) }
-        if let held {
-            var sent = SentRows(outcomes.map { $0 ?? .written })
-            for place in places {
-                guard let overwrite = try await held.overwrite(by: rows[place]) else { continue }
-                sent.overwrites.append(overwrite)
-                sent.cleared += overwrite.changes.count { $0.new == nil }
-            }
-            try await sent.countRoutes { try await post(places.map { rows[$0] }, id: nil, node: node) }
-            return sent
+        var sent = SentRows(rows.map { problem($0).map(RowOutcome.rejected) ?? .notTried })
+        let written = try await sent.complete(isPreview: held != nil) {
+            try await post($0.map { rows[$0] }, id: held == nil ? requestID : nil, node: node)
         }
-        let sent = try await post(places.map { rows[$0] }, id: requestID, node: node)
-        for (place, answer) in zip(places, sent.outcomes) { outcomes[place] = answer }
-        return SentRows(outcomes.compactMap(\.self))
+        guard let held else { return sent }
+        for place in written {
+            guard let overwrite = try await held.overwrite(by: rows[place]) else { continue }
+            sent.overwrites.append(overwrite)
+            sent.cleared += overwrite.changes.count { $0.new == nil }
+        }
+        return sent
     }
 
     /// Without an `id`, this is a dry run.

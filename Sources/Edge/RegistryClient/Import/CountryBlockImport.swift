@@ -11,7 +11,7 @@ package struct CountryBlockImport: ImportFormat {
     private let plan: NumberingPlan
     private let addsOCNs: Bool
     private let survey: CountryBlockSurvey
-    /// In a preview, the blocks to compare the rows with instead of sending them.
+    /// In a preview, the blocks to compare the rows with.
     private var stored: Task<StoredBlocks, any Error>?
 
     package init(client: RegistryClient, plan: NumberingPlan, addsOCNs: Bool, survey: CountryBlockSurvey) {
@@ -30,20 +30,14 @@ package struct CountryBlockImport: ImportFormat {
     }
 
     package func send(_ rows: [ListedBlock], requestID: RequestID, node: Int) async throws -> SentRows {
-        var outcomes = rows.map { survey.problem($0).map(RowOutcome.rejected) ?? .notTried }
-        let places = outcomes.indices.filter { outcomes[$0] == .notTried }
-        guard !places.isEmpty else { return SentRows(outcomes) }
-        if let stored = try await stored?.value {
-            for place in places { outcomes[place] = .written }
-            var sent = SentRows(outcomes)
-            sent.overwrites = places.compactMap { stored.overwrite(by: rows[$0]) }
-            try await sent.countRoutes { try await post(places.map { rows[$0] }, id: nil, node: node) }
-            return sent
+        var sent = SentRows(rows.map { survey.problem($0).map(RowOutcome.rejected) ?? .notTried })
+        let written = try await sent.complete(isPreview: stored != nil) {
+            try await post($0.map { rows[$0] }, id: stored == nil ? requestID : nil, node: node)
         }
-
-        let sent = try await post(places.map { rows[$0] }, id: requestID, node: node)
-        for (place, outcome) in zip(places, sent.outcomes) { outcomes[place] = outcome }
-        return SentRows(outcomes)
+        if let stored = try await stored?.value {
+            sent.overwrites = written.compactMap { stored.overwrite(by: rows[$0]) }
+        }
+        return sent
     }
 
     /// Without an `id`, this is a dry run.

@@ -46,7 +46,7 @@ package struct ImportSummary: Hashable, Codable, Sendable {
     package private(set) var overwrites: [RowOverwrite]?
     /// How many stored values were cleared, or `nil` if none were.
     package private(set) var cleared: Int?
-    /// What a dry run found that the rows do to calls, or `nil` if nothing.
+    /// What the rows do to calls, or `nil` if nothing.
     package private(set) var routes: RouteImpact?
 
     package init() {}

@@ -32,12 +32,20 @@ package struct RowOverwrite: Hashable, Codable, Sendable {
 }
 
 extension SentRows {
-    /// Takes the rerouted numbers from a node's dry run of blocks, which an earlier release refuses.
-    mutating func countRoutes(_ dryRun: () async throws -> SentRows) async throws {
-        do {
-            routes = try await dryRun().routes
-        } catch {
-            guard (error as? ClientError)?.problem?.field == "dryRun" else { throw error }
+    /// Sends the rows of blocks that have no outcome yet, and returns the places of those that were written. A preview counts
+    /// every accepted row as written.
+    mutating func complete(isPreview: Bool, _ send: ([Int]) async throws -> SentRows) async throws -> [Int] {
+        let places = outcomes.indices.filter { outcomes[$0] == .notTried }
+        guard !places.isEmpty else { return [] }
+        var sent = SentRows(places.map { _ in .written })
+        do { sent = try await send(places) } catch {
+            // An earlier release has no dry run for blocks.
+            guard isPreview, (error as? ClientError)?.problem?.field == "dryRun" else { throw error }
         }
+        routes = sent.routes
+        for (place, outcome) in zip(places, sent.outcomes) {
+            outcomes[place] = isPreview && outcome == .unchanged ? .written : outcome
+        }
+        return places.filter { outcomes[$0] == .written }
     }
 }

@@ -1,7 +1,7 @@
 import Numbering
 import RegistryContract
 
-/// The warnings about ports, which the API and the console word alike.
+/// The warnings about ported numbers, which the API and the console word alike.
 package struct PortWarning: Sendable {
     private let code: String
     package let detail: String
@@ -17,6 +17,21 @@ package struct PortWarning: Sendable {
             detail:
                 "Calls to \(which) have no route after the port. They fail until \(carrier) gives \(them) an LRN or a SIP address, or sets a default LRN for +\(first.callingCode)."
         )
+    }
+
+    package static let routeRequired = Self(
+        code: "route-required",
+        detail: "This registry refuses a port without a route."
+    )
+
+    /// For numbers whose block has changed hands. Returns `nil` if there are none.
+    package static func stranded(_ count: Int) -> Self? {
+        RouteImpact(lost: count).sentences.first.map {
+            Self(
+                code: "no-route",
+                detail: $0 + " The block's former holder, or whichever carrier has the numbers, must set an LRN."
+            )
+        }
     }
 
     /// Returns `nil` if there are no fields.

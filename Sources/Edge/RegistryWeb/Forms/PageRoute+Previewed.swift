@@ -19,9 +19,9 @@ extension PageRoute {
         "/ocns/{ocn}/identity-provider", "/ocns/{ocn}/identity-provider/remove",
     ]
 
-    /// The forms that revive or reroute a port. They ask first only if a number would be left without a route.
+    /// The forms that ask first only if a number would be left without a route.
     package static let rerouting: Set<String> = [
         "/numbers/{number}/port/restore", "/numbers/{number}/port/resubmit", "/numbers/{number}/port/routing",
-        "/port-orders/{id}/routing",
+        "/port-orders/{id}/routing", "/blocks", "/block-requests/{id}/grant",
     ]
 }

@@ -68,7 +68,9 @@ enum HistoryModel {
             model["operation"] = "Password change requested or attempted"
         }
         if isOwn, provenance.operation == .releaseNumber { model["operation"] = "Reservation or aging period ended" }
-        if let source = provenance.source { model["source"] = source }
+        if let source = provenance.source {
+            model["source"] = [.unlockNumber, .eraseData].contains(provenance.operation) ? source : "from " + source
+        }
         return model
     }
 

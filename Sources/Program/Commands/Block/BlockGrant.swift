@@ -47,7 +47,7 @@ struct BlockGrant: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await options.client.run(change: options.dryRun.apply) { client in
+        try await options.run { client in
             guard let ocn else {
                 let record = try await client.v1.blockRequests.grant(answered ?? "", id: options.request.id) {
                     $0[text: \.block] = block
@@ -55,7 +55,7 @@ struct BlockGrant: AsyncParsableCommand {
                 }
                 return RecordPrinter("id", columns: BlockRequestCommand.columns, options.output).show(record)
             }
-            let record = try await client.v1.blocks.grant(version: options.ifVersion, id: options.request.id) {
+            let record = try await options.send(client.v1.blocks.grant, ()) {
                 $0[text: \.block] = block
                 $0[text: \.ocn] = ocn
             }

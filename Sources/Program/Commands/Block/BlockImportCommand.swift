@@ -20,8 +20,7 @@ struct BlockImportCommand: AsyncParsableCommand {
 
             A blank cell keeps the block's stored value, but a block that changes holders loses its LRN. On a terminal, \
             the command first shows the holders and values that it would overwrite, and asks for confirmation. \
-            --dry-run shows those too, and the rows that can't be read. Only a real import checks the holders, \
-            and overlaps with existing blocks.
+            --dry-run shows those too, and the rows that would be rejected.
 
             \(ImportRun.files)
 

@@ -162,7 +162,8 @@ struct ImportRun: Sendable {
 
     private func finish(_ report: ImportReport, of format: some ImportFormat, elapsed: Duration) throws {
         for warning in report.warnings { Terminal.complain(warning) }
-        if !options.quiet || report.end != .complete || report.summary.isFutile {
+        if !options.quiet || report.end != .complete || report.summary.isFutile || report.summary.routes?.lost ?? 0 > 0
+        {
             print(report.summary, of: format)
             if report.summary.rows == 0 { Terminal.say("The file has no rows after the header.") }
             if report.lacksStatus { Terminal.say("The file has no status column, so every number counts as assigned.") }

@@ -92,6 +92,10 @@ struct NumberAllocate: AsyncParsableCommand {
             $0[json: \.fields] = values
             $0.allOrNothing = allOrNothing
         }
-        try await OrderFollower(client: client, output: output).show(response, wanted: quantity ?? numbers.count)
+        try await OrderFollower(client: client, output: output).show(
+            response,
+            wanted: quantity ?? numbers.count,
+            isSearch: quantity != nil
+        )
     }
 }

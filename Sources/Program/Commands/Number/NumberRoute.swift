@@ -12,7 +12,8 @@ struct NumberRoute: AsyncParsableCommand {
             own LRN takes precedence over its block's LRN, which takes precedence over the carrier's default LRN. If \
             the registry does not list a number as in use, the `ocn` field is empty and calls are routed by the \
             number's thousands-block or CO code. The `lrn` field shows the LRN to route calls to, whether or not the \
-            number is in use. If the `routedBy` field is empty, calls to the number have no route.
+            number is in use. A ported number without an `lrn` has no route, unless it has a SIP address. \
+            `e164 number list --no-route` lists your numbers that have neither.
 
             Examples:
               e164 number route +12125550123

@@ -17,7 +17,9 @@ struct OrderPrinter {
                 StandardOutput.write(line: result.number)
             }
         } else {
-            let rows = results.map {
+            // In a long table, the skipped numbers would hide the ones that stopped the order.
+            let isLong = options.format == .table && results.count > 20
+            let rows = results.filter { !isLong || $0.outcome != .skipped }.map {
                 [$0.number, $0[text: \.outcome] ?? "", $0.code == nil ? "" : "\(Problem(item: $0.json))"]
             }
             PrintedRows(columns: ["number", "outcome", "reason"], rows: rows).write(

@@ -94,7 +94,15 @@ package struct ClientOptions: ParsableArguments, Sendable {
     }
 
     private func source(_ environment: [String: String]) throws -> Source {
-        if !nodes.isEmpty { return Source(nodes: nodes) }
+        if !nodes.isEmpty {
+            guard carrier != nil else { return Source(nodes: nodes) }
+            guard let own = try? source(demo: demo ?? DemoFile.defaultDirectory, isNamed: true),
+                nodes.allSatisfy(own.nodes.contains)
+            else {
+                return Source(nodes: nodes, notice: "Ignoring --as, because no demo has these nodes and this carrier.")
+            }
+            return Source(nodes: nodes, key: own.key)
+        }
         if let demo { return try source(demo: demo, isNamed: true) }
         if carrier == nil, let list = environment["E164_NODES"], !list.isEmpty {
             return Source(nodes: list.split(separator: ",").map { String($0.filter { $0 != " " }) })

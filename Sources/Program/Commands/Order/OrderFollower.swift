@@ -10,9 +10,9 @@ struct OrderFollower {
 
     /// Prints the results of an order that was processed immediately, or follows its job. `wanted` is how many numbers
     /// were ordered, and defaults to the count of results.
-    func show(_ response: Model<API.OrderResponse>, wanted: Int?) async throws {
+    func show(_ response: Model<API.OrderResponse>, wanted: Int?, isSearch: Bool) async throws {
         if let report = response.report {
-            try OrderPrinter(options: output).show(report, wanted: wanted, isSearch: true)
+            try OrderPrinter(options: output).show(report, wanted: wanted, isSearch: isSearch)
         }
         if let job = response.job { try await follow(job.id) }
     }
@@ -44,6 +44,8 @@ struct OrderFollower {
 
     private func end(_ job: Model<API.OrderJob>) throws {
         print(job)
+        if job.state == .notDone { Terminal.say("No number was changed.") }
+        if !output.quiet { Terminal.say("To see each number's result, run: e164 order show \(job.id) --results") }
         // A dry run ends in the state `not-done`. A failed all-or-nothing order ends in the same state, but has
         // rejected numbers.
         guard [.done, .notDone].contains(job.state), job.counts.rejected == 0 else { throw ExitStatus.refused.code }
@@ -56,6 +58,6 @@ struct OrderFollower {
         job[json: \.next] = nil
         let columns = ["id", "state", "position", "total", "counts", "node", "createdAt", "updatedAt"]
         RecordPrinter("id", columns: columns, output).show(job)
-        if let problem = job.problem { Terminal.say(problem) }
+        if output.quiet, let problem = job.problem { Terminal.say(problem) }
     }
 }

@@ -86,6 +86,17 @@ struct OrderPlace: AsyncParsableCommand {
             throw ValidationError("--range requires --count, unless it is a range such as 2125550100-0199.")
         }
         if range != nil || (count ?? consecutive) == nil { try search.requireNoCountry() }
+        // Ignoring a filter would change more numbers than the user has selected.
+        var unused = search.filters
+        (unused[text: \.areaCode], unused[text: \.block]) = (nil, range == nil ? nil : search.block)
+        guard operation == "allocate" || unused == Model() else {
+            throw ValidationError(
+                """
+                Of the search options, only --area-code and --block can select numbers to \(operation), and not \
+                together with --range. To select by digits, use --text.
+                """
+            )
+        }
         guard file == nil || (range == nil && count == nil && !isByFilters && search.block == nil) else {
             throw ValidationError("--file can't be combined with other ways to select numbers.")
         }
@@ -113,7 +124,11 @@ struct OrderPlace: AsyncParsableCommand {
             if let listed { return try await placeList(listed, client) }
             let order = try order()
             let response = try await client.v1.orders.place(id: request.id) { $0 = order }
-            try await OrderFollower(client: client, output: output).show(response, wanted: count ?? consecutive)
+            try await OrderFollower(client: client, output: output).show(
+                response,
+                wanted: count ?? consecutive,
+                isSearch: range == nil
+            )
         }
     }
 

@@ -29,17 +29,22 @@ struct PortCheck: AsyncParsableCommand {
     }
 
     /// Checks a number and prints the result. Exits with status 1 if the number is not portable.
+    /// `hasRoute` is `nil` unless the check is the dry run of a request.
     static func run(
         _ client: RegistryClient,
         _ number: String,
         ocn: String?,
-        hasRoute: Bool = false,
+        hasRoute: Bool? = nil,
         _ output: OutputOptions
     ) async throws {
         var answer = try await client.v1.ports.check(number) { $0[text: \.ocn] = ocn }
-        if hasRoute { answer.warnings = nil }
+        if hasRoute == true { answer.warnings = nil }
+        if hasRoute == false, answer.warnings?.contains(where: { $0.code == "route-required" }) == true {
+            answer.isEligible = false
+        }
         if output.format == .table { answer[text: \.obstacles] = PortOrderPrinter.text(answer.obstacles) }
         RecordPrinter("number", columns: ["number", "isEligible", "obstacles"], output).show(answer)
+
         if !answer.isEligible { throw ExitStatus.refused.code }
     }
 }

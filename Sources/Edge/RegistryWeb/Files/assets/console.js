@@ -230,7 +230,7 @@ const prepareQuestions = root => {
       if (!confirm && !losses.length) { submit(); return; }
       const verb = (!confirm && submitter?.textContent.trim()) || confirmTitle || "Continue";
       const dialog = element("dialog", { "aria-labelledby": "dialog-title" });
-      const cancel = element("button", { type: "button", class: "btn btn-outline" }, verb.startsWith("Cancel") ? "Go back" : "Cancel");
+      const cancel = element("button", { type: "button", class: "btn btn-outline" }, /cancel/i.test(verb) ? "Go back" : "Cancel");
       const go = element("button", { type: "button", class: "btn btn-accent" }, verb);
       dialog.append(element("h2", { id: "dialog-title" }, verb + "?"));
       if (confirm) dialog.append(element("p", {}, confirm));

@@ -41,8 +41,10 @@ public final class ChangePreview: Sendable {
     }
 
     /// Runs code, and notes the decisions of the commands that it runs.
-    public func observing<Value>(_ body: () async throws -> Value) async rethrows -> Value {
-        try await Self.$current.withValue(self) { try await body() }
+    public func observing<Value, Failure>(_ body: () async throws(Failure) -> Value) async throws(Failure) -> Value {
+        try await Self.$current.withValue(self) { () async -> Result<Value, Failure> in
+            do throws(Failure) { return .success(try await body()) } catch { return .failure(error) }
+        }.get()
     }
 
     /// Forgets the decisions so far, because they were tried for a change that is then refused as a whole.

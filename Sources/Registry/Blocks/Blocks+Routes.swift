@@ -1,0 +1,29 @@
+import Numbering
+
+/// Guards the numbers that have no LRN to keep when their block changes hands. Their digits then lead to the new holder.
+extension Blocks {
+    /// Tries changes, and returns them with what they do to calls. If the policy requires routes, a change that would take
+    /// one away comes back as a refusal.
+    func guardingRoutes(_ commands: [Command<BlockRecord>], _ caller: Caller) async throws(RequestFailure) -> (
+        commands: [Command<BlockRecord>], impact: RouteImpact
+    ) {
+        let preview = ChangePreview(for: caller)
+        for answer in await preview.observing({ await records.dryRun(commands) }) where answer.refusal == nil {
+            try answer.value()
+        }
+        let impact = await routes.impact(of: preview)
+        guard records.tables.policy.porting.requiresRoute, impact.lost > 0 || !impact.isExact && commands.count > 1
+        else { return (commands, impact) }
+        guard commands.count > 1 else {
+            let rule =
+                "has \(RouteImpact.numbers(impact.lost)) that would be left without a route; give the block or the carrier an LRN first"
+            return ([commands[0].refusing { _, _ in .notYet("block", rule) }], RouteImpact())
+        }
+        // Halving finds the few rows of a long list that are to blame.
+        let half = commands.count / 2
+        var first = try await guardingRoutes(Array(commands[..<half]), caller)
+        let second = try await guardingRoutes(Array(commands[half...]), caller)
+        first.impact.add(second.impact)
+        return (first.commands + second.commands, first.impact)
+    }
+}
