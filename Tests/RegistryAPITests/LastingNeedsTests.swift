@@ -275,4 +275,25 @@ struct LastingNeedsTests {
         }
         #expect(try await api.must(.get, path + "/history", as: root).text.contains("legal hold overridden"))
     }
+
+    @Test("The retry of a rejection leaves the number's next port alone", arguments: [false, true], [false, true])
+    func retriedAnswer(wasOrder: Bool, isOrder: Bool) async throws {
+        for (inOrder, rival) in [(wasOrder, telnyx), (isOrder, third)] {
+            try await api.must(
+                .post,
+                inOrder ? "/v1/port-orders" : path + "/port",
+                as: rival,
+                inOrder ? #"{"numbers": ["+12127360001"], \#(due)}"# : "{}"
+            )
+            let reply = try await api.ask(
+                .post,
+                path + "/port/reject",
+                as: verizon,
+                #"{"cause": "not-authorised"}"#,
+                key: "k"
+            )
+            #expect(reply.status == 200 && !reply.text.contains(#""gaining":"6529""#), "\(reply.text)")
+        }
+        #expect(try await api.must(.get, path + "/port", as: verizon)["state"] == "pending")
+    }
 }

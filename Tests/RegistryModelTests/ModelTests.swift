@@ -43,7 +43,7 @@ struct ModelTests {
     @Test("A number in service keeps its route, customer and state until somebody asks to change them")
     func numbersInService() async throws {
         var violations: [Rule: Violation] = [:]
-        for seed in Array(Budget.seeds(brief: 2, deep: 40)) + Self.onceFailed([1001, 1292, 2002]) {
+        for seed in Array(Budget.seeds(brief: 2, deep: 40)) + Self.onceFailed([1001, 1292, 2002, 4115, 4129]) {
             let world = try await World(seed: seed)
             try await world.run(World.serviceActions, steps: 200)
             violations.merge(world.violations) { first, _ in first }

@@ -113,11 +113,10 @@ public final class BlockRequests: Sendable {
                 )
             }
             let news = "You were granted block \(block.written)."
-            if case .repeated = answer.decide(current: entry.record, version: entry.version) {
-                return await end(id, answer, news).map { ($0, 0) }
-            }
-            if let refusal = answer.refusal(by: entry.record) ?? answer.context.mismatch(with: entry.version) {
-                return .rejected(refusal)
+            switch answer.decide(current: entry.record, version: entry.version) {
+            case .repeated: return await end(id, answer, news).map { ($0, 0) }
+            case .refuse(let refusal): return .rejected(refusal)
+            case .write: break
             }
             // If the request is resolved by someone else from here on, the block stays granted and the caller gets a
             // refusal. An administrator can then reclaim the block.

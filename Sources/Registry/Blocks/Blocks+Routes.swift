@@ -1,3 +1,4 @@
+import Replication
 import Numbering
 
 /// Guards the numbers that have no LRN to keep when their block changes hands. Their digits then lead to the new holder.
@@ -8,8 +9,12 @@ extension Blocks {
         commands: [Command<BlockRecord>], impact: RouteImpact
     ) {
         let preview = ChangePreview(for: caller)
-        for answer in await preview.observing({ await records.dryRun(commands) }) where answer.refusal == nil {
-            try answer.value()
+        for answer in await preview.observing({ await records.dryRun(commands) }) {
+            switch answer {
+            case .done, .rejected, .unreadable: break
+            case .unavailable(let reason): throw .unavailable(reason)
+            case .unknown: throw .unavailable(.noQuorum)
+            }
         }
         let impact = await routes.impact(of: preview)
         guard records.tables.policy.porting.requiresRoute, impact.lost > 0 || !impact.isExact && commands.count > 1

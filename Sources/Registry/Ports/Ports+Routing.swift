@@ -12,21 +12,20 @@ extension Ports {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         await records.deciding(about: number) {
-            let entry = try await numbers.held(number).value()
-            if let order = entry.record.boundOrder {
-                return await throughOrder(number, request) {
+            let record = try await numbers.held(number).value().record
+            return await step(on: number, in: record.boundOrder, request) { order in
+                await throughOrder(number, request) {
                     await self.setRouting(ofOrder: order, .init(numbers: [number: changes]), $0)
                 }
+            } alone: {
+                await .of {
+                    let gaining = record.port?.gaining
+                    let changes = try await prepared(changes, of: number, to: gaining, request)
+                    let set = SetPortRouting.OfNumber(context: records.context(request), changes: changes)
+                    let unrouted = await refusal(ofRouting: changes, after: record.port, of: number, to: gaining)
+                    return await records.run(RegisterKeys.key(number), unless: unrouted, set.decide)
+                }
             }
-            let changes = try await prepared(changes, of: number, to: entry.record.port?.gaining, request)
-            let set = SetPortRouting.OfNumber(context: records.context(request), changes: changes)
-            let unrouted = await refusal(
-                ofRouting: changes,
-                after: entry.record.port,
-                of: number,
-                to: entry.record.port?.gaining
-            )
-            return await records.run(RegisterKeys.key(number), unless: unrouted, set.decide)
         }
     }
 

@@ -193,10 +193,23 @@ public final class Ports: Sendable {
         }
         // The local record only chooses where to try first. An order refuses a number that has left it, and a number's
         // record refuses the step if the number is in an order.
-        if let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder {
-            return await move(of: number, step, in: order, remarks: remarks, request)
+        let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder
+        return await self.step(on: number, in: order, request) {
+            await move(of: number, step, in: $0, remarks: remarks, request)
+        } alone: {
+            await move(single: number, step, details: details, routing: routing, remarks: remarks, request)
         }
-        let answer: Answer<Versioned<NumberRecord>> = await records.deciding(about: number) {
+    }
+
+    private func move(
+        single number: TelephoneNumber,
+        _ step: MovePort.Step,
+        details: PortDetails?,
+        routing: PortRouting.Changes,
+        remarks: String?,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<NumberRecord>> {
+        await records.deciding(about: number) {
             let closed: NumberPort? =
                 switch step {
                 case .restore, .resubmit: try await records.read(RegisterKeys.key(number), as: NumberRecord.self)?.port
@@ -218,8 +231,6 @@ public final class Ports: Sendable {
                 return move.decide(current: current, version: version)
             }
         }
-        guard case .rejected(.portOrdered(let order)) = answer else { return answer }
-        return await move(of: number, step, in: order, remarks: remarks, request)
     }
 
     /// Returns the reason a port action would be refused according to the local record, if any. The check applies the

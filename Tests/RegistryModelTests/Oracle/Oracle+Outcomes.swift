@@ -46,9 +46,11 @@ extension Oracle {
     private func checkRetry(_ exchange: Exchange) {
         let request = exchange.request
         guard let key = request.idempotencyKey, exchange.tookEffect else { return }
+        // Only a carrier's callers share their keys.
+        let namespace = if case .carrier = exchange.party { "" } else { exchange.client.name }
         let attempt = Attempt(
             party: exchange.party,
-            idempotencyKey: key,
+            idempotencyKey: namespace + key,
             route: request.route,
             arguments: request.arguments,
             payload: request.payload

@@ -51,8 +51,7 @@ public struct AnswerBlockRequest: Sendable {
         return .write(record)
     }
 
-    /// Returns the reason that the block request cannot be resolved as specified, if any. Call this method before
-    /// granting a block.
+    /// Returns the reason that the block request cannot be resolved as specified, if any.
     public func refusal(by current: BlockRequestRecord) -> Refusal? {
         if let denial = context.denial(of: operation, resource: .init(ocn: current.ocn)) {
             return denial

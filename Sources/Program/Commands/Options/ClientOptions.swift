@@ -66,7 +66,8 @@ package struct ClientOptions: ParsableArguments, Sendable {
     private func configuration(_ source: Source, _ environment: [String: String]) throws -> ClientConfiguration {
         var configuration = ClientConfiguration(nodes: try source.nodes.map(ClientOptions.address))
         // The environment's API key is meant for the environment's nodes, not for a demo that an option names.
-        let isForOtherNodes = nodes.isEmpty && (demo ?? carrier) != nil && environment["E164_NODES"]?.isEmpty == false
+        let isForOtherNodes =
+            source.key != nil && (demo ?? carrier) != nil && environment["E164_NODES"]?.isEmpty == false
         if let key = apiKey ?? (isForOtherNodes ? nil : environment["E164_API_KEY"]) ?? source.key {
             guard let key = APIKey(ForeignText.trimmed(key)) else {
                 throw UsageProblem("The API key contains invalid characters.")

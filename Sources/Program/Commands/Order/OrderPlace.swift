@@ -88,12 +88,15 @@ struct OrderPlace: AsyncParsableCommand {
         if range != nil || (count ?? consecutive) == nil { try search.requireNoCountry() }
         // Ignoring a filter would change more numbers than the user has selected.
         var unused = search.filters
-        (unused[text: \.areaCode], unused[text: \.block]) = (nil, range == nil ? nil : search.block)
-        guard operation == "allocate" || unused == Model() else {
+        (unused[text: \.areaCode], unused[text: \.block]) = (
+            nil, range == nil || operation == "allocate" ? nil : search.block
+        )
+        let isSearch = operation == "allocate" && range == nil && (count ?? consecutive) != nil
+        guard isSearch || unused == Model() else {
             throw ValidationError(
                 """
-                Of the search options, only --area-code and --block can select numbers to \(operation), and not \
-                together with --range. To select by digits, use --text.
+                These search options apply only to `allocate` with --count or --consecutive, and without --range. \
+                To select held numbers by their digits, use --text.
                 """
             )
         }

@@ -1,0 +1,50 @@
+import Numbering
+import Paxos
+import Wire
+
+/// A step of a number's port is stored in the number or in its order. By the time of a retry, the number can be in another
+/// port, which must not take the step too.
+extension Ports {
+    /// Takes a step in the record that remembers it, or else where the port is decided. `bound` is the number's order.
+    func step(
+        on number: TelephoneNumber,
+        in bound: Identifier?,
+        _ request: RegistryRequest,
+        inOrder: (Identifier) async -> Answer<Versioned<NumberRecord>>,
+        alone: () async -> Answer<Versioned<NumberRecord>>
+    ) async -> Answer<Versioned<NumberRecord>> {
+        for (order, last) in await orders(of: number, remembering: request) where order != bound {
+            let answer = await inOrder(order)
+            // A refusal means that the ID was used for something else. The number's next port is none of the caller's business.
+            if answer.refusal == nil { return answer.map { $0.record.port?.order == order ? $0 : last } }
+        }
+        if let bound, !numbers.customers.isRetry(request, on: number) { return await inOrder(bound) }
+        let answer = await alone()
+        switch (answer.refusal, bound) {
+        case (.portOrdered(let order)?, _), (.requestIDReused?, let order?): return await inOrder(order)
+        default: return answer
+        }
+    }
+
+    /// Returns the orders that remember a request, each with the number's last version in it.
+    ///
+    /// Reads the local replica, so a node that has missed the first attempt still treats the retry as a new request.
+    private func orders(of number: TelephoneNumber, remembering request: RegistryRequest) async -> [Identifier:
+        Versioned<NumberRecord>]
+    {
+        let (key, earliest) = (RegisterKeys.key(number), records.now.adding(milliseconds: -RequestRing.retention))
+        guard let entry = records.local(key, as: NumberRecord.self), entry.record.updatedAt > earliest else {
+            return [:]
+        }
+        let first = entry.version - min(entry.version - 1, UInt64(RequestRing.maximumCount))
+        var orders: [Identifier: Versioned<NumberRecord>] = [:]
+        for version in await records.registers.history(key, first...entry.version) {
+            guard let record = NumberRecord(content: version.content), let id = record.port?.order else { continue }
+            orders[id] = Versioned(record, version: version.number)
+        }
+        return orders.filter { id, _ in
+            let requests = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record.requests
+            return requests?.entry(for: request.id, of: Requester(request.caller))?.time ?? .epoch > earliest
+        }
+    }
+}
