@@ -53,7 +53,7 @@ extension Messages {
         includingLines: Bool
     ) async -> [OrderListener] {
         await listeners(to: numbers, id: order.id, includingLines: includingLines) {
-            [await lastVersion(of: $0, in: order)]
+            await owners(of: $0, in: order)
         }
     }
 
@@ -97,12 +97,15 @@ extension Messages {
         return listeners
     }
 
-    /// Returns the last version in which a number was in an order. The number may have had other owners since.
-    private func lastVersion(of entry: Versioned<NumberRecord>, in order: PortOrderRecord) async -> NumberRecord {
-        for earlier in (1..<entry.version).reversed().prefix(64) where entry.record.boundOrder != order.id {
+    /// Returns the last version in which a number was in an order, because it may have had other owners since. The version
+    /// at the time of the order's step is included too, so that replacing a contact doesn't divert the notice.
+    private func owners(of entry: Versioned<NumberRecord>, in order: PortOrderRecord) async -> [NumberRecord] {
+        var bound = entry.record.boundOrder == order.id ? [entry.record] : []
+        for earlier in (1..<entry.version).reversed().prefix(64)
+        where bound.last?.updatedAt ?? .latest > order.updatedAt {
             guard let record = await version(earlier, of: entry.record.number, isPatient: false) else { break }
-            if record.boundOrder == order.id { return record }
+            if record.boundOrder == order.id { bound.append(record) } else if !bound.isEmpty { break }
         }
-        return entry.record
+        return [bound.first ?? entry.record] + bound.dropFirst().suffix(1)
     }
 }

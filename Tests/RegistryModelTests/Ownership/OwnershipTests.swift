@@ -57,6 +57,7 @@ struct OwnershipTests {
         "partialMerger@dies8 failedPort@hurried resubmit",
         "rivalMerger@dies2 retention@dies5 customer@hurried order",
         "subscriber@with:port:2 reversal",
+        "port customerLeaves@with:reversal:74 port@hurried openOrder@hurried contact@with:customer:59",
         "port merger@dies3 reversal@with:routedPort:83 reversal@lagging",
         "order askBack partialMerger reversal@with:partialMerger:26 routedOrder@with:buyout:78 askBack",
     ]
