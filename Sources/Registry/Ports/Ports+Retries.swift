@@ -32,19 +32,27 @@ extension Ports {
     private func orders(of number: TelephoneNumber, remembering request: RegistryRequest) async -> [Identifier:
         Versioned<NumberRecord>]
     {
-        let (key, earliest) = (RegisterKeys.key(number), records.now.adding(milliseconds: -RequestRing.retention))
+        let key = RegisterKeys.key(number)
+        var earliest = records.now.adding(milliseconds: -RequestRing.retention)
         guard let entry = records.local(key, as: NumberRecord.self), entry.record.updatedAt > earliest else {
             return [:]
         }
         let first = entry.version - min(entry.version - 1, UInt64(RequestRing.maximumCount))
         var orders: [Identifier: Versioned<NumberRecord>] = [:]
         for version in await records.registers.history(key, first...entry.version) {
-            guard let record = NumberRecord(content: version.content), let id = record.port?.order else { continue }
-            orders[id] = Versioned(record, version: version.number)
+            guard let record = NumberRecord(content: version.content) else { continue }
+            // Before that, the subscriber may have been somebody else.
+            if request.caller.role == .subscriber, record.provenance.operation == .setPassword {
+                earliest = max(earliest, record.updatedAt)
+            }
+            if let id = record.port?.order { orders[id] = Versioned(record, version: version.number) }
         }
-        return orders.filter { id, _ in
-            let requests = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record.requests
-            return requests?.entry(for: request.id, of: Requester(request.caller))?.time ?? .epoch > earliest
+        return orders.compactMapValues { last in
+            guard let id = last.record.port?.order,
+                let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,
+                order.requests.entry(for: request.id, of: Requester(request.caller))?.time ?? .epoch > earliest
+            else { return nil }
+            return Versioned(last.record.settled(at: records.now, under: order), version: last.version)
         }
     }
 }
