@@ -1,5 +1,5 @@
-import Replication
 import Numbering
+import Replication
 
 /// Guards the numbers that have no LRN to keep when their block changes hands. Their digits then lead to the new holder.
 extension Blocks {

@@ -32,16 +32,10 @@ extension Customers {
         do throws(FieldError) {
             return changes.naming(try await id(of: name, at: ocn, for: request.caller))
         } catch {
-            guard numbers.contains(where: { isRetry(request, on: $0) }) else { throw error }
+            // The customer may have been merged or removed since the first attempt, whose response a retry must get.
+            guard numbers.contains(where: { records.isRetry(request, on: $0) }) else { throw error }
             return changes.naming(nil)
         }
-    }
-
-    /// Whether a request has already changed a number. Its customer may have been merged or removed since, and the retry
-    /// must still get the original response.
-    func isRetry(_ request: RegistryRequest, on number: TelephoneNumber) -> Bool {
-        let known = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
-        return known?.requests.entry(for: request.id, of: records.context(request).requester) != nil
     }
 
     /// Returns the ID of an existing customer. A reference takes precedence over a name.

@@ -67,7 +67,7 @@ extension Orders {
             let customer = changes.customer.flatMap { customers[CarriersCustomer(name: $0, ocn: ocn)] }
             if case .success(let id)? = customer { changes = changes.naming(id) }
             if case .failure(let error)? = customer {
-                guard numbers.customers.isRetry(request, on: row.number) else {
+                guard records.isRetry(request, on: row.number) else {
                     report.problems.append(.init(line: row.line, reason: .rejected(.field(error))))
                     continue
                 }

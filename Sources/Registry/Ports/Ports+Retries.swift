@@ -18,7 +18,7 @@ extension Ports {
             // A refusal means that the ID was used for something else. The number's next port is none of the caller's business.
             if answer.refusal == nil { return answer.map { $0.record.port?.order == order ? $0 : last } }
         }
-        if let bound, !numbers.customers.isRetry(request, on: number) { return await inOrder(bound) }
+        if let bound, !records.isRetry(request, on: number) { return await inOrder(bound) }
         let answer = await alone()
         switch (answer.refusal, bound) {
         case (.portOrdered(let order)?, _), (.requestIDReused?, let order?): return await inOrder(order)

@@ -102,7 +102,7 @@ extension Ports {
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> PortRouting.Changes {
         guard let gaining, !changes.isEmpty else { return changes }
-        let isRetry = numbers.customers.isRetry(request, on: number)
+        let isRetry = records.isRetry(request, on: number)
         return try await prepared(.init(common: changes), like: number, to: gaining, isRetry: isRetry, request.caller)
             .common
     }

@@ -87,7 +87,7 @@ public final class Ports: Sendable {
                 return await records.run(RegisterKeys.key(number), unless: unrouted, asked.decide)
             }
             if port.gainingRecord == nil { return .rejected(.ocnUnknown(gaining)) }
-            if let unrouted, !numbers.customers.isRetry(request, on: number) { return .rejected(unrouted) }
+            if let unrouted, !records.isRetry(request, on: number) { return .rejected(unrouted) }
             return await counting(gaining, request) { try await tryPIN(pin, &port) }
         }
     }

@@ -1,6 +1,7 @@
 import Numbering
 import Paxos
 import Replication
+import Wire
 
 extension Records {
     /// Runs a command on one record. `decide` receives the current record and its version, and returns the next record
@@ -133,6 +134,12 @@ extension Records {
             return nil
         }
         return Versioned(record, version: version.number)
+    }
+
+    /// Whether the local replica shows that a request has already changed a number.
+    func isRetry(_ request: RegistryRequest, on number: TelephoneNumber) -> Bool {
+        let known = local(RegisterKeys.key(number), as: NumberRecord.self)?.record
+        return known?.requests.entry(for: request.id, of: context(request).requester) != nil
     }
 
     /// Reads a record from a quorum, unless `LocalFallback` applies. The value is `nil` if the record does not exist.

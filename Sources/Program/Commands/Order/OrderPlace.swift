@@ -107,7 +107,8 @@ struct OrderPlace: AsyncParsableCommand {
             throw ValidationError(
                 """
                 --all, --state, --type, --text, --tag, --reference and --customer select numbers that a carrier \
-                already holds. These options can't be used with --range, --count or the `allocate` operation.
+                already holds, so they can't be used with --range, --count or the `allocate` operation. \
+                Only `allocate` can combine --area-code with --count.
                 """
             )
         }
