@@ -8,16 +8,26 @@ extension Blocks {
     func guardingRoutes(_ commands: [Command<BlockRecord>], _ caller: Caller) async throws(RequestFailure) -> (
         commands: [Command<BlockRecord>], impact: RouteImpact
     ) {
+        let isRequired = records.tables.policy.porting.requiresRoute
         let preview = ChangePreview(for: caller)
-        for answer in await preview.observing({ await records.dryRun(commands) }) {
-            switch answer {
-            case .done, .rejected, .unreadable: break
-            case .unavailable(let reason): throw .unavailable(reason)
-            case .unknown: throw .unavailable(.noQuorum)
+        if isRequired || commands.count == 1 || records.isBehind {
+            for answer in await preview.observing({ await records.dryRun(commands) }) {
+                switch answer {
+                case .done, .rejected, .unreadable: break
+                case .unavailable(let reason): throw .unavailable(reason)
+                case .unknown: throw .unavailable(.noQuorum)
+                }
+            }
+        } else {
+            // The result is only a warning, and a quorum read for each row would double the time of an import.
+            await preview.observing {
+                for command in commands {
+                    _ = command.observed.dryRun(.unchanged(records.registers.local(command.key)))
+                }
             }
         }
         let impact = await routes.impact(of: preview)
-        guard records.tables.policy.porting.requiresRoute, impact.lost > 0 || !impact.isExact && commands.count > 1
+        guard isRequired, impact.lost > 0 || !impact.isExact && commands.count > 1
         else { return (commands, impact) }
         guard commands.count > 1 else {
             let rule =

@@ -59,7 +59,16 @@ private struct RouteSurvey {
             }
         }
         let registers = routes.records.registers
-        for block in blocks.entries.keys {
+        // Most blocks of a long list have no numbers, and one step on a reader thread finds that out for them all.
+        let occupied = await registers.reading { [prefixes = Array(blocks.entries.keys)] view in
+            prefixes.filter { block in
+                let prefix = RegisterKeys.numberPrefix(block.numbers.commonDigits)
+                return !block.ends(
+                    before: view.scan(prefix: prefix, after: block.keyBeforeNumbers, limit: 1).first?.key
+                )
+            }
+        }
+        for block in occupied {
             for await page in registers.pages(
                 prefix: RegisterKeys.numberPrefix(block.numbers.commonDigits),
                 after: block.keyBeforeNumbers
