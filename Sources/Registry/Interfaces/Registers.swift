@@ -71,9 +71,17 @@ public protocol Registers: Sendable {
     /// leaves expirations to other nodes.
     var isTimeCertain: Bool { get }
 
+    /// Whether `local` may lack a version that `propose` has just reported as chosen. That takes a race, in which the
+    /// peers choose the version without this node's vote.
+    var mayLackOwnChoice: Bool { get }
+
     /// Calls `handler` on an arbitrary thread, shortly after this node learns that a version was chosen. `kinds`
     /// selects the registers to observe by the first letter of their keys.
     func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void)
+}
+
+extension Registers {
+    public var mayLackOwnChoice: Bool { true }
 }
 
 /// A chosen register returned by a scan.

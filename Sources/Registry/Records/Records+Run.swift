@@ -60,7 +60,7 @@ extension Records {
         let answer = command.answer(outcome, written: written)
         guard case .done(let entry, _) = answer else { return answer }
         take(entry)
-        await awaitOwn([(command.key, entry.version)])
+        await awaitOwn(CollectionOfOne((command.key, outcome)))
         guard case .unchanged(let base?) = outcome else { return answer }
         return await firstAnswer(to: command, present: base.version) ?? answer
     }
@@ -103,19 +103,7 @@ extension Records {
         let isMixed = hasMembers(below: .fifth)
         let changes = commands.map { (key: $0.key, change: $0.observed.change(hasOlderMembers: isMixed)) }
         let outcomes = await registers.propose(changes, timeout: limits.batchTimeout)
-        // A batch of new records that lost none of them was hardly in a race, and lookups would slow large allocations.
-        let isContested = outcomes.contains {
-            if case .chosen(let accepted) = $0 { accepted.version.number > 1 } else { true }
-        }
-        guard isContested else { return outcomes }
-        await awaitOwn(
-            zip(changes, outcomes).compactMap { change, outcome in
-                switch outcome {
-                case .chosen(let accepted), .unchanged(let accepted?): (change.key, accepted.version.number)
-                case .unchanged(nil), .refused, .unknown: nil
-                }
-            }
-        )
+        await awaitOwn(zip(changes.lazy.map(\.key), outcomes))
         return outcomes
     }
 

@@ -16,10 +16,19 @@ extension Records {
     /// Whether the local replica has a version of a record, or a later one.
     func has(_ key: RegisterKey, version: UInt64) -> Bool { registers.local(key)?.version.number ?? 0 >= version }
 
-    /// Lets the caller's next local read find its changes. In a race, the peers can choose one without this node's vote.
-    func awaitOwn(_ changes: [(key: RegisterKey, version: UInt64)]) async {
+    /// Lets the caller's next local read find the versions that its changes ended with.
+    func awaitOwn(_ outcomes: some Sequence<(RegisterKey, Outcome)>) async {
         guard !isDryRun, limits.gossipDelay > .zero else { return }
-        var missing = changes[...]
+        let isRacing = registers.mayLackOwnChoice
+        var missing: ArraySlice<(key: RegisterKey, version: UInt64)> = []
+        for (key, outcome) in outcomes {
+            switch outcome {
+            case .chosen(let accepted) where isRacing, .unchanged(let accepted?):
+                missing.append((key, accepted.version.number))
+            case .chosen, .unchanged(nil), .refused, .unknown: break
+            }
+        }
+        guard !missing.isEmpty else { return }
         _ = await wait(upTo: limits.gossipDelay * 2) {
             missing = missing.drop { has($0.key, version: $0.version) }
             return missing.isEmpty || status.storeTrouble != nil

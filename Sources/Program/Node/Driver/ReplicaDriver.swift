@@ -62,6 +62,7 @@ package final class ReplicaDriver: Sendable {
     private let erasureSweeper: ErasureSweeper
     private let latestStatus: Mutex<ReplicaStatus>
     private let latestMarks: Mutex<FeedMarks>
+    private let racingUntil = Atomic<UInt64>(0)
     private let observers = Mutex<[(kinds: KindSet, handler: @Sendable (RegisterKey, Accepted) -> Void)]>([])
 
     // Accessed only on `eventLoop`.
@@ -132,6 +133,8 @@ package final class ReplicaDriver: Sendable {
     }
 
     package var status: ReplicaStatus { latestStatus.withLock { $0 } }
+
+    package var mayLackOwnChoice: Bool { MonotonicClock.now.microseconds < racingUntil.load(ordering: .acquiring) }
 
     /// Returns how much of each other store's feed is included in this node's feed, as of a position.
     func contained(through position: UInt64) -> [StoreID: UInt64] {
@@ -309,6 +312,9 @@ package final class ReplicaDriver: Sendable {
         }
         let now = MonotonicClock.now
         batches.send(effects.sends, now: now, by: sender)
+        if effects.lacksOwnChoice {
+            racingUntil.store(now.advanced(by: .seconds(5)).microseconds, ordering: .releasing)
+        }
         waiters.end(after: effects, stored: store.lastFeedPosition, now: now)
         for request in effects.feedRequests { pages.send(request) }
         // Refresh the status before logging, so that the status is never older than the log messages.

@@ -41,3 +41,20 @@ struct UnstoredOutcomes {
         return last
     }
 }
+
+extension Effects {
+    /// Whether a request ends as chosen although this node has not settled its version.
+    var lacksOwnChoice: Bool {
+        // Versions are settled in the order in which their requests end.
+        var rest = writes[...]
+        for ending in endings {
+            guard case .chosen(let accepted) = ending.outcome else { continue }
+            rest = rest.drop { write in
+                guard case .chosen(_, let row, _) = write else { return true }
+                return row.accepted.version.hash != accepted.version.hash
+            }
+            if rest.isEmpty { return true }
+        }
+        return false
+    }
+}
