@@ -107,4 +107,17 @@ struct ContestTests {
         #expect(accepted.ballot == ballot)
         #expect(node.endings.count == 1)
     }
+
+    @Test("I21: one refusal leads to a retry although the third voter is silent", arguments: [false, true])
+    func silentVoter(isInPhaseTwo: Bool) throws {
+        var node = TestReplica(voters: 3)
+        let change = Change(remembered: nil) { _ in [1] }
+        node.step(.propose(request: 1, TestReplica.key, change, deadline: node.now.advanced(byMicroseconds: 900_000)))
+        let ballot = try #require(node.ballotsPrepared(at: NodeID(2)).first)
+        if isInPhaseTwo { node.step(.received(.promise(TestReplica.key, ballot, nil), from: NodeID(2))) }
+        let seen = Ballot(epoch: 1, round: ballot.round + 1, node: NodeID(2))
+        node.step(.received(.refused(TestReplica.key, ballot, seen: seen), from: NodeID(2)))
+        node.wait(milliseconds: 20)
+        #expect(node.ballotsPrepared(at: NodeID(2)).last ?? .zero > seen)
+    }
 }

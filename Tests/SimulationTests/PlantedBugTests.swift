@@ -89,6 +89,7 @@ struct PlantedBugTests {
         Plant(.rangeExceptionsForgotten, seeds: 30, .clients, soonest: 3, prepare: eagerRanges),
         Plant(.rangeExceptionsForgotten, seeds: 30, prepare: oneWholeCode),
         Plant(.wholeRangePassedOver, seeds: 20, rule: "I15", prepare: missedRanges),
+        Plant(.absentVoterAwaited, seeds: 5, rule: "I21") { $0 = SimulationOptions(progressSeed: $0.seed) },
         Plant(.writeNotSynced, seeds: 5),
         Plant(.writeNotSynced, seeds: 40, .clients, prepare: powerCuts),
         Plant(.rollbackUnnoticed, seeds: 10),

@@ -14,6 +14,12 @@ public struct NodeSet: Hashable, Sendable {
 
     public mutating func remove(_ node: NodeID) { bits &= ~(1 << UInt64(node.rawValue)) }
 
+    func union(_ other: NodeSet) -> NodeSet {
+        var both = self
+        both.bits |= other.bits
+        return both
+    }
+
     public func contains(_ node: NodeID) -> Bool { bits & (1 << UInt64(node.rawValue)) != 0 }
 
     /// The members in ascending order.

@@ -86,6 +86,16 @@ public struct Proposer: Hashable, Sendable {
         return state.votes
     }
 
+    /// Whether a quorum has replied, but with too many NACKs. The attempt can then succeed only with the other voters,
+    /// which may never reply.
+    package var isSplit: Bool {
+        switch phase {
+        case .idle: false
+        case .preparing(let state): quorum.isReached(by: state.promises.union(state.refusals))
+        case .accepting(let state): quorum.isReached(by: state.votes.union(state.refusals))
+        }
+    }
+
     /// The highest acceptance reported so far in phase 1, or `nil` in any other phase.
     public var found: Accepted? {
         guard case .preparing(let state) = phase else { return nil }

@@ -25,6 +25,8 @@ struct Contest {
     var waiting = FIFO<Request>()
     /// The ballot of a preempted attempt whose retry is already scheduled. Further NACKs for that ballot are ignored.
     var lost: Ballot?
+    /// When the current attempt began.
+    var began = Moment(microseconds: 0)
     /// The fair-queue position of the peer that this node is waiting behind, if any.
     var passing: Ballot?
 

@@ -67,7 +67,8 @@ extension Replica {
             contests[key]?.proposer = Proposer(quorum: configuration.quorum)
             contests[key]?.lost = nil
         }
-        timers.set(.turn(key, after: first), at: min(now.advanced(byMicroseconds: turnTimeout), current.deadline))
+        let due = now.advanced(byMicroseconds: turnTime(of: first.node))
+        timers.set(.turn(key, after: first), at: min(due, current.deadline))
         return true
     }
 
@@ -91,8 +92,17 @@ extension Replica {
 
     /// The estimated time until this node learns the result of another node's turn, in microseconds. The estimate
     /// includes the announcement of the previous turn, both Paxos phases, and the announcement of the result.
-    var turnTimeout: UInt64 {
-        let longest = peers.values.lazy.compactMap(\.roundTripMicroseconds).max() ?? 0
-        return longest * 3 + configuration.timing.backoff * 4
+    ///
+    /// The rival's quorum is at most as far away as this node's quorum is by way of this node. No other peer's delay
+    /// counts, because it may be the one that is slow. A distant rival gets its full time only once it has joined the
+    /// queue, so leave it out until then.
+    func turnTime(of rival: UInt16? = nil) -> UInt64 {
+        func roundTrip(to node: NodeID) -> UInt64? {
+            node == configuration.node ? 0 : isReachable(node) ? peers[node]?.roundTripMicroseconds : nil
+        }
+        let nearest = configuration.quorum.voters.compactMap(roundTrip).sorted().prefix(configuration.quorum.size)
+        let toQuorum = nearest.last ?? 0
+        let toRival = rival.flatMap { NodeID(checking: UInt64($0)) }.flatMap(roundTrip) ?? toQuorum
+        return 3 * toRival + 2 * toQuorum + 4 * configuration.timing.backoff
     }
 }

@@ -29,7 +29,11 @@ extension Replica {
     }
 
     mutating func startAttempt(_ key: RegisterKey) {
-        guard let (request, deadline) = contests.with(key, { ($0.current.id, $0.current.deadline) }) else { return }
+        let current = contests.with(key) { [now] in
+            $0.began = now
+            return ($0.current.id, $0.current.deadline)
+        }
+        guard let (request, deadline) = current else { return }
         guard standing != .quarantined, isMember, now < deadline else { return giveUp(key) }
         comeToTurn(key)
         guard succession == nil else {
@@ -190,7 +194,8 @@ extension Replica {
     mutating func carryOut(_ action: Proposer.Action, _ key: RegisterKey) {
         switch action {
         case .wait:
-            break
+            // I21: a voter that is dead, frozen or slow must not hold up the retry.
+            if contests.with(key, { $0.proposer.isSplit }) == true { yield(key) }
         case .accept(let ballot, let version):
             noteSending(key, version)
             let message = PeerMessage.accept(key, Accepted(ballot: ballot, version: version))
@@ -209,8 +214,8 @@ extension Replica {
             guard let request = contests[key]?.current else { break }
             let isForgotten = Replica.isForgotten(request, by: accepted?.version)
             finish(key, isForgotten ? .unknown : .unchanged(accepted))
-        case .lost(let seen):
-            yield(key, to: seen)
+        case .lost:
+            yield(key)
         case .violated(let violation):
             violate(violation)
         }
@@ -282,13 +287,16 @@ extension Replica {
 
     /// Lets another node's attempt finish instead of preempting it. This node retries when the competing proposal is
     /// known to be chosen (`winnerIsKnown`), or after a backoff in case the other node has crashed or has nothing to
-    /// write.
-    private mutating func yield(_ key: RegisterKey, to seen: Ballot) {
+    /// write. Until then, late votes can still complete the attempt.
+    private mutating func yield(_ key: RegisterKey) {
         guard let contest = contests[key], let ballot = contest.proposer.ballot, contest.lost != ballot else { return }
         contests[key]?.lost = ballot
-        takePlace(key, ballot)
+        // No client waits for a round that only settles, so it must not hold up those that do.
+        if contest.current.id != Replica.ownRequest { takePlace(key, ballot) }
         let longest = configuration.timing.backoff << UInt64(min(contest.current.attempts - 1, Replica.doublings))
-        let pause = UInt64.random(in: 0...longest, using: &random) + turnTimeout
+        // Under load, votes take much longer than the heartbeats that measure round trips.
+        let turn = max(turnTime(), 2 * (now.microseconds - contest.began.microseconds))
+        let pause = UInt64.random(in: 0...longest, using: &random) + turn
         let due = min(now.advanced(byMicroseconds: pause), contest.current.deadline)
         timers.set(.attempt(key, ballot), at: due)
     }

@@ -7,7 +7,14 @@ extension Replica {
         return now <= heard.advanced(byMicroseconds: configuration.timing.silence)
     }
 
+    /// Whether this node lacks at most 1,000 of a peer's changes, or is the only member.
+    var isNearPeer: Bool {
+        guard standing == .voting else { return false }
+        return configuration.membership.members.count == 1 || peers.values.contains { $0.isLinked && $0.lag <= 1_000 }
+    }
+
     mutating func noteQuorum() {
+        if !wasNearPeer { wasNearPeer = isNearPeer }
         let reachable = configuration.quorum.voters.count { $0 == configuration.node || isReachable($0) }
         let canDecide = standing == .voting && isMember && reachable >= configuration.quorum.size
         guard canDecide != isQuorumReachable else { return }

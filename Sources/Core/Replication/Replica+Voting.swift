@@ -131,9 +131,10 @@ extension Replica {
     }
 
     /// How long this node waits for an acceptance to be announced as chosen before it runs a Paxos round itself. The
-    /// delay is staggered by node ID.
+    /// delay is staggered by the node's place among the voters, because IDs grow with each replacement.
     private var settleDelay: UInt64 {
         let settle = configuration.timing.settle
-        return settle + settle / 4 * UInt64(configuration.node.rawValue)
+        let node = configuration.node
+        return settle + settle / 4 * UInt64(1 + configuration.quorum.voters.count { $0 < node })
     }
 }

@@ -104,6 +104,8 @@ public struct Replica: ~Copyable {
     var isQuorumReachable: Bool
     /// Whether a quorum is reachable but too few voters can store changes.
     var lacksStorage = false
+    /// Whether `isNearPeer` has been true since the node started.
+    var wasNearPeer = false
     var nextHeartbeat: Moment?
     var nextHousekeeping: Moment?
 

@@ -9,6 +9,8 @@ public struct ReplicaStatus: Hashable, Sendable {
     public let isQuorumReachable: Bool
     /// Whether this node has what the cluster has decided, apart from the last few seconds.
     public let isCaughtUp: Bool
+    /// Whether this node has come close to a peer at any time since it started.
+    package let wasNearPeer: Bool
     public let standing: Standing
     /// The reason this node cannot store changes, or `nil` if it can.
     public let storeTrouble: StoreTrouble?
@@ -52,6 +54,7 @@ extension Replica {
             quorumSize: configuration.quorum.size,
             isQuorumReachable: isOpen,
             isCaughtUp: isCaughtUp,
+            wasNearPeer: wasNearPeer || isNearPeer,
             standing: standing,
             storeTrouble: storeTrouble,
             storingVoters: storingVoters,

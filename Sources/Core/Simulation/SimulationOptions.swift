@@ -79,6 +79,9 @@ public struct SimulationOptions: Hashable, Sendable {
     /// quorum is left to recover.
     public var healsOnlyQuorum = false
 
+    /// Whether the only fault is that a minority of the nodes fails, so that every request has a time limit (I21).
+    var checksProgress = false
+
     // The second fault schedule ("mishaps")
     /// The mean time between faults in the second fault schedule, in microseconds. A value of 0 disables the second
     /// fault schedule.

@@ -1,6 +1,5 @@
 import Numbering
 import Replication
-import Synchronization
 import Wire
 
 /// Answers routing queries from this node's local replica, without a quorum read. Switches query before each call.
@@ -17,10 +16,6 @@ public final class Routes: Sendable {
     let orderBook: OrderBook
     /// See `NumberingPolicy.routesByBlock`.
     var routesByBlock: Bool { records.tables.policy.routesByBlock }
-    private let hasCaughtUp = Atomic(false)
-
-    /// The maximum number of changes by which a node can lag a peer when it starts answering queries.
-    private static let greatestLag: UInt64 = 1_000
 
     init(records: Records, orderBook: OrderBook) {
         self.records = records
@@ -37,14 +32,7 @@ public final class Routes: Sendable {
         guard records.tables.isLoaded else { return catchingUp }
         let status = records.status
         if let problem = records.lastingProblem(status) { return problem }
-        guard status.standing == .voting else { return catchingUp }
-        if hasCaughtUp.load(ordering: .relaxed) { return nil }
-        let isAlone = status.membership.members.allSatisfy { $0.node == status.node }
-        guard isAlone || status.peers.values.contains(where: { $0.isLinked && $0.lag <= Self.greatestLag }) else {
-            return catchingUp
-        }
-        hasCaughtUp.store(true, ordering: .relaxed)
-        return nil
+        return status.standing == .voting && status.wasNearPeer ? nil : catchingUp
     }
 
     /// Returns the reason the caller cannot query this number, or `nil` if it can. `caller` is `nil` for the public.

@@ -105,6 +105,9 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     /// registers with that ballot.
     case wholeRangePassedOver
 
+    /// I21: a proposer takes no notice of a peer's NACK, and waits for the voters that have not replied.
+    case absentVoterAwaited
+
     // MARK: Membership
 
     /// Bug E4, from the peterbourgon/caspaxos project ("it doesn't matter which key"): only one register is carried
@@ -148,7 +151,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
             .learnedWhileWaiting,
             .rangeExceptionsForgotten, .syncErrorIgnored, .unreadableTakenForEmpty, .lostWriteNotMended,
             .witnessNotSynced, .rangePromiseForgotten, .unknownTakenForRefused, .clocksUnheard, .mergeOneRegister,
-            .mergeBeforeSeal, .mergeFromOne, .oldAgreementTrusted, .wholeRangePassedOver:
+            .mergeBeforeSeal, .mergeFromOne, .oldAgreementTrusted, .wholeRangePassedOver, .absentVoterAwaited:
             false
         }
     }

@@ -66,4 +66,6 @@ struct SimulatedNode {
     var olderImage: DiskImage?
     /// Whether the node stays down after all faults end, so that the cluster must manage without it.
     var staysDown = false
+    /// How the node fails, in a run that checks progress.
+    var failure: FaultKind?
 }

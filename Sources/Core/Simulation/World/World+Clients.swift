@@ -90,6 +90,7 @@ extension World {
             operation: operation,
             number: clients[client].attempt,
             node: clients[client].node,
+            sent: now,
             command: operations[operation].command(
                 value: lastValue,
                 expiresAt: seen + UInt64(HeldNumber.remembered)
@@ -145,6 +146,7 @@ extension World {
         let key = operations[attempt.operation].key
         record(.ended(client: attempt.client, nodes[node].id, keys[key], outcome))
         operations[attempt.operation].running -= 1
+        if options.checksProgress { checkProgress(of: attempt) }
         if operations[attempt.operation].result == .open, outcome == .unknown {
             operations[attempt.operation].isInDoubt = true
         }

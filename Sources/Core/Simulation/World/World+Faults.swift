@@ -5,6 +5,7 @@ import Replication
 extension World {
     mutating func strike() {
         guard !isHealing else { return }
+        guard !options.checksProgress else { return failMinority() }
         plan(.fault, after: 1 + random.draw(0...(options.faultInterval * 2)))
         let kind = random.pick(options.plannedFaults)
         if kind != .logTailLoss, kind != .diskRollback { faults.note(kind) }

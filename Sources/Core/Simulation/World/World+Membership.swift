@@ -15,6 +15,8 @@ extension World {
 
     /// Picks a random node: usually a member, but occasionally one that is not in the cluster.
     mutating func drawNode() -> Int {
+        // A distant node gets its turn, which takes its own round trips, so clients of a slow one would set the pace.
+        if options.checksProgress { return random.pick(nodes.indices.filter { nodes[$0].failure != .slowLinks }) }
         guard options.hasOperators, random.chance(0.95) else { return random.draw(below: nodes.count) }
         return index(of: random.pick(membership.members).node)
     }

@@ -88,7 +88,9 @@ extension World {
     /// Delivers a batch in order, after everything sent earlier on the connection.
     private mutating func deliver(_ batch: [ReplicaInput], from: Int, to: Int) {
         let mean = options.delay * links[from][to].slowness
-        let delay = options.linkDelays.isEmpty ? random.wait(mean: mean) : options.linkDelays[from][to]
+        let delay =
+            options.linkDelays.isEmpty
+            ? random.wait(mean: mean) : options.linkDelays[from][to] * links[from][to].slowness
         let earliest = max(now, links[from][to].cloggedUntil) + delay + 10
         let arrival = max(earliest, links[from][to].lastArrival)
         links[from][to].lastArrival = arrival

@@ -165,6 +165,7 @@ extension World {
             if options.plantedBug == .clocksUnheard { input = World.hideClock(input) }
             if options.plantedBug == .wholeRangePassedOver { input = hideKnownBallots(input, from: node) }
             if case .received(.feed(_, _, let entries, _, _), _) = input { checkPassing(over: entries, by: node) }
+            if options.plantedBug == .absentVoterAwaited, case .received(.refused, _) = input { continue }
             if nodes[node].rogue?.step(input, now: moment) ?? false { continue }
             if meddles, meddle(with: input, node) { continue }
             nodes[node].replica?.core.step(input, now: moment)

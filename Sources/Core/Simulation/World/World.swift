@@ -118,12 +118,14 @@ struct World {
 
     mutating func run() {
         startAll()
-        for client in clients.indices { plan(.think(client: client), after: random.draw(0...2_000_000)) }
+        let earliest = options.checksProgress ? Self.startupTime : 0
+        for client in clients.indices { plan(.think(client: client), after: random.draw(earliest...2_000_000)) }
         if options.faultInterval > 0, !options.plannedFaults.isEmpty { plan(.fault, after: options.faultInterval) }
         if options.hasOperators { plan(.operate, after: options.membershipInterval) }
         if options.hasMishaps { plan(.mishap, after: options.mishapInterval) }
         if options.hasClones { plan(.clone, after: options.cloneInterval) }
         if options.hasWallClocks { startWallClocks() }
+        if options.checksProgress { chooseMinority() }
         events.add(.heal, at: options.duration)
         while violations.isEmpty, !isAtRest, let next = events.popFirst() {
             now = next.time

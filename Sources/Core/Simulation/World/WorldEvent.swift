@@ -68,13 +68,15 @@ enum WorldEvent {
         let operation: Int
         let number: Int
         let node: Int
+        let sent: UInt64
         let command: NumberCommand
 
-        init(client: Int, operation: Int, number: Int, node: Int, command: NumberCommand) {
+        init(client: Int, operation: Int, number: Int, node: Int, sent: UInt64, command: NumberCommand) {
             self.client = client
             self.operation = operation
             self.number = number
             self.node = node
+            self.sent = sent
             self.command = command
         }
     }
