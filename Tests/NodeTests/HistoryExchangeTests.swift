@@ -24,4 +24,19 @@ struct HistoryExchangeTests {
         #expect(early.map(\.number) == [3])
         #expect(await late.map(\.number) == [12])
     }
+
+    @Test("A requester that has enough doesn't wait for a silent peer, whose late response ends no other request")
+    func silentPeer() async {
+        let (exchange, key, peers) = (HistoryExchange(), RegisterKey("n12122200001"), [NodeID(2), NodeID(3)])
+        let first = await exchange.collect(key, 1...1, from: peers, timeout: .seconds(60)) {
+            !$0.isEmpty
+        } send: {
+            exchange.received(key, [version(1)], from: peers[0])
+        }
+        let second = await exchange.collect(key, 2...2, from: [peers[1]], timeout: .seconds(60)) {
+            exchange.received(key, [], from: peers[1])
+            exchange.received(key, [version(2)], from: peers[1])
+        }
+        #expect((first + second).map(\.number) == [1, 2])
+    }
 }

@@ -41,6 +41,11 @@ public struct ReplicaStatus: Hashable, Sendable {
     /// The other nodes of the latest membership. Unlike `peers`, this leaves out removed nodes.
     public var memberPeers: [NodeID: Peer] { peers.filter { latest.member($0.key) != nil } }
 
+    /// The reachable peers that can write, and so can do their share of the background work.
+    package var workingPeers: [NodeID] {
+        reachablePeers.filter { peers[$0].map { $0.canStore && !$0.isQuarantined } ?? false }
+    }
+
     /// Whether this node can currently commit changes. Reads require only a reachable quorum.
     public var canChange: Bool { isQuorumReachable && storeTrouble == nil && storingVoters >= quorumSize }
 }

@@ -159,8 +159,8 @@ public final class Messages: Sendable {
         noticeSources.isSending.store(true, ordering: .relaxed)
     }
 
-    /// The peers that this node can reach.
-    public var reachableNodes: [UInt16] { records.registers.status.reachablePeers.map(\.rawValue) }
+    /// The peers that can send their own messages. One that can't write can't mark them as being sent.
+    public var workingNodes: [UInt16] { records.registers.status.workingPeers.map(\.rawValue) }
 
     /// This node's ID.
     public var node: UInt16 { records.registers.node.rawValue }

@@ -1,4 +1,6 @@
 import Numbering
+import Paxos
+import Replication
 
 /// When an item is due, and which node acts on it.
 package struct Due: Sendable {
@@ -33,10 +35,15 @@ struct Turns {
 
     private let records: Records
     private let voters: [UInt16]
+    /// The peers that were heard from before, but can't act now.
+    private let absent: [UInt16]
 
     init(_ records: Records) {
         self.records = records
         voters = records.voters
+        let status = records.status
+        let working = status.workingPeers
+        absent = status.peers.filter { $1.lastHeard != nil && !working.contains($0) }.map(\.key.rawValue)
     }
 
     /// Returns `nil` if this node's turn has not come.
@@ -51,7 +58,8 @@ struct Turns {
         case .inTurn(let subject):
             guard let place = voters.firstIndex(of: records.node) else { break }
             let first = Int(subject % UInt64(voters.count))
-            delay = Int64((place - first + voters.count) % voters.count) * records.limits.takeoverDelay
+            let ahead = (0..<(place - first + voters.count) % voters.count).map { voters[(first + $0) % voters.count] }
+            delay = Int64(ahead.count { !absent.contains($0) }) * records.limits.takeoverDelay
         }
         guard due.since.adding(milliseconds: delay) <= records.now else { return nil }
         return delay == 0 ? .own : .takeover

@@ -115,7 +115,7 @@ package final class RegisterAudit: ClusterAudit {
             let stretch = isAsked ? ReplicaDriver.stretch : AuditPace.stretch(roundTrip: roundTrip(to: peers))
             let own = await driver.summaries(after: after, through: nil, limit: stretch)
             let through = own.count < stretch ? nil : own.last?.key
-            let answers = await differences(with: peers, after: after, through: through, own)
+            let answers = await driver.differences(with: peers, first: peers.count, after: after, through: through, own)
             for peer in peers {
                 guard let found = answers[peer] else {
                     peers.removeAll { $0 == peer }
@@ -149,23 +149,6 @@ package final class RegisterAudit: ClusterAudit {
     private func roundTrip(to peers: [NodeID]) -> Duration {
         let statuses = driver.status.peers
         return .microseconds(peers.compactMap { statuses[$0]?.roundTripMicroseconds }.max() ?? 0)
-    }
-
-    /// Queries all peers concurrently and omits those that don't respond.
-    private func differences(
-        with peers: [NodeID],
-        after: RegisterKey?,
-        through: RegisterKey?,
-        _ own: [RegisterSummary]
-    ) async -> [NodeID: [RegisterDifference]] {
-        await withTaskGroup(of: (NodeID, [RegisterDifference]?).self) { [driver] group in
-            for node in peers {
-                group.addTask { (node, await driver.differences(with: node, after: after, through: through, own)) }
-            }
-            var answers: [NodeID: [RegisterDifference]] = [:]
-            for await (node, found) in group { answers[node] = found }
-            return answers
-        }
     }
 
     private func publish(_ report: AuditReport, _ pass: Int, _ isAsked: Bool) {
@@ -238,7 +221,8 @@ package final class RegisterAudit: ClusterAudit {
             let before = key.predecessor
             let own = await driver.summaries(after: before, through: key, limit: .max)
             let found = await driver.differences(with: finding.peer, after: before, through: key, own)
-            if let found, !found.contains(where: { $0.key == key }) { return true }
+            guard let found else { break }
+            if !found.contains(where: { $0.key == key }) { return true }
         }
         return false
     }

@@ -47,6 +47,25 @@ extension ReplicaDriver {
         return RegisterDifference.between(own, full.summaries)
     }
 
+    /// Asks peers concurrently, and returns the differences with the first `count` that respond.
+    func differences(
+        with peers: [NodeID],
+        first count: Int,
+        after: RegisterKey?,
+        through: RegisterKey?,
+        _ own: [RegisterSummary]
+    ) async -> [NodeID: [RegisterDifference]] {
+        await withTaskGroup(of: (NodeID, [RegisterDifference]?).self) { group in
+            for node in peers {
+                group.addTask { (node, await self.differences(with: node, after: after, through: through, own)) }
+            }
+            var answers: [NodeID: [RegisterDifference]] = [:]
+            while answers.count < count, let (node, found) = await group.next() { answers[node] = found }
+            group.cancelAll()
+            return answers
+        }
+    }
+
     func answer(_ pull: SummaryPull, to node: NodeID) {
         Task {
             let summaries = await summaries(after: pull.after, through: pull.through, limit: Self.summaryLimit)

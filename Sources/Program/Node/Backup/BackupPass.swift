@@ -29,13 +29,13 @@ struct BackupPass {
 
     /// Writes all registers.
     func run(_ status: ReplicaStatus) async throws {
-        var peers = status.membership.quorum.voters.filter { $0 != status.node }
+        let peers = status.membership.quorum.voters.filter { $0 != status.node }
         let needed = status.quorumSize - (status.membership.quorum.isVoter(status.node) ? 1 : 0)
         var after: RegisterKey?
         while true {
             let own = await driver.summaries(after: after, through: nil, limit: ReplicaDriver.stretch)
             let through = own.count < ReplicaDriver.stretch ? nil : own.last?.key
-            let doubtful = try await doubtful(&peers, needed, after: after, through: through, own)
+            let doubtful = try await doubtful(peers, needed, after: after, through: through, own)
             try await write(doubtful, after: after, through: through)
             after = through
             if through == nil { break }
@@ -44,22 +44,15 @@ struct BackupPass {
 
     /// Returns the registers in a key range for which peers hold a later acceptance.
     private func doubtful(
-        _ peers: inout [NodeID],
+        _ peers: [NodeID],
         _ needed: Int,
         after: RegisterKey?,
         through: RegisterKey?,
         _ own: [RegisterSummary]
     ) async throws -> Set<RegisterKey> {
         var keys: Set<RegisterKey> = []
-        var answers = 0
-        var silent: [NodeID] = []
-        for peer in peers where answers < needed {
-            let found = await driver.differences(with: peer, after: after, through: through, own)
-            guard let found else {
-                silent.append(peer)
-                continue
-            }
-            answers += 1
+        let answers = await driver.differences(with: peers, first: needed, after: after, through: through, own)
+        for (peer, found) in answers {
             guard found.count <= Self.mostDifferences else {
                 throw BackupError(
                     "this node is too far behind its peers: use another node, or wait until it has caught up"
@@ -73,12 +66,9 @@ struct BackupPass {
             }
             keys.formUnion(found.filter { $0.kind == .behindHere }.map(\.key))
         }
-        guard answers >= needed else {
+        guard answers.count >= needed else {
             throw BackupError("too few nodes responded; try again when a majority is reachable")
         }
-        // From now on, ask unresponsive peers last.
-        peers.removeAll { silent.contains($0) }
-        peers += silent
         return keys
     }
 

@@ -15,7 +15,9 @@ package final class HistoryExchange: Sendable {
         let numbers: ClosedRange<UInt64>
         var awaited: NodeSet
         var versions: [Version]
-        let continuation: CheckedContinuation<[Version], Never>
+        let isEnough: @Sendable ([Version]) -> Bool
+        /// `nil` once the caller has enough. The request stays, so that late responses aren't taken for a later one's.
+        var continuation: CheckedContinuation<[Version], Never>?
     }
 
     private struct State {
@@ -27,13 +29,14 @@ package final class HistoryExchange: Sendable {
 
     package init() {}
 
-    /// Requests versions from peers, and waits until all of them respond or the timeout expires.
+    /// Requests versions from peers, and waits until it has enough, all of them respond or the timeout expires.
     ///
     /// - Parameters:
     ///   - key: The register.
     ///   - numbers: The range of version numbers.
     ///   - nodes: The peers to ask.
     ///   - timeout: How long to wait before returning the responses received so far.
+    ///   - isEnough: Whether the versions so far make further responses needless.
     ///   - send: Sends the request. It is called once responses can be received.
     /// - Returns: The versions received, in no particular order.
     package func collect(
@@ -41,11 +44,13 @@ package final class HistoryExchange: Sendable {
         _ numbers: ClosedRange<UInt64>,
         from nodes: [NodeID],
         timeout: Duration,
+        isEnough: @escaping @Sendable ([Version]) -> Bool = { _ in false },
         send: @Sendable () -> Void
     ) async -> [Version] {
         guard !nodes.isEmpty else { return [] }
         return await withCheckedContinuation { continuation in
             let id: UInt64? = state.withLock { state in
+                if state.requests.count >= HistoryExchange.limit { state.requests.removeAll { $0.continuation == nil } }
                 guard state.requests.count < HistoryExchange.limit else { return nil }
                 state.nextID += 1
                 state.requests.append(
@@ -55,6 +60,7 @@ package final class HistoryExchange: Sendable {
                         numbers: numbers,
                         awaited: NodeSet(nodes),
                         versions: [],
+                        isEnough: isEnough,
                         continuation: continuation
                     )
                 )
@@ -79,7 +85,11 @@ package final class HistoryExchange: Sendable {
             }
             guard let asker else { return }
             state.requests[asker].awaited.remove(node)
-            state.requests[asker].versions += versions
+            guard state.requests[asker].continuation != nil else { return }
+            let all = state.requests[asker].versions + versions
+            let isEnough = state.requests[asker].isEnough(all)
+            state.requests[asker].versions = isEnough ? [] : all
+            if isEnough { state.requests[asker].continuation.take()?.resume(returning: all) }
         }
         finish { $0.key == key && $0.awaited.count == 0 }
     }
@@ -90,6 +100,6 @@ package final class HistoryExchange: Sendable {
             state.requests.removeAll(where: isDone)
             return done
         }
-        for request in done { request.continuation.resume(returning: request.versions) }
+        for request in done { request.continuation?.resume(returning: request.versions) }
     }
 }

@@ -55,13 +55,18 @@ extension ReplicaDriver {
         let own = await ownHistory(key, numbers)
         guard own.count < numbers.count else { return own }
         let peers = status.reachablePeers
+        let completed: @Sendable ([Version]) -> [Version] = { others in
+            let erased = self.redaction(of: key).through
+            let sound = others.filter { numbers.contains($0.number) && $0.matchesHash(erasedThrough: erased) }
+            return HistoryChain.complete(own, numbers, before: next, with: sound)
+        }
         let others = await historyExchange.collect(key, numbers, from: peers, timeout: Self.historyTimeout) {
+            completed($0).count == numbers.count
+        } send: {
             let pull = PeerMessage.historyPull(key, from: numbers.lowerBound, through: numbers.upperBound)
             for node in peers { self.send(pull, to: node) }
         }
-        let erased = redaction(of: key).through
-        let sound = others.filter { numbers.contains($0.number) && $0.matchesHash(erasedThrough: erased) }
-        let chain = HistoryChain.complete(own, numbers, before: next, with: sound)
+        let chain = completed(others)
         let known = Set(own.map(\.number))
         let missed = chain.filter { !known.contains($0.number) }
         if !missed.isEmpty { keep(missed, of: key) }

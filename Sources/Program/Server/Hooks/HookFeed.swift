@@ -57,7 +57,7 @@ package actor HookFeed {
         let hooks = registry.hooks.active
         let start = registry.records.now.adding(milliseconds: -Self.period)
         await findPlaces(of: hooks, from: start)
-        for node in registry.messages.reachableNodes { await sender.heard(node) }
+        for node in registry.messages.workingNodes { await sender.heard(node) }
         let counts = await sender.waitingCounts
         let room = min(room, max(20, Self.wholeRoom / max(1, hooks.count)))
         let ready = positions.filter { counts[.webhook($0.key.hook)]?[$0.key.priority] ?? 0 < room }

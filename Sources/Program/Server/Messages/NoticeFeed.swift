@@ -41,7 +41,7 @@ struct NoticeFeed: Sendable {
                     await take(ending)
                 }
             }
-            for node in registry.messages.reachableNodes { await sender.heard(node) }
+            for node in registry.messages.workingNodes { await sender.heard(node) }
             if isFull {
                 await sender.takeMarks(registry)
                 // Allow a day for clock skew. A message that is forgotten too early would never be sent.
