@@ -192,10 +192,11 @@ let adapters: [Target?] = [
         path: "Sources/Adapters/CPhoneNumber",
         linkerSettings: [.linkedLibrary("phonenumber"), .linkedLibrary("geocoding"), .linkedLibrary("icuuc")]
     ),
+    .target(name: "CTableCheck", path: "Sources/Adapters/CTableCheck", linkerSettings: [.linkedLibrary("rocksdb")]),
     .target(name: "CDatagrams", path: "Sources/Adapters/CDatagrams"),
     module("Compression", in: "Adapters", ["CZlib"]),
     module("Workbooks", in: "Adapters", ["CExpat", "Compression", "Formats"]),
-    module("Storage", in: "Adapters", ["Paxos", "Replication", "CRocksDB"], exclude: ["DESIGN.md"]),
+    module("Storage", in: "Adapters", ["Paxos", "Replication", "CRocksDB", "CTableCheck"], exclude: ["DESIGN.md"]),
     module(
         "PeerTransport",
         in: "Adapters",
@@ -461,5 +462,7 @@ let package = Package(
     ],
     dependencies: packages,
     targets: (core + registry + adapters + edge + program).compactMap(\.self),
-    swiftLanguageModes: [.v6]
+    swiftLanguageModes: [.v6],
+    // Recent releases of RocksDB need this for their headers.
+    cxxLanguageStandard: .gnucxx20
 )

@@ -20,7 +20,7 @@ struct ImportTests {
         ("Wire", ["Paxos", "Replication", "Numbering"]),
         ("Compression", ["CZlib"]),
         ("Workbooks", ["CExpat", "Compression", "Formats"]),
-        ("Storage", ["Paxos", "Replication", "Wire", "CRocksDB"]),
+        ("Storage", ["Paxos", "Replication", "Wire", "CRocksDB", "CTableCheck"]),
         ("PeerTransport", ["Paxos", "Replication", "Wire"]),
         ("PhoneNumbers", ["Numbering", "CPhoneNumber"]),
         ("NumberCertificates", ["Numbering"]),
@@ -85,7 +85,7 @@ struct ImportTests {
 
     static var own: Set<String> {
         Set((core + above).map(\.module)).union([
-            "CRocksDB", "CPhoneNumber", "CZlib", "CCurl", "CDatagrams", "CPlaceData", "CConsoleFiles",
+            "CRocksDB", "CTableCheck", "CPhoneNumber", "CZlib", "CCurl", "CDatagrams", "CPlaceData", "CConsoleFiles",
             "CPublishedTables", "CExpat",
         ])
     }

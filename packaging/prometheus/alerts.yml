@@ -97,6 +97,15 @@ groups:
             This must never happen. Either a data store was modified externally or there is a bug. Run
             `e164 cluster verify` to list the numbers, and preserve the data stores of all nodes.
 
+      - alert: E164StoreDamaged
+        expr: e164_store_damaged == 1
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has a damaged store"
+          description: >-
+            A file fails its checksums, and the node will stop when it needs that part. Run `e164 cluster verify` to
+            check the other nodes, and replace this one with `e164 cluster replace`.
+
       - alert: E164MessagesStuck
         expr: e164_message_service_failing == 1
         for: 10m

@@ -113,6 +113,15 @@ tests:
         eval_time: 6m
         exp_samples: [{labels: '{alertname="E164ConflictingRegisters"}', value: 1}]
 
+  - name: A damaged store alerts immediately
+    interval: 1m
+    input_series:
+      - {series: 'e164_store_damaged{job="e164", instance="a"}', values: 0x5 1x5}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="E164StoreDamaged"}', value: 1}]
+
   - name: A node lags, is missing histories and differs from its peers
     interval: 1m
     input_series:

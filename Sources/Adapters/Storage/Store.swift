@@ -22,6 +22,7 @@ public final class Store: StoreReader, Sendable {
     /// `nil` unless this store began as a copy of another.
     public let origin: StoreOrigin?
     let copying = Mutex(Copying.idle)
+    let knownDamage: Mutex<String?>
     let rules: IndexRules
     let backlog: IndexBacklog?
     let queue: StorageQueue
@@ -41,6 +42,7 @@ public final class Store: StoreReader, Sendable {
         self.options = options
         lost = opened.lost
         origin = opened.origin
+        knownDamage = Mutex(Store.damage(at: layout.path))
         self.onFatal = onFatal
         database = Database(opened.database)
         applied = AppliedPositions(settledThrough: opened.settledThrough, last: opened.lastPosition)

@@ -40,6 +40,10 @@ struct NodeMetrics: Sendable {
                     UInt64(replica.indexBacklog)
                 ),
                 ("e164_disk_free_bytes", "Free space on the store's disk.", free),
+                (
+                    "e164_store_damaged", "Whether a file of the store fails its checksums.",
+                    audit.fileCheck.damage == nil ? 0 : 1
+                ),
                 ("e164_store_size_bytes", "Total size of the store's files.", stored),
                 ("process_resident_memory_bytes", "Resident memory of the process.", resident),
                 (

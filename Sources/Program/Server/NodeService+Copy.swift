@@ -47,6 +47,7 @@ extension NodeService {
                 metadata: ["received.mb": "\(copy.receivedBytes >> 20)", "total.mb": "\(copy.totalBytes >> 20)"]
             )
         }
+        logger.notice("verifying the copy's checksums")
         try copy.install()
         logger.notice("copied a peer's store", metadata: ["total.mb": "\(copy.totalBytes >> 20)"])
     }

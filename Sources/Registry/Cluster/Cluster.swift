@@ -87,6 +87,16 @@ public final class Cluster: Sendable {
         return .success(audit.report)
     }
 
+    /// Returns the state of this node's files, after starting to check them if `starts` is true.
+    package func fileCheck(starts: Bool, caller: Caller) -> Result<(report: FileCheckReport?, damage: String?), Refusal>
+    {
+        if let denial = records.denial(of: .changeMembership, caller: caller, resource: .common) {
+            return .failure(denial)
+        }
+        if starts { audit.startFileCheck() }
+        return .success(audit.fileCheck)
+    }
+
     /// Starts a backup that includes every change acknowledged so far.
     public func startBackup(caller: Caller) -> Result<BackupReport?, Refusal> {
         if let denial = records.denial(of: .backUpCluster, caller: caller, resource: .common) {

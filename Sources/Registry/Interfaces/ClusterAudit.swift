@@ -13,6 +13,12 @@ public protocol ClusterAudit: Sendable {
     /// The number of records found with two values under one ballot since this node started. Two values under one
     /// ballot violate Paxos safety and must never occur.
     var conflicts: Int { get }
+
+    /// Starts verifying this node's files at full speed, unless that is already in progress.
+    func startFileCheck()
+
+    /// The latest check that was requested, and the damage that any check has found.
+    var fileCheck: (report: FileCheckReport?, damage: String?) { get }
 }
 
 /// An implementation for a node with no peers to compare with.
@@ -24,6 +30,10 @@ public struct NoAudit: ClusterAudit {
     public var report: AuditReport? { nil }
 
     public var conflicts: Int { 0 }
+
+    public func startFileCheck() {}
+
+    public var fileCheck: (report: FileCheckReport?, damage: String?) { (nil, nil) }
 }
 
 /// The progress and findings of an anti-entropy run that compares this node's records with its peers'.

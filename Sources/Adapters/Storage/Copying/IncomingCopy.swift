@@ -48,6 +48,14 @@ public final class IncomingCopy {
     /// If this method throws, the store has either its old database or the new one, and may be closed.
     public func install() throws(StoreError) {
         guard totalBytes > 0, receivedBytes == totalBytes else { throw .uncopyable("the copy is incomplete") }
+        // C5: opening the database verifies its other files.
+        for name in try Directory.names(in: store.layout.incoming) where name.hasSuffix(".sst") {
+            do throws(DatabaseError) {
+                try Store.verify(tableFile: store.layout.incoming + "/" + name)
+            } catch {
+                throw .uncopyable("the copy is damaged, so run `e164 cluster verify` (\(error.text))")
+            }
+        }
         try store.replaceWithCopy()
     }
 

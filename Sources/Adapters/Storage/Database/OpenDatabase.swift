@@ -244,6 +244,13 @@ final class OpenDatabase: @unchecked Sendable {
         try DatabaseError.checked { rocksdb_checkpoint_create(checkpoint, path, 0, $0) }
     }
 
+    /// The names of the table files that are in use, each with a leading slash.
+    var tableFiles: [String] {
+        let files = rocksdb_livefiles(database)
+        defer { rocksdb_livefiles_destroy(files) }
+        return (0..<rocksdb_livefiles_count(files)).map { String(cString: rocksdb_livefiles_name(files, $0)) }
+    }
+
     /// The size of the table files on disk in bytes, excluding logs.
     var fileBytes: UInt64 {
         ColumnFamily.allCases.reduce(0) { $0 + property("rocksdb.total-sst-files-size", of: $1) }

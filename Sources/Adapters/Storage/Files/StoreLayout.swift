@@ -14,6 +14,8 @@ struct StoreLayout: Sendable {
     /// 22).
     var failureMarker: String { path + "/failed" }
 
+    /// The file that exists while a table file is known to be damaged, and says how.
+    var damageMarker: String { path + "/damaged" }
     /// RocksDB's own directory.
     var database: String { path + "/rocksdb" }
 

@@ -7,7 +7,7 @@ extension API {
         public let atMost = Member("atMost", .count, "An upper bound on the number of records.")
     }
 
-    /// The state is `notStarted` if the node has run no such job since it started. Only a backup can fail.
+    /// The state is `notStarted` if the node has run no such job since it started. A verification never fails.
     public enum ClusterJobState: String, CaseIterable, Sendable {
         case notStarted = "none"
         case running, done, failed
@@ -38,6 +38,18 @@ extension API {
 
     public enum DifferenceKind: String, CaseIterable, Sendable {
         case behindHere, behindThere, conflict
+    }
+
+    /// The progress and result of verifying the checksums in one node's files.
+    public struct FileCheck: ResponseBody {
+        public static let shape = Shape(Self())
+
+        public let node = Member("node", .count)
+        public let state = Member("state", .openChoice(ClusterJobState.self))
+        public let files = Member("files", .count)
+        public let checked = Member("checked", .count)
+        public let damage = Member("damage", nullable: .text, "What this check or the background check found.")
+        public let problem = Member("problem", nullable: .text, "Why the check could not finish.")
     }
 
     /// The progress of a backup to a node's local disk.

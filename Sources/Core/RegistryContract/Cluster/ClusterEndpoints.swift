@@ -19,6 +19,12 @@ public struct ClusterEndpoints: EndpointGroup {
     public let startVerification = Endpoint<Void, API.NoQuery, API.Verification>(
         .post, "/v1/cluster/verification", "Start verifying that the nodes' replicas match"
     )
+    public let fileCheck = Endpoint<Void, API.NoQuery, API.FileCheck>(
+        .get, "/v1/cluster/file-check", "Show whether this node's files are damaged"
+    )
+    public let startFileCheck = Endpoint<Void, API.NoQuery, API.FileCheck>(
+        .post, "/v1/cluster/file-check", "Start verifying the checksums in this node's files"
+    )
     public let backup = Endpoint<Void, API.NoQuery, API.Backup>(
         .get, "/v1/cluster/backup", "Show the progress of the backup"
     )

@@ -20,7 +20,8 @@ struct OperationsController: Controller {
             Route(api.metrics, scrape), Route(api.status, status), Route(api.verification, verification),
             Route(api.startVerification, startVerification), Route(api.backup, backup),
             Route(api.startBackup, startBackup), Route(api.changeMembership, changeMembership),
-            Route(api.recoverAccess, recoverAccess),
+            Route(api.recoverAccess, recoverAccess), Route(api.fileCheck, fileCheck),
+            Route(api.startFileCheck, startFileCheck),
         ]
     }
 

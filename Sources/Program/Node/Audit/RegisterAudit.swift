@@ -2,6 +2,7 @@ import Logging
 import Paxos
 import Registry
 import Replication
+import Storage
 import Synchronization
 
 /// Compares this node's registers with its peers', one key range at a time, and repairs differences.
@@ -41,12 +42,18 @@ package final class RegisterAudit: ClusterAudit {
 
     private let driver: ReplicaDriver
     private let logger: Logger
+    private let files: FileCheck
     private let state = Mutex(State())
 
     package init(driver: ReplicaDriver, logger: Logger) {
         self.driver = driver
         self.logger = logger
+        files = FileCheck(driver: driver, logger: logger)
     }
+
+    package func startFileCheck() { files.request() }
+
+    package var fileCheck: (report: FileCheckReport?, damage: String?) { (files.report, driver.store.damage) }
 
     package var report: AuditReport? { state.withLock { $0.report } }
 
@@ -88,8 +95,9 @@ package final class RegisterAudit: ClusterAudit {
         Task { await run(pass, isAsked: true) }
     }
 
-    /// Runs comparisons in the background indefinitely.
+    /// Runs comparisons and file checks in the background indefinitely.
     package func runInBackground() async {
+        async let _ = files.run()
         while !Task.isCancelled {
             try? await Task.sleep(for: Self.pause)
             let pass: Int? = state.withLock { state in

@@ -116,6 +116,8 @@ public struct NodeExamination: Sendable {
                         "Replace the node: e164 cluster replace"
                     )
                 )
+            } else if let damage = Store.damage(at: data) {
+                findings.append(.wrong("store", "damaged: \(damage)", "Replace the node: e164 cluster replace"))
             } else if identity?.clusterID != node.cluster || identity?.node != node.nodeID {
                 findings.append(.wrong("store", "\(data) does not contain this node's store", "Is the disk mounted?"))
             } else {

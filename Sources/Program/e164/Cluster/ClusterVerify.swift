@@ -1,5 +1,6 @@
 import ArgumentParser
 import Commands
+import Formats
 import RegistryClient
 import RegistryContract
 
@@ -7,15 +8,18 @@ import RegistryContract
 struct ClusterVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Compare the nodes' data record by record, and repair differences.",
+        abstract: "Check the nodes' files for damage, compare their records, and repair differences.",
         discussion: """
-            One node compares digests of its records with those of every other node. If a record still differs after \
+            First, every node verifies the checksums in its files. If one is damaged, the command names it and stops, \
+            because reading the damaged records would stop that node.
+
+            Then one node compares digests of its records with those of every other node. If a record still differs after \
             several seconds, the node reports the difference and repairs it by reading the record from a majority of \
             the nodes. Two nodes should never hold different values for the same write, so such a conflict raises an \
             alarm and is not repaired. Nodes also compare their records continuously in the background, at a slower \
             pace (anti-entropy).
 
-            The exit status is 0 if all nodes were compared and no differences remain, and 1 otherwise.
+            The exit status is 0 if all nodes were compared and no damage or differences remain, and 1 otherwise.
 
             Examples:
               e164 cluster verify
@@ -28,12 +32,24 @@ struct ClusterVerify: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
+            try stop(ifDamaged: await client.checkFiles())
             let api = client.v1.cluster
             let report = try await client.runJob(start: api.startVerification, poll: api.verification) {
                 ($0.job, $0.checked)
             }
             try show(report)
         }
+    }
+
+    private func stop(ifDamaged reports: [Model<API.FileCheck>]) throws {
+        guard !reports.isEmpty else { return }
+        if output.format == .json {
+            StandardOutput.write(
+                line: JSONValue.object(omittingNil: [("damaged", .array(reports.map(\.json)))]).prettyText
+            )
+        }
+        Terminal.say("Replace a damaged node now, with `e164 cluster replace`. No records were compared.")
+        throw ExitStatus.refused.code
     }
 
     private func show(_ report: Model<API.Verification>) throws {

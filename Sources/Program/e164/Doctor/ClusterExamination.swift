@@ -22,6 +22,10 @@ enum ClusterExamination {
             "Replace the node: e164 cluster replace"
         ),
         (
+            "e164_store_damaged", { $0 == 1 }, "has a damaged store, and may stop at any time",
+            "Replace the node while the others are intact: e164 cluster replace"
+        ),
+        (
             "e164_audit_conflicts", { $0 > 0 }, "found records with two conflicting values, which should be impossible",
             "Run e164 cluster verify to list the conflicting records. Don't modify any node's store."
         ),
