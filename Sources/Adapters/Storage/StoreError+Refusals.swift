@@ -7,8 +7,9 @@ extension StoreError {
             .missing,
             """
             \(path): this node has no store: \(what). A node never starts on an empty directory, because it would \
-            lose writes that it has acknowledged. If the disk is not mounted or the path is wrong, correct that. A \
-            new node needs its directory formatted first. If the data is lost, this node can't rejoin under its old \
+            lose writes that it has acknowledged. If the disk is not mounted or the path is wrong, correct that. For \
+            a node that has never run, move the contents of the `data` directory that came with its node.yaml here, \
+            once and by hand. If the data is lost, this node can't rejoin under its old \
             identity: replace it with a new one.
             """
         )

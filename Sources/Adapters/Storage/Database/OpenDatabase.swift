@@ -18,7 +18,8 @@ final class OpenDatabase: @unchecked Sendable {
         path: String,
         options: StoreOptions,
         creating: Bool,
-        pausesCompactions: Bool = false
+        pausesCompactions: Bool = false,
+        isReadOnly: Bool = false
     ) throws(DatabaseError) {
         guard let cache = rocksdb_cache_create_lru(options.blockCacheBytes) else {
             throw DatabaseError("out of memory")
@@ -30,7 +31,7 @@ final class OpenDatabase: @unchecked Sendable {
                 creating: creating,
                 pausesCompactions: pausesCompactions
             )
-            (database, families) = try OpenDatabase.open(path, settings)
+            (database, families) = try OpenDatabase.open(path, settings, isReadOnly: isReadOnly)
             indexSettings = rocksdb_options_create_copy(settings.index)
         } catch {
             rocksdb_cache_destroy(cache)
@@ -45,7 +46,8 @@ final class OpenDatabase: @unchecked Sendable {
 
     private static func open(
         _ path: String,
-        _ settings: borrowing DatabaseOptions
+        _ settings: borrowing DatabaseOptions,
+        isReadOnly: Bool
     ) throws(DatabaseError) -> (OpaquePointer, [OpaquePointer]) {
         let names = ColumnFamily.allCases.map { strdup($0.name) }
         defer { for name in names { free(name) } }
@@ -53,16 +55,22 @@ final class OpenDatabase: @unchecked Sendable {
         let options: [OpaquePointer?] = ColumnFamily.allCases.map { settings.forFamily($0) }
         var handles = [OpaquePointer?](repeating: nil, count: names.count)
         let general = settings.general
+        // A store that is only read never votes, so the intact start of a damaged log is better than nothing.
+        if isReadOnly { rocksdb_options_set_wal_recovery_mode(general, Int32(rocksdb_point_in_time_recovery)) }
+        let count = Int32(names.count)
         let database = try DatabaseError.checked { message in
-            rocksdb_open_column_families(
-                general,
-                path,
-                Int32(names.count),
-                namePointers,
-                options,
-                &handles,
-                message
-            )
+            isReadOnly
+                ? rocksdb_open_for_read_only_column_families(
+                    general,
+                    path,
+                    count,
+                    namePointers,
+                    options,
+                    &handles,
+                    0,
+                    message
+                )
+                : rocksdb_open_column_families(general, path, count, namePointers, options, &handles, message)
         }
         guard let database else { throw DatabaseError("RocksDB returned neither a database nor an error") }
         return (database, handles.compactMap { $0 })

@@ -23,11 +23,11 @@ final class TailWitness {
     private var turn = 0
     private var lastSync = 0
 
-    /// Opens the file, creating it if necessary.
+    /// Opens the file, creating it if necessary unless `isReadOnly`.
     ///
     /// - Throws: `StoreError` if a system call fails.
-    init(path: String) throws(StoreError) {
-        let file = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+    init(path: String, isReadOnly: Bool = false) throws(StoreError) {
+        let file = open(path, (isReadOnly ? O_RDONLY : O_RDWR | O_CREAT) | O_CLOEXEC, 0o600)
         self.file = file
         guard file >= 0 else { throw .system(path, "open the witness", errno: errno) }
         var bytes = [UInt8](repeating: 0, count: 2 * TailWitness.slotBytes)

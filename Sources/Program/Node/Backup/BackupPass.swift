@@ -13,7 +13,7 @@ import Wire
 struct BackupPass {
     /// Whether a register is excluded from backups. Memberships, sessions and nodes apply only to this cluster. The key that
     /// encrypts webhook secrets must not be stored together with those secrets.
-    private static func isLeft(_ key: RegisterKey) -> Bool {
+    static func isLeft(_ key: RegisterKey) -> Bool {
         ["e", "s", "v"].contains(key.kind) || key == RegisterKeys.secretSeal
     }
     /// A history with at most this many versions is read in the same scan as the registers in its key range.
@@ -148,6 +148,8 @@ extension ReplicaDriver {
             if case .unchanged(let accepted) = await submitRead(key, timeout: .seconds(5)) { return accepted }
             try await Task.sleep(for: .milliseconds(200))
         }
-        throw BackupError("can't reach a majority of the nodes; try again when more nodes are up")
+        throw BackupError(
+            "can't reach a majority of the nodes. If they are lost for good, see `e164 cluster backup --help`"
+        )
     }
 }

@@ -102,7 +102,10 @@ package final class NodeBackup: ClusterBackup {
     private func write(_ path: String, began: String) async throws -> String {
         let status = driver.status
         guard status.standing == .voting, status.next == nil else {
-            throw BackupError("this node is not voting right now; use another node, or try again later")
+            throw BackupError(
+                "this node is not voting right now; use another node, or try again later. "
+                    + "If a majority is lost for good, see `e164 cluster backup --help`"
+            )
         }
         guard try await driver.decided(Membership.key(status.epoch + 1)) == nil else {
             throw BackupError("the membership is changing; try again when the change is complete")

@@ -20,23 +20,43 @@ struct ClusterBackup: AsyncParsableCommand {
             from a backup, because the node would lose writes that it has acknowledged. To recover from the loss of \
             one node, use `e164 cluster replace`.
 
+            If a majority of the nodes is lost for good, stop a surviving node and pass its data directory with --from. \
+            That needs no API key and leaves the directory unchanged. The command says what may be missing.
+
             Examples:
               e164 cluster backup
+              e164 cluster backup --from /var/lib/e164/data --to rescue.e164
               e164 cluster backup --node https://a.example.net:8441 --format json
             """
     )
 
+    @Option(
+        help: ArgumentHelp(
+            "Read this stopped node's data directory instead of asking the cluster.",
+            valueName: "directory"
+        )
+    )
+    var from: String?
+
+    @Option(help: ArgumentHelp("With --from, the backup file to create.", valueName: "file"))
+    var to: String?
+
     @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
+    func validate() throws {
+        guard (from == nil) == (to == nil) else { throw ValidationError("--from and --to must be used together.") }
+    }
+
     func run() async throws {
+        if let from, let to { return try rescue(from, to: to) }
         try await client.run { client in
             let api = client.v1.cluster
             try show(try await client.runJob(start: api.startBackup, poll: api.backup) { ($0.job, $0.records) })
         }
     }
 
-    private func show(_ report: Model<API.Backup>) throws {
+    func show(_ report: Model<API.Backup>) throws {
         let columns = ["node", "state", "file", "registers", "versions", "missingVersions", "bytes", "digest"]
         let row = columns.map { report.json[$0]?.text ?? "" }
         switch output.format {
@@ -62,7 +82,8 @@ struct ClusterBackup: AsyncParsableCommand {
         )
         if report.missingVersions > 0 {
             Terminal.complain(
-                "\(count(report.missingVersions)) earlier versions are missing because no reachable node has them."
+                "\(count(report.missingVersions)) earlier versions are missing because "
+                    + (from == nil ? "no reachable node has them." : "this node lacks them or can't read them.")
             )
         }
     }
