@@ -24,6 +24,8 @@ struct OptionalKeyTests {
         // The keys for which a placeholder is not valid.
         values["api.host"] = "localhost"
         values["members.peer"] = "'localhost:7441'"
+        values["moved.peer"] = "'localhost:7442'"
+        values["moved.api"] = "'https://localhost:8442'"
         values["firstKey"] = "'\(generated.firstKey)'"
         values["firstAccount"] = "'\(generated.firstAccount ?? "")'"
         self.values = values
@@ -55,7 +57,7 @@ struct OptionalKeyTests {
         let names = Set(below.map { String($0.dropFirst(prefix.count).prefix { $0 != "." }) })
         let entries = names.sorted().filter { prefix + $0 != omitted }.map { name -> String in
             let value = values[prefix + name] ?? yaml(keys, omitting: omitted, below: prefix + name + ".")
-            return name == "members" ? "members: [\(value)]" : "\(name): \(value)"
+            return ["members", "moved"].contains(name) ? "\(name): [\(value)]" : "\(name): \(value)"
         }
         return "{" + entries.joined(separator: ", ") + "}"
     }

@@ -11,9 +11,9 @@ public struct Membership: Hashable, Sendable {
         public var isVoter: Bool
         /// The `host:port` address that peers connect to. This module does not interpret the address, but the address
         /// must not contain spaces.
-        public let peer: String
+        public fileprivate(set) var peer: String
         /// The URL that clients use. This module does not interpret the URL, but the URL must not contain spaces.
-        public let api: String
+        public fileprivate(set) var api: String
 
         public init(node: NodeID, store: StoreID, isVoter: Bool = true, peer: String = "-", api: String = "-") {
             self.node = node
@@ -56,6 +56,24 @@ public struct Membership: Hashable, Sendable {
     /// Every node that a member may need to contact: the current members and the previous epoch's voters.
     public var everybody: [Member] {
         members + previous.filter { member($0.node) == nil }
+    }
+
+    /// New addresses for some nodes.
+    package typealias Moves = [NodeID: (peer: String, api: String)]
+
+    /// Returns this membership with other addresses. A node is identified by its store, so they never affect safety.
+    package func moving(_ moves: Moves) -> Membership {
+        func moved(_ member: Member) -> Member {
+            var member = member
+            if let move = moves[member.node] { (member.peer, member.api) = move }
+            return member
+        }
+        return Membership(
+            epoch: epoch,
+            members: members.map(moved),
+            previous: previous.map(moved),
+            largestNode: largestNode
+        )
     }
 
     // MARK: - Register encoding

@@ -12,6 +12,8 @@ public struct ReplicaConfiguration: Sendable {
     public let seed: UInt64
     public var timing = ReplicaTiming()
     public var limits = ReplicaLimits()
+    /// Addresses that replace the stored ones in the replica's status, and so in any membership that is based on it.
+    package var moves: Membership.Moves = [:]
 
     var epoch: UInt32 { membership.epoch }
     var quorum: Quorum { membership.quorum }

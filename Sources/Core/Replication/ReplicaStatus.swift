@@ -70,9 +70,9 @@ extension Replica {
             round: rounds.current,
             peers: peers,
             reachablePeers: others.filter { isReachable($0) },
-            membership: configuration.membership,
+            membership: configuration.membership.moving(configuration.moves),
             clocks: clocks.standings(against: configuration.quorum, at: now),
-            next: succession?.membership
+            next: succession?.membership.moving(configuration.moves)
         )
     }
 }

@@ -72,6 +72,7 @@ extension NodeService {
         // would take a tenth of the replica's time.
         replica.timing.pullInterval = 250_000
         replica.limits.recent = 1 << 18
+        replica.moves = configuration.moves
         return replica
     }
 

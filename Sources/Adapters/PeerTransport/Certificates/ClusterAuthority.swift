@@ -182,11 +182,13 @@ public struct ClusterAuthority: Sendable {
         )
     }
 
-    /// Renews a node's certificate with the same key and names, so the key never has to leave the node. Renewal works
+    /// Renews a node's certificate with the same key, its names and any new hosts, so the key never has to leave the node. Renewal works
     /// even if the old certificate has expired.
     ///
     /// - Throws: `PeerTransportError` if the certificate does not belong to a node of this cluster.
-    public func renew(_ certificatePEM: String, now: Date, validity: Duration) throws -> String {
+    public func renew(_ certificatePEM: String, adding hosts: [String] = [], now: Date, validity: Duration) throws
+        -> String
+    {
         guard let old = try ClusterAuthority.certificates(in: certificatePEM).first, let identity = PeerIdentity(old),
             let names = try old.extensions.subjectAlternativeNames
         else { throw PeerTransportError(.wrongIdentity, "this is not a node's certificate") }
@@ -196,7 +198,8 @@ public struct ClusterAuthority: Sendable {
                 "this certificate belongs to another cluster, \(identity.clusterID)"
             )
         }
-        return try certify(old.publicKey, of: identity.node, names: Array(names), now: now, validity: validity)
+        let added = hosts.map(GeneralName.init(host:)).filter { !names.contains($0) }
+        return try certify(old.publicKey, of: identity.node, names: added + Array(names), now: now, validity: validity)
             .serializeAsPEM().pemString + "\n"
     }
 

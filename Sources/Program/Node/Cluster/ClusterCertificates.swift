@@ -73,7 +73,7 @@ public struct ClusterCertificates {
     ///
     /// - Returns: The renewed certificates.
     /// - Throws: `ConfigurationError` or `PeerTransportError`. Unless the disk failed, nothing has been written.
-    public func renewNodes(_ files: [String] = [], now: Date) throws -> [Entry] {
+    public func renewNodes(_ files: [String] = [], adding hosts: [String] = [], now: Date) throws -> [Entry] {
         let authority = try authority()
         guard authority.notAfter > now else {
             throw ConfigurationError(
@@ -90,7 +90,12 @@ public struct ClusterCertificates {
         }
         let renewed = try files.map { file in
             do {
-                let text = try authority.renew(read(file), now: now, validity: ClusterFiles.certificateValidity)
+                let text = try authority.renew(
+                    read(file),
+                    adding: hosts,
+                    now: now,
+                    validity: ClusterFiles.certificateValidity
+                )
                 return (file: file, text: text)
             } catch let error as PeerTransportError {
                 throw ConfigurationError("\(file): \(error.cause)")

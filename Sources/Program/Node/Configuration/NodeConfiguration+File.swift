@@ -72,6 +72,18 @@ extension NodeConfiguration {
         for member in members where (member.peer + member.api).contains(where: \.isWhitespace) {
             throw ConfigurationError("the addresses of member \(member.node) must not contain spaces")
         }
+        for move in moved ?? [] {
+            guard (try? PeerAddress(parsing: move.peer)) != nil, move.api.wholeMatch(of: #/https?://[^/]+/#) != nil,
+                !(move.peer + move.api).contains(where: \.isWhitespace)
+            else {
+                throw ConfigurationError(
+                    "in 'moved', node \(move.node) needs a 'peer' like b.example.net:7441 and an 'api' like https://b.example.net:8441"
+                )
+            }
+        }
+        guard moves.count == moved?.count ?? 0 else {
+            throw ConfigurationError("each entry of 'moved' needs a unique node number from 1 to 63")
+        }
         guard members.contains(where: { $0.node == node }) else {
             throw ConfigurationError("node \(node) is not listed in 'members'")
         }
@@ -116,6 +128,12 @@ extension NodeConfiguration {
                 )
             }
         )
+    }
+
+    package var moves: Membership.Moves {
+        (moved ?? []).reduce(into: [:]) { moves, move in
+            if let node = NodeID(checking: UInt64(clamping: move.node)) { moves[node] = (move.peer, move.api) }
+        }
     }
 
     /// Returns the store ID that the configuration assigns to a member.

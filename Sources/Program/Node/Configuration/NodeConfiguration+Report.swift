@@ -5,7 +5,8 @@ extension NodeConfiguration {
     /// key, the report says only that it is set, so a new key is treated as secret until it is listed here.
     private static let open = [
         "cluster", "node", "epoch", "data", "backups", "logLevel", "logFormat", "registrar", "api.", "peer.",
-        "members.", "policy.", "porting.", "logIn.", "backup.", "development.", "certificates.", "web.libraries",
+        "members.", "moved.", "policy.", "porting.", "logIn.", "backup.", "development.", "certificates.",
+        "web.libraries",
         "webhooks.", "erasure.", "enum.socket", "enum.zone", "enum.nameServer", "whois.", "messages.service",
         "messages.smtp.host", "messages.smtp.port", "messages.smtp.security", "messages.smtp.authorities",
     ]

@@ -3,7 +3,7 @@ import Numbering
 extension NodeConfiguration {
     /// The keys that identify a node or its cluster, which no other node would copy. A trailing dot includes all nested
     /// keys.
-    private static let identity = ["cluster", "node", "epoch", "firstKey", "firstAccount", "members", "peer."]
+    private static let identity = ["cluster", "node", "epoch", "firstKey", "firstAccount", "members", "moved", "peer."]
 
     /// The description of this file that the node publishes to the cluster.
     package var summary: NodeFile {

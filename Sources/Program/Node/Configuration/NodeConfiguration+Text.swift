@@ -41,7 +41,8 @@ extension NodeConfiguration {
               privateKey: \(peer.privateKey)
 
             # The nodes of this epoch, the same list on every node. A majority of the voters decides. When the membership
-            # changes, the new list is stored in the data directory and this one is ignored.
+            # changes, the new list is stored in the data directory and this one is ignored. To give members new
+            # addresses, use 'moved'. See docs/operating/OPERATIONS.md.
             members:
 
             """

@@ -40,6 +40,13 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var learner: Bool?
     }
 
+    /// A member's new addresses.
+    package struct Moved: Codable, Equatable, Sendable {
+        var node: Int
+        var peer: String
+        var api: String
+    }
+
     public struct Policy: Codable, Equatable, Sendable {
         /// Allows assigning 555-0100 to 555-0199, for testing.
         @Defaulted public var fictionalNumbers: Bool
@@ -236,6 +243,8 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     public var api: API
     public var peer: Peer
     public var members: [Member]
+    /// Addresses that replace those in `members` and in the store.
+    package var moved: [Moved]?
     /// The first system administrator's API key, as `id:salt:hash`. The first node to start proposes this key to the
     /// cluster.
     public var firstKey: String

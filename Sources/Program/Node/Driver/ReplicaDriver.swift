@@ -321,7 +321,9 @@ package final class ReplicaDriver: Sendable {
         if !effects.events.isEmpty { refreshStatus() }
         for event in effects.events {
             event.log(of: node, to: logger)
-            if case .membershipChosen(let membership) = event { onMembership(membership, false) }
+            if case .membershipChosen(let chosen) = event {
+                onMembership(chosen.moving(replica.configuration.moves), false)
+            }
         }
         finishStopping()
     }

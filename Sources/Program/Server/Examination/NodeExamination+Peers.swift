@@ -8,6 +8,21 @@ import Replication
 extension NodeExamination {
     private static let timeout = TimeAmount.seconds(3)
 
+    /// Finds the addresses in `node.yaml` that the store's later membership overrides.
+    static func ignoredAddresses(in listed: Membership, _ membership: Membership) -> [Finding] {
+        listed.members.compactMap { member in
+            guard let used = membership.member(member.node), (used.peer, used.api) != (member.peer, member.api) else {
+                return nil
+            }
+            return .notable(
+                "membership",
+                "node.yaml lists node \(member.node.rawValue) at \(member.peer) and \(member.api), "
+                    + "but the store has \(used.peer) and \(used.api)",
+                "The store's addresses apply. To change them, list the node under 'moved' in every node.yaml."
+            )
+        }
+    }
+
     /// Checks whether the other members' peer ports are reachable from this machine.
     static func reach(_ members: [Membership.Member]) async -> [Finding] {
         await withTaskGroup(of: (NodeID, Finding).self) { group in

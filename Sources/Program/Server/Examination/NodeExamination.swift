@@ -36,7 +36,10 @@ public struct NodeExamination: Sendable {
             return
         }
         configuration = node.report
-        guard let membership = MembershipFile(node, beside: path).read() ?? (try? node.membership()) else { return }
+        guard let listed = try? node.membership().moving(node.moves) else { return }
+        let stored = MembershipFile(node, beside: path).read()?.moving(node.moves) ?? listed
+        let membership = stored.epoch > listed.epoch ? stored : listed
+        findings += Self.ignoredAddresses(in: listed, membership)
         let others = membership.members.filter { $0.node != node.nodeID }
         nodes = ([membership.member(node.nodeID)].compactMap(\.self) + others).map(\.api)
         if membership.member(node.nodeID) == nil {

@@ -47,9 +47,24 @@ struct ClusterCertificateRenew: AsyncParsableCommand {
     @Flag(help: "With --root-ca, create a new CA with a new key, and trust both the old CA and the new CA.")
     var newKey = false
 
+    @Option(
+        name: .customLong("add-host"),
+        help: ArgumentHelp(
+            "Add a host name or IP address to one node's certificate. Repeat for several.",
+            valueName: "host"
+        )
+    )
+    var hosts: [String] = []
+
     @OptionGroup var review: ReviewOptions
 
     func validate() throws {
+        guard hosts.isEmpty || files.count == 1 else {
+            throw ValidationError("--add-host requires exactly one node certificate.")
+        }
+        for host in hosts where host.wholeMatch(of: /[A-Za-z0-9.-]+|([0-9A-Fa-f]*:){2,7}[0-9A-Fa-f]*/) == nil {
+            throw ValidationError("--add-host takes a host name or an IP address without a port, not '\(host)'.")
+        }
         guard authority || !newKey else { throw ValidationError("--new-key requires --root-ca.") }
         guard files.isEmpty || !newKey else {
             throw ValidationError(
@@ -99,7 +114,7 @@ struct ClusterCertificateRenew: AsyncParsableCommand {
                 Nodes load new certificates within seconds. If you renewed certificates from other machines, copy the \
                 renewed files back to those machines.
                 """
-            return steps + [(lines(try certificates.renewNodes(files, now: now), now), [advice])]
+            return steps + [(lines(try certificates.renewNodes(files, adding: hosts, now: now), now), [advice])]
         } catch {
             for line in isDryRun ? [] : steps.flatMap({ $0.files + $0.advice }) { Terminal.say(line) }
             Terminal.complain("\(error)")
