@@ -60,7 +60,10 @@ def follow_checklist(page: Page, look: Callable[[str], None]) -> None:
     page.click(page.all("button[name=cut]")[-1]).shows("Step 6 of 6")
     page.click(page.find("#race-form .btn-accent")).shows("Checklist complete")
     look("race")
-    page.click(page.find("button[name=cut][value='0']"))
+    assert "available" in page.all(".node-card")[-1].text and "ballot" not in page.find("#verdict strong").text, page.text
+    page.click(page.find("button[name=cut][value='0']")).shows("has learned who won").shows("Every node knows who got")
+    assert "assigned" in page.all(".node-card")[-1].text and "Reconnect node" not in page.text, page.text
+    look("recovery")
     page.open("/")
     look("end")
     assert len(page.all("#checklist .demo-done")) == 6, page.text

@@ -254,7 +254,6 @@ def tests(demo, person):
         page.shows("Node n3 is disconnected")
         try:
             page.open("/experiment").shows("disconnected")
-            # Either node can complete the winner's request, and the verdict begins differently for each.
             page.press("Start race").shows("a majority of the nodes (n1 and n2) accepted its request").shows("555-01")
             assert page.all("#sequence .message.lost")
         finally:

@@ -44,7 +44,7 @@ struct RaceTraceTests {
         let text = try verdict(lines)
         #expect(
             text.hasPrefix(
-                "Verizon won because a majority of the nodes (n1 and n3) accepted its request with ballot 1.6.1."
+                "Verizon won because a majority of the nodes (n1 and n3) accepted its request. Its ballot was 1.6.1."
             )
         )
         #expect(text.contains("ballot 1.5.2 was refused because n3 had already seen ballot 1.6.1"))

@@ -64,6 +64,7 @@ struct ExperimentPages: Sendable {
         var messages: [TracedMessage]
 
         var isAbsent: Bool { isCut || !answers }
+        var knowsHolder: Bool { copy.hasSuffix(NumberState.assigned.rawValue) }
     }
 
     private func members(_ request: PageRequest) -> [UInt16] {
@@ -73,7 +74,7 @@ struct ExperimentPages: Sendable {
     /// Queries every node on the visitor's behalf.
     private func look(_ request: PageRequest, at number: TelephoneNumber?) async throws -> [NodeView] {
         let experiment = try experiment(request)
-        let path = "/experiment/state" + (number.map { "?number=" + $0.description.percentEncoded } ?? "")
+        let path = "/experiment/state" + Self.query(number)
         let message = NodeRequest("GET", path, headers: headers(request))
         var views: [NodeView] = []
         await withTaskGroup(of: (UInt16, String?).self) { group in
@@ -154,7 +155,12 @@ struct ExperimentPages: Sendable {
             return (node.id, names.isEmpty ? "" : "for " + names.joined(separator: ", "))
         }
         if let diagram = RaceDiagram.model(trace, lanes: lanes) { model["diagram"] = diagram }
-        if let number { model["number"] = request.site.numberModel(number) }
+        if let number {
+            model["number"] = request.site.numberModel(number)
+            model["raced"] = number.description
+            model["haveAllLearned"] =
+                attempts.isEmpty && nodes.allSatisfy { $0.knowsHolder && !$0.isAbsent && $0.copy == nodes[0].copy }
+        }
         if let problem { model["problem"] = AlertModel.make(problem) }
         return request.page("experiment", title: "Experiment", model, status: problem?.status ?? .ok)
     }
@@ -281,8 +287,30 @@ struct ExperimentPages: Sendable {
                 )
             }
         }
-        let text =
-            isCut ? "Node n\(node) is disconnected from its peers." : "Node n\(node) is reconnected and catching up."
-        return request.redirect("/experiment", notice: text)
+        guard !isCut else {
+            return request.redirect("/experiment", notice: "Node n\(node) is disconnected from its peers.")
+        }
+        let number = request.form["raced"].flatMap { TelephoneNumber(e164: $0) }
+        let hasLearned = try await waitUntil(node, learns: number, request)
+        return request.redirect(
+            "/experiment" + Self.query(number),
+            notice: "Node n\(node) is reconnected and " + (hasLearned ? "has learned who won." : "catching up.")
+        )
+    }
+
+    /// Gives a node that was just reconnected a few seconds to catch up, so that the next page can show that.
+    private func waitUntil(_ node: UInt16, learns number: TelephoneNumber?, _ request: PageRequest) async throws -> Bool
+    {
+        let deadline = ContinuousClock.now + .seconds(5)
+        while number != nil, .now < deadline {
+            let knowing = try await look(request, at: number).filter(\.knowsHolder).map(\.id)
+            if knowing.isEmpty || knowing.contains(node) { return !knowing.isEmpty }
+            try await Task.sleep(for: .milliseconds(100))
+        }
+        return false
+    }
+
+    private static func query(_ number: TelephoneNumber?) -> String {
+        number.map { "?number=" + $0.description.percentEncoded } ?? ""
     }
 }

@@ -46,14 +46,14 @@ package struct RaceTrace {
     /// Says why the race ended as it did, in a cluster of `size` nodes.
     package func verdict(on runners: [Runner], size: Int) -> [String] {
         let winner = runners.first { $0.outcome == .won }
-        let opening = winner.map { victory(of: $0, majority: size / 2 + 1) } ?? "Neither carrier won."
-        return [opening] + runners.filter { $0.outcome != .won }.map { defeat(of: $0, by: winner) }
+        let opening = winner.map { victory(of: $0, majority: size / 2 + 1) } ?? ["Neither carrier won."]
+        return opening + runners.filter { $0.outcome != .won }.map { defeat(of: $0, by: winner) }
     }
 
-    private func victory(of winner: Runner, majority: Int) -> String {
+    private func victory(of winner: Runner, majority: Int) -> [String] {
         let announced = messages.filter { $0.kind == "chosen" }
         guard let chosen = announced.first(where: { $0.from == winner.node }) ?? announced.first else {
-            return "\(winner.company) won because a majority of the nodes accepted its request."
+            return ["\(winner.company) won because a majority of the nodes accepted its request."]
         }
         var acceptors = Set(
             messages.prefix { $0 != chosen }.filter {
@@ -67,10 +67,13 @@ package struct RaceTrace {
         let who =
             names.count < majority || names.count == 1
             ? "" : " (\(names.dropLast().joined(separator: ", ")) and \(names[names.count - 1]))"
-        let fact = "a majority of the nodes\(who) accepted its request with ballot \(chosen.ballot)."
-        guard chosen.from != winner.node else { return "\(winner.company) won because " + fact }
-        return "\(winner.company) won because a node had already accepted its request when n\(chosen.from) asked for "
-            + "promises. So n\(chosen.from) had to finish that request before its own, and " + fact
+        let fact = "\(winner.company) won because a majority of the nodes\(who) accepted its request."
+        guard chosen.from != winner.node else { return [fact, "Its ballot was \(chosen.ballot)."] }
+        return [
+            fact,
+            "A node had already accepted it when n\(chosen.from) asked for promises, so n\(chosen.from) had to finish that "
+                + "request before its own, with ballot \(chosen.ballot).",
+        ]
     }
 
     private func defeat(of loser: Runner, by winner: Runner?) -> String {

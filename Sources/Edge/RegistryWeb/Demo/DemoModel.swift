@@ -164,8 +164,10 @@ struct DemoModel {
         }
         guard isOnExperiment || !story.stopped.isEmpty else { return nil }
         let result = path == "/experiment/race" ? "The result of the race is below. " : ""
+        // The peers need a few seconds to notice that a node was disconnected, and a moment to notice its return.
+        let away = request.query["number"] == nil || !isOnExperiment ? story.stopped.first : nil
         let advice =
-            story.stopped.first.map { "Reconnect node n\($0) and it catches up by itself." }
+            away.map { "Reconnect node n\($0), and watch it learn who won." }
             ?? "Switch roles above to explore the sample data."
         return [
             "title": "Checklist complete", "text": result + advice, "step": DemoStory.Step.node.rawValue,
