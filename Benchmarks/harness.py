@@ -3,6 +3,7 @@
 Each system gets TLS with certificates on both sides between its nodes, and no encryption towards the load generator.
 """
 import argparse
+import concurrent.futures
 import datetime
 import json
 import os
@@ -226,6 +227,23 @@ class Cluster:
         self.position = result.pop("position")
         return result
 
+    def send_everywhere(self, script: str, connections: int, seconds: int, *more: str) -> dict:
+        """Divides the connections among all nodes. Returns the total rate, and the p99 of the slowest node."""
+        each = max(1, connections // len(self.api))
+        threads = wrk_threads(each)
+
+        def load(place: int) -> dict:
+            first, stride = self.position + place * threads, len(self.api) * threads
+            return wrk(script, self.api[place], each, seconds, self.records, first, stride, 1, 0, 0, *more)
+
+        with concurrent.futures.ThreadPoolExecutor(len(self.api)) as pool:
+            results = list(pool.map(load, range(len(self.api))))
+        if any(result["refused"] or result["errors"] for result in results):
+            sys.exit(f"WRONG: {self.name} failed some requests: {results}")
+        self.position = max(result["position"] for result in results)
+        return {"perSecond": round(sum(result["accepted"] for result in results) / seconds),
+                "p99": max(result["p99"] for result in results)}
+
     def run_to_end(self, connections: int, batch: int, seconds: int, reads: int = 0, known: int = 0) -> dict:
         """Like `run`, but the rate also counts the time that the nodes then need for the work that they deferred."""
         result = self.run(connections, batch, seconds, reads, known)
@@ -348,15 +366,15 @@ class E164(Cluster):
 class Etcd(Cluster):
     name = "etcd"
 
-    def __init__(self, directory, certificates):
+    def __init__(self, directory, certificates, nodes=3):
         super().__init__(directory)
         self.certificates = certificates
-        self.ports = free_ports(6)
-        self.api = [f"http://127.0.0.1:{port}" for port in self.ports[3:]]
+        self.ports = free_ports(2 * nodes)
+        self.api = [f"http://127.0.0.1:{port}" for port in self.ports[nodes:]]
 
     def start(self):
-        cluster = ",".join(f"e{i}=https://127.0.0.1:{port}" for i, port in enumerate(self.ports[:3]))
-        for i in range(3):
+        cluster = ",".join(f"e{i}=https://127.0.0.1:{self.ports[i]}" for i in range(len(self.api)))
+        for i in range(len(self.api)):
             own = f"{self.certificates}/node-{i + 1}"
             self.spawn([
                 "etcd", "--name", f"e{i}", "--data-dir", f"{self.directory}/etcd-{i}", "--initial-cluster", cluster,
