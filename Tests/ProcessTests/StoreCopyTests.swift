@@ -76,4 +76,31 @@ struct StoreCopyTests {
         for node in 1...3 { try cluster.launch(node) }
         try await waitForSearch(cluster)
     }
+
+    @Test("A flipped bit is reported with its node, and a new node copies another voter", .timeLimit(.minutes(3)))
+    func damagedVoter() async throws {
+        let cluster = try await clusterWithLearner()
+        defer { cluster.stopAllAndRemove() }
+        try #require(try await cluster.call(.PATCH, 1, Self.path, body: #"{"notes": "history"}"#).status == 200)
+        // Stopping writes the table files.
+        cluster.stop(1)
+        let folder = URL(fileURLWithPath: "\(cluster.directory)/node-1/data/rocksdb")
+        for file in try FileManager.default.contentsOfDirectory(at: folder, includingPropertiesForKeys: nil) {
+            var bytes = try Data(contentsOf: file)
+            guard file.pathExtension == "sst", bytes.range(of: Data("namehistory".utf8)) != nil else { continue }
+            bytes[5] ^= 4
+            try bytes.write(to: file)
+        }
+        try cluster.launch(1)
+        try await cluster.wait("node 1 to find the damage") {
+            (try? await cluster.call(.GET, 1, "/metrics"))?.body.contains("e164_store_damaged 1") == true
+        }
+        let verified = try await cluster.run(["cluster", "verify"], at: [2])
+        #expect(verified.status == 1 && verified.text.contains("node 1 is damaged"), "\(verified.text)")
+        #expect(verified.text.contains("intact files: 2, 3."), "\(verified.text)")
+        #expect(try await cluster.run(["doctor"], at: [2]).text.contains(cluster.url(1) + " has a damaged store"))
+        try cluster.launch(4)
+        try await waitForSearch(cluster)
+        #expect(cluster.log(4).contains("damaged") && cluster.log(2).contains("sending the store"))
+    }
 }
