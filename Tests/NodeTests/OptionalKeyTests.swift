@@ -92,7 +92,9 @@ struct OptionalKeyTests {
     func required() throws {
         for key in keys("Required") {
             let error = #expect(throws: ConfigurationError.self) { try load(Array(defaults.keys), omitting: key) }
-            #expect(error?.description.contains("'\(key)' is missing") == true, "\(key)")
+            // In a list, the message also numbers the entry.
+            let name = key.replacing("moved.", with: "moved.1.")
+            #expect(error?.description.contains("'\(name)' is missing") == true, "\(key)")
         }
     }
 

@@ -99,6 +99,7 @@ struct StoreCopyTests {
         #expect(verified.status == 1 && verified.text.contains("node 1 is damaged"), "\(verified.text)")
         #expect(verified.text.contains("intact files: 2, 3."), "\(verified.text)")
         #expect(try await cluster.run(["doctor"], at: [2]).text.contains(cluster.url(1) + " has a damaged store"))
+        #expect(try await cluster.run(["cluster", "backup"], at: [1]).text.contains("use another node"))
         try cluster.launch(4)
         try await waitForSearch(cluster)
         #expect(cluster.log(4).contains("damaged") && cluster.log(2).contains("sending the store"))

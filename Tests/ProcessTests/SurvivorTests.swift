@@ -71,7 +71,12 @@ struct SurvivorTests {
         }
         for node in 1...2 { try cluster.launch(node) }
         for node in 1...2 { try await cluster.waitUntilReady(node) }
-        let next = try await cluster.call(.POST, 1, "/v1/cluster/membership", body: #"{"change": "remove", "node": 3}"#)
+        let next = try await cluster.call(
+            .POST,
+            1,
+            "/v1/cluster/membership",
+            body: #"{"change": "remove", "node": "3"}"#
+        )
         #expect(ports.allSatisfy { next.body.contains("127.0.0.2:\($0)") }, "\(next.body)")
     }
 }

@@ -147,4 +147,14 @@ struct StandingTests {
         #expect(node.lastHeartbeat(to: NodeID(3))?.seen[StoreID(3)] == most)
         #expect(node.writes.contains(.witness(StoreID(3), most)))
     }
+
+    @Test("A node remembers having caught up, but a peer that it hasn't heard from proves nothing")
+    func nearPeer() {
+        var node = TestReplica(voters: 3, hears: [])
+        node.heartbeat(from: NodeID(2), settledThrough: 5_000)
+        #expect(node.status.standing == .voting && !node.status.wasNearPeer)
+        node.heartbeat(from: NodeID(3), settledThrough: 0)
+        for peer in [NodeID(2), NodeID(3)] { node.step(.linkDown(peer)) }
+        #expect(node.status.wasNearPeer)
+    }
 }

@@ -10,7 +10,8 @@ extension Replica {
     /// Whether this node lacks at most 1,000 of a peer's changes, or is the only member.
     var isNearPeer: Bool {
         guard standing == .voting else { return false }
-        return configuration.membership.members.count == 1 || peers.values.contains { $0.isLinked && $0.lag <= 1_000 }
+        return configuration.membership.members.count == 1
+            || peers.values.contains { $0.isLinked && $0.lastHeard != nil && !$0.isQuarantined && $0.lag <= 1_000 }
     }
 
     mutating func noteQuorum() {

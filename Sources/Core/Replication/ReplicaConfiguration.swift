@@ -56,8 +56,10 @@ public struct ReplicaTiming: Hashable, Sendable {
     /// How long this node waits for an acceptance to be announced as chosen before it runs a Paxos round to settle the
     /// register.
     ///
-    /// Each node waits an extra quarter of this value for each voter up to itself, so that the nodes do not all start
-    /// settling at once. The value should be many times the round-trip time, because nodes that settle the same
+    /// Each node waits an extra quarter of this value times its position in the sorted list of voters, so that the
+    /// nodes do not all start settling at once.
+    ///
+    /// The value should be many times the round-trip time, because nodes that settle the same
     /// register concurrently preempt each other.
     public var settle: UInt64 = 1_000_000
 

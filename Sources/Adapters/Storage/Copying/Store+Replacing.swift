@@ -10,7 +10,7 @@ public struct StoreOrigin: Hashable, Sendable {
     public let through: UInt64
 }
 
-/// Starts a new store from a copy of a peer's database. `docs/internals/PROTOCOL.md` has the rules, C1 to C4.
+/// Starts a new store from a copy of a peer's database. `docs/internals/PROTOCOL.md` has the rules, C1 to C5.
 extension Store {
     /// Whether this store has never held an acceptance or a promise.
     public var isNew: Bool {

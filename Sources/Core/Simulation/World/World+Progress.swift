@@ -23,8 +23,8 @@ extension SimulationOptions {
 
 /// I21: while a majority is healthy, a request at one of its nodes ends within a bounded number of round trips.
 extension World {
-    /// How many round trips a request may take for each client that wants its register, counting its own.
-    private static let roundTripsPerClient: UInt64 = 20
+    /// How many round trips a request may take, and how many more for each client that wants its register.
+    private static let limit: (base: UInt64, perClient: UInt64) = (20, 5)
     /// The time by which all nodes are connected and vote. Before that, messages are lost.
     static let startupTime: UInt64 = 500_000
 
@@ -57,13 +57,13 @@ extension World {
         // A round trip includes the voter's sync, and the tick that sends deferred messages and fires timers.
         let roundTrips = (now - attempt.sent) / (2 * options.delay + options.syncTime + options.tick)
         guard nodes[attempt.node].failure == nil, !isHealing,
-            roundTrips >= Self.roundTripsPerClient
+            roundTrips >= Self.limit.base
         else { return }
         let key = operations[attempt.operation].key
         let clients = Set(
             operations.lazy.filter { $0.key == key && $0.completed ?? .max >= attempt.sent }.map(\.client)
         )
-        guard roundTrips >= Self.roundTripsPerClient * UInt64(clients.count) else { return }
+        guard roundTrips >= Self.limit.base + Self.limit.perClient * UInt64(clients.count) else { return }
         let text = "\(nodes[attempt.node].id) took \(roundTrips) round trips, with \(clients.count) clients competing"
         violate(Violation("I21", key: key, text))
     }

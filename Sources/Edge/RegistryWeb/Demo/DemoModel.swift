@@ -167,7 +167,10 @@ struct DemoModel {
         // The peers need a few seconds to notice that a node was disconnected, and a moment to notice its return.
         let away = request.query["number"] == nil || !isOnExperiment ? story.stopped.first : nil
         let advice =
-            away.map { "Reconnect node n\($0), and watch it learn who won." }
+            away.map {
+                "Reconnect node n\($0), and "
+                    + (result.isEmpty ? "it catches up by itself." : "watch it learn who won.")
+            }
             ?? "Switch roles above to explore the sample data."
         return [
             "title": "Checklist complete", "text": result + advice, "step": DemoStory.Step.node.rawValue,

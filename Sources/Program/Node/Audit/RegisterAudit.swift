@@ -120,6 +120,11 @@ package final class RegisterAudit: ClusterAudit {
         var suspicions: [Suspicion] = []
         var after: RegisterKey?
         while isPresent(pass) {
+            // Reading the damaged part would stop the node, which can still vote until it is replaced.
+            guard driver.store.damage == nil else {
+                peers = []
+                break
+            }
             let stretch = isAsked ? ReplicaDriver.stretch : AuditPace.stretch(roundTrip: roundTrip(to: peers))
             let own = await driver.summaries(after: after, through: nil, limit: stretch)
             let through = own.count < stretch ? nil : own.last?.key

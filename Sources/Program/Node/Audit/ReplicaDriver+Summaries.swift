@@ -1,6 +1,7 @@
 import Paxos
 import Replication
 import Storage
+import Synchronization
 import Wire
 
 /// Summaries of the registers that this node and its peers hold, for anti-entropy.
@@ -67,7 +68,11 @@ extension ReplicaDriver {
     }
 
     func answer(_ pull: SummaryPull, to node: NodeID) {
+        // A backup goes at the pace of the fastest majority, so a slow node must drop some of its requests.
+        guard store.damage == nil, summaryAnswers.load(ordering: .relaxed) < Int(NodeID.largest) else { return }
+        summaryAnswers.add(1, ordering: .relaxed)
         Task {
+            defer { summaryAnswers.subtract(1, ordering: .relaxed) }
             let summaries = await summaries(after: pull.after, through: pull.through, limit: Self.summaryLimit)
             send(.summaryPage(SummaryPage(answering: pull, summaries)), to: node)
         }

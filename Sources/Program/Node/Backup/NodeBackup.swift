@@ -100,6 +100,7 @@ package final class NodeBackup: ClusterBackup {
     }
 
     private func write(_ path: String, began: String) async throws -> String {
+        guard driver.store.damage == nil else { throw BackupError("this node's store is damaged; use another node") }
         let status = driver.status
         guard status.standing == .voting, status.next == nil else {
             throw BackupError(

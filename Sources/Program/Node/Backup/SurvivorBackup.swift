@@ -11,14 +11,16 @@ import Wire
 /// the only trace of a change that was acknowledged.
 package struct SurvivorBackup {
     package let node: Int
-    package private(set) var report: BackupReport
-    /// When the node last accepted a change.
+    package let file: String
+    package private(set) var report = (registers: 0, versions: 0, missingVersions: 0, bytes: 0, digest: "")
+    /// The latest time at which the node can have accepted a change. Copying its files can make this later.
     package let lastChange: String
     /// The records whose last version the node didn't know to be chosen.
     package let undecided: [String]
     /// How many entries of a peer's replication log the node had heard of but not read, at most.
     package let unread: UInt64
-    package let hasLostWrites: Bool
+    /// Whether the node had lost writes, or was not a voter.
+    package let isIncomplete: Bool
 
     /// Writes the backup. `directory` is a data directory, or a node's directory that has one. `progress` gets the number
     /// of records so far, and an upper bound.
@@ -45,15 +47,15 @@ package struct SurvivorBackup {
             let end = state.witnesses[peer]?.feedSequence ?? 0
             return max(most, end - min(end, state.cursors[peer] ?? 0))
         }
-        hasLostWrites = state.isQuarantined
-        report = BackupReport(file: URL(fileURLWithPath: path).path)
+        isIncomplete = state.isQuarantined || membership?.quorum.isVoter(store.identity.node) == false
+        file = URL(fileURLWithPath: path).path
         let head = BackupHead(
             cluster: store.identity.clusterID,
             node: store.identity.node.rawValue,
             epoch: membership?.epoch ?? 1,
             began: lastChange
         )
-        try write(store, to: BackupWriter(path: report.file, head, leaving: 0), progress)
+        try write(store, to: BackupWriter(path: file, head, leaving: 0), progress)
     }
 
     private mutating func write(_ store: StoppedStore, to writer: BackupWriter, _ progress: (UInt64, UInt64) -> Void)
@@ -70,9 +72,9 @@ package struct SurvivorBackup {
             expected += count
             if writer.registers.isMultiple(of: 10_000) { progress(writer.registers, store.state.feedSequence) }
         }
-        report.digest = try writer.finish()
-        report.state = .done
-        (report.registers, report.versions, report.bytes) = (writer.registers, writer.versions, writer.bytes)
-        report.missingVersions = expected - writer.versions
+        let digest = try writer.finish()
+        report = (
+            Int(writer.registers), Int(writer.versions), Int(expected - writer.versions), Int(writer.bytes), digest
+        )
     }
 }

@@ -61,7 +61,7 @@ extension ReplicaDriver {
             return HistoryChain.complete(own, numbers, before: next, with: sound)
         }
         let others = await historyExchange.collect(key, numbers, from: peers, timeout: Self.historyTimeout) {
-            completed($0).count == numbers.count
+            $0.count + own.count >= numbers.count && completed($0).count == numbers.count
         } send: {
             let pull = PeerMessage.historyPull(key, from: numbers.lowerBound, through: numbers.upperBound)
             for node in peers { self.send(pull, to: node) }

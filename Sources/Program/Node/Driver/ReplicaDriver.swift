@@ -48,6 +48,8 @@ package final class ReplicaDriver: Sendable {
     let store: Store
     let historyExchange = HistoryExchange()
     let summaryExchange = SummaryExchange()
+    /// How many of the peers' requests for summaries are in progress.
+    let summaryAnswers = Atomic(0)
     private let sender: Sender
     private let pages: PageServer
     private let logger: Logger

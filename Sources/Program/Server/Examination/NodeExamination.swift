@@ -40,6 +40,15 @@ public struct NodeExamination: Sendable {
         let stored = MembershipFile(node, beside: path).read()?.moving(node.moves) ?? listed
         let membership = stored.epoch > listed.epoch ? stored : listed
         findings += Self.ignoredAddresses(in: listed, membership)
+        for stranger in node.moves.keys.sorted() where membership.member(stranger) == nil {
+            findings.append(
+                .notable(
+                    "membership",
+                    "'moved' lists node \(stranger.rawValue), which is not a member",
+                    "Correct or remove it."
+                )
+            )
+        }
         let others = membership.members.filter { $0.node != node.nodeID }
         nodes = ([membership.member(node.nodeID)].compactMap(\.self) + others).map(\.api)
         if membership.member(node.nodeID) == nil {

@@ -1,7 +1,6 @@
 import ArgumentParser
 import Commands
 import Node
-import Registry
 import RegistryClient
 import RegistryContract
 
@@ -26,12 +25,12 @@ extension ClusterBackup {
             Model {
                 $0.job.node = backup.node
                 $0.job.state = .done
-                $0.job.atMost = Int(report.registers)
-                $0.file = report.file
-                $0.records = Int(report.registers)
-                $0.versions = Int(report.versions)
-                $0.missingVersions = Int(report.missingVersions)
-                $0.bytes = Int(report.bytes)
+                $0.job.atMost = report.registers
+                $0.file = backup.file
+                $0.records = report.registers
+                $0.versions = report.versions
+                $0.missingVersions = report.missingVersions
+                $0.bytes = report.bytes
                 $0.digest = report.digest
                 $0.problem = nil
             }
@@ -42,16 +41,21 @@ extension ClusterBackup {
     private func warn(about backup: SurvivorBackup) {
         Terminal.say(
             """
-            The node last stored a change at \(backup.lastChange), going by its files' times. Anything that the other nodes \
-            decided later is missing, and so may be what they decided without it shortly before.
+            The node stored its last change at \(backup.lastChange), or earlier if its files were copied. Any later \
+            change is missing. Earlier ones may also be missing if the node was behind or cut off.
             """
         )
         if backup.unread > 0 {
             let count = ProgressText.grouped(Int(backup.unread))
-            Terminal.say("Changes at a peer that it had yet to compare, and may lack: \(count).")
+            Terminal.say(
+                "The node had yet to compare \(count) of a peer's changes with its own. They may be missing, "
+                    + "so check recent port orders and mergers."
+            )
         }
-        if backup.hasLostWrites {
-            Terminal.say("This store had lost writes, so older changes may be missing too. Prefer another node's.")
+        if backup.isIncomplete {
+            Terminal.say(
+                "The node had lost writes or was not a voter, so much more may be missing. Prefer another node's disk."
+            )
         }
         guard !backup.undecided.isEmpty else { return }
         Terminal.say(
