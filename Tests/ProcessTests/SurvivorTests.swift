@@ -42,6 +42,11 @@ struct SurvivorTests {
         try await restored.startAll()
         #expect(try await restored.call(.GET, 1, Self.path, token: cluster.firstKey).json["cnam"] == "DORA")
         #expect(try await restored.call(.GET, 2, Self.path + "/history").body.contains("BERTA"))
+        let added = try await restored.run(
+            ["cluster", "add", cluster.directory, cluster.place(4), "--no-wait"],
+            at: [1]
+        )
+        #expect(added.status != 0 && added.text.contains("belongs to another cluster"), "\(added.text)")
     }
 
     @Test("All nodes can move at once, and the next membership stores their addresses", .timeLimit(.minutes(3)))

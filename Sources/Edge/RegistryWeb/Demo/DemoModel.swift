@@ -163,17 +163,16 @@ struct DemoModel {
             return ["title": "No sample data", "text": "To port a number, start a new demo with --fresh."]
         }
         guard isOnExperiment || !story.stopped.isEmpty else { return nil }
-        let result = path == "/experiment/race" ? "The result of the race is below. " : ""
-        // The peers need a few seconds to notice that a node was disconnected, and a moment to notice its return.
-        let away = request.query["number"] == nil || !isOnExperiment ? story.stopped.first : nil
-        let advice =
-            away.map {
-                "Reconnect node n\($0), and "
-                    + (result.isEmpty ? "it catches up by itself." : "watch it learn who won.")
-            }
-            ?? "Switch roles above to explore the sample data."
+        // Peers need a few seconds to notice that a node has left or returned, so these two pages don't ask them.
+        let (isRace, isRecovery) = (path == "/experiment/race", isOnExperiment && request.query["number"] != nil)
+        let text =
+            if isRace {
+                "The result is below. Reconnect any disconnected node, and watch it learn who won."
+            } else if !isRecovery, let node = story.stopped.first {
+                "Reconnect node n\(node) and it catches up by itself."
+            } else { "Switch roles above to explore the sample data." }
         return [
-            "title": "Checklist complete", "text": result + advice, "step": DemoStory.Step.node.rawValue,
+            "title": "Checklist complete", "text": text, "step": DemoStory.Step.node.rawValue,
             "action": isOnExperiment ? "" : action(of: .node), "canStartOver": true,
         ]
     }

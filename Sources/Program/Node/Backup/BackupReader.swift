@@ -20,6 +20,11 @@ struct BackupReader {
     /// - Throws: `BackupError` if the file does not exist or is not a backup.
     init(path: String) throws(BackupError) {
         self.path = path
+        guard (try? FileManager.default.contentsOfDirectory(atPath: path)) == nil else {
+            throw BackupError(
+                "\(path) is a directory. To make a backup from a node's data, use `e164 cluster backup --from`"
+            )
+        }
         guard let file = FileHandle(forReadingAtPath: path) else {
             throw BackupError("\(path) can't be read: check that it exists and is readable")
         }

@@ -49,6 +49,15 @@ extension ClusterFiles {
         return try sample(in: directory, preferring: predecessor).configuration.api.certificate == nil
     }
 
+    /// Refuses the directory of another cluster, such as the one from before a restore. `stores` are the members' store IDs.
+    package static func check(_ directory: String, matches stores: [Int: String]) throws {
+        let members = try sample(in: directory).configuration.members
+        guard members.contains(where: { stores[$0.node] ?? $0.store != $0.store }) else { return }
+        throw ConfigurationError(
+            "\(directory) belongs to another cluster. After a restore, use the directory that it created"
+        )
+    }
+
     /// Creates the folder for a node that was added to the membership.
     ///
     /// - Parameters:

@@ -11,7 +11,8 @@ enum ClusterExamination {
     private static let signs: [(metric: String, isWrong: @Sendable (Double) -> Bool, text: String, advice: String)] = [
         (
             "e164_replica_quorum_reachable", { $0 == 0 }, "can't reach a majority of the nodes",
-            "Check the network between the nodes, and any nodes that don't respond."
+            "Check the network between the nodes, and any nodes that don't respond. "
+                + "If they are lost for good, see e164 cluster backup --help."
         ),
         (
             "e164_replica_can_store", { $0 == 0 }, "can't store changes: its disk is nearly full or unresponsive",
