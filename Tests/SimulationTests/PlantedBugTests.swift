@@ -97,9 +97,10 @@ struct PlantedBugTests {
         Plant(.cloneUnnoticed, seeds: 60, .clients, prepare: clonedDisks),
         Plant(.mergeOneRegister, seeds: 50, prepare: busyOperators),
         Plant(.mergeBeforeSeal, seeds: 50, prepare: busyOperators),
-        Plant(.mergeFromOne, seeds: 150, soonest: 99, prepare: busyOperators),
+        // About one seed in 200 has a replacement in which two lagging voters merge from each other.
+        Plant(.mergeFromOne, seeds: 600, soonest: 181, prepare: busyOperators),
         Plant(.tailLossUnnoticed, seeds: 10),
-        Plant(.tailLossUnnoticed, seeds: 100, .clients, prepare: restoredCopies),
+        Plant(.tailLossUnnoticed, seeds: 40, .clients, prepare: lostTails),
         Plant(.witnessNotSynced, seeds: 5, rule: "I7"),
         Plant(.rangePromiseForgotten, seeds: 5, rule: "I8", prepare: eagerRanges),
         Plant(.rangePromiseForgotten, seeds: 60, .clients, prepare: eagerRanges),
@@ -243,22 +244,25 @@ struct PlantedBugTests {
         options.duration = 20_000_000
     }
 
-    /// Three frequently partitioned nodes, one of which restarts with an older disk.
-    static func restoredCopies(_ options: inout SimulationOptions) {
+    /// Three busy and frequently partitioned nodes, one of which loses the end of its log. There are many numbers, so
+    /// that a lost vote is not soon overwritten.
+    static func lostTails(_ options: inout SimulationOptions) {
         options.nodes = 3
-        options.keys = 8
-        options.clients = 8
-        options.thinkTime = 20_000
+        options.keys = 256
+        options.clients = 24
+        options.thinkTime = 500
+        options.requestTimeout = 200_000
         options.loss = 0
         options.delay = 500
         options.syncTime = 1_000
         options.noticeTime = 500
         options.readShare = 0.5
-        options.plannedFaults = [.logTailLoss, .diskRollback, .partition, .partition, .partition]
-        options.faultInterval = 300_000
-        options.faultTime = 1_000_000
+        options.plannedFaults = [.logTailLoss, .partition, .partition, .partition, .partition]
+        options.faultInterval = 50_000
+        options.faultTime = 200_000
+        (options.cloneInterval, options.mishapInterval, options.membershipInterval) = (0, 0, 0)
         options.healsOnlyQuorum = false
-        options.duration = 20_000_000
+        options.duration = 2_000_000
     }
 
     /// Mostly crashes that lose unsynced writes.
