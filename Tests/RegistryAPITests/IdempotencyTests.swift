@@ -1,5 +1,6 @@
 import Formats
 import HTTPTypes
+import Registry
 import RegistryTestSupport
 import Testing
 
@@ -155,6 +156,27 @@ struct IdempotencyTests {
         #expect(
             try await api.ask(.post, path + "/port", as: telnyx, #"{"pin": "7Q4M-K2XD-9F3T"}"#).code == "locked-out"
         )
+    }
+
+    @Test(
+        "A retried reset request leaves the code that was sent valid",
+        arguments: [OwnedNumber.path, "/v1/accounts/cat@acme.example"]
+    )
+    func retriedReset(path: String) async throws {
+        let owned = try await OwnedNumber()
+        _ = try await owned.subscriber()
+        func sendsCode(after seconds: Int, key: String) async throws -> Bool {
+            let (api, sent) = (owned.api, owned.api.core.outbox.entries.count)
+            api.core.clock.advance(seconds: seconds)
+            let reply = try await api.ask(.post, path + "/reset", key: key)
+            #expect(reply.status == 202 && reply.headers[.replayed] == nil, "that would reveal the user")
+            return api.core.outbox.entries.count > sent
+        }
+        #expect(try await sendsCode(after: 61, key: "1"))
+        #expect(try await !sendsCode(after: 61, key: "1"))
+        #expect(try await sendsCode(after: 61, key: "2"))
+        #expect(try await sendsCode(after: 600, key: "1"), "all strangers share their keys, so none is taken for good")
+        #expect(try await !sendsCode(after: 61, key: "1"))
     }
 
     @Test("Wrong passwords and reset requests do not break If-Match on an account")

@@ -41,19 +41,24 @@ extension Accounts {
     ///
     /// For a subscriber, `contact` is the verified contact to send the code to, or `nil` for the number itself. An
     /// account's code always goes to its email address. A node that can't send such a message refuses the request.
+    /// A retry with the same `id` sends no second code, which would make the first one useless.
     public func requestReset(
         of name: LogInName,
         to contact: ContactKind? = nil,
+        id: RequestID? = nil,
         from origin: RequestOrigin
     ) async -> Answer<Void> {
         guard canSendReset(to: name, contact) else { return .rejected(.codeUndeliverable) }
         if let until = secrets.refuseOften(.code, name, origin) { return .rejected(.rateLimited(until: until)) }
         let start = ContinuousClock.now
+        // The request runs in the user's name, so a stranger's ID must not be one that the user might choose.
+        let derived = id.flatMap { RequestID(Identifier(hashing: "reset \(contact?.rawValue ?? "") \($0)").uuid) }
+        let id = derived ?? records.identifiers.requestID()
         let answer: Answer<IssuedCode>
         switch name {
         case .account(let mail):
             let caller = Caller(role: .carrier, actor: mail.text, account: mail)
-            answer = await issue(.passwordReset, for: records.ownRequest(of: caller)) { issue in
+            answer = await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
                 await records.run(
                     Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
                         issue.spoken(by: current?.caller).decide(current: current, version: version)
@@ -62,7 +67,7 @@ extension Accounts {
             }
         case .number(let number):
             let caller = Caller(role: .subscriber, actor: number.description, number: number)
-            answer = await issue(.passwordReset, for: records.ownRequest(of: caller)) { issue in
+            answer = await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
                 var issue = issue
                 issue.contact = contact
                 let command = issue

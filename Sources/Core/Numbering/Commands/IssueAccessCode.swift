@@ -79,6 +79,14 @@ public struct IssueAccessCode: Sendable {
         purpose == .invitation ? invitation : .setPassword
     }
 
+    /// Whether a reset repeats the ID of one whose code has expired. All strangers share their IDs, so it is a new request.
+    private func isLateReset(in record: (some LogInRecord)?) -> Bool {
+        guard purpose == .passwordReset,
+            let first = record?.requests.entry(for: context.requestID, of: context.requester)
+        else { return false }
+        return first.time.adding(milliseconds: OneTimeCode.lifetime) <= context.now
+    }
+
     private func decide<Record: LogInRecord>(
         current: Record?,
         version: UInt64,
@@ -90,7 +98,7 @@ public struct IssueAccessCode: Sendable {
         var digest = context.digest(of: operation)
         digest.combine("code")
         digest.combine(purpose.rawValue)
-        if let answer = context.replay(of: operation, digest: digest, in: current) {
+        if !isLateReset(in: current), let answer = context.replay(of: operation, digest: digest, in: current) {
             return answer
         }
         guard let current else {

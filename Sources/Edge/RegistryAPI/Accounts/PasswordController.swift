@@ -52,7 +52,7 @@ struct PasswordController: Controller {
         }
         // The response is the same whether or not the user exists.
         let contact = address.flatMap { ContactKind(rawValue: $0.rawValue) }
-        try await accounts.requestReset(of: name, to: contact, from: call.origin).get()
+        try await accounts.requestReset(of: name, to: contact, id: call.requestID, from: call.origin).get()
         return Reply(status: .accepted) { $0.detail = "If this user exists, a code is on its way." }
     }
 }
