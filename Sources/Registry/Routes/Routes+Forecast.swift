@@ -5,19 +5,19 @@ import Wire
 struct CallTarget: Equatable {
     let lrn: TelephoneNumber?
     let addresses: [UInt8]
-    /// Without an LRN or a SIP address, the dialed digits lead to the block's holder, which is wrong for a ported number.
+    /// Without an LRN or a SIP address, the dialed digits must lead to the number's carrier.
     let isReachable: Bool
 
     init?(_ route: NumberRoute, _ record: NumberRecord) {
         guard route.ocn != nil else { return nil }
         (lrn, addresses) = (route.lrn, SIPAddresses.pack(record.reachability, of: record.number))
-        isReachable = lrn != nil || !addresses.isEmpty || !route.isPorted
+        isReachable = lrn != nil || !addresses.isEmpty || !(route.isPorted || route.isPooled)
     }
 }
 
 /// Tells whether calls reach a number, now and after a port. Like every route, the answers come from the local replica.
 extension Routes {
-    /// Whether a number is in service, but switches get no answer for it.
+    /// Whether a number is in service, but its calls don't reach its carrier.
     package func lacksRoute(_ record: NumberRecord) -> Bool {
         let record = settled(record)
         return record.routingNumber == nil && CallTarget(route(of: record), record)?.isReachable == false

@@ -60,9 +60,9 @@ extension Oracle {
                 let isAnnounced =
                     exchange?.reply.text.contains("no-route") == true
                     || exchange?.reply.json?["routes"]?["lost"]?.integer ?? 0 > 0
-                if changes.isEmpty, former.isReachable, !route.isReachable, !isAnnounced {
-                    changes.append("reachability")
-                }
+                // A merger moves no line, so the digits still lead to the switch that has the number.
+                let works: (ServedRoute) -> Bool = isMerger ? \.isAnswered : \.isReachable
+                if changes.isEmpty, works(former), !works(route), !isAnnounced { changes.append("reachability") }
             }
             if isMerger, new.hasOpenPort, let planned = service.plannedLRNs[number],
                 planned != effects.plannedLRNs[number]

@@ -77,10 +77,17 @@ final class TestNode {
         guard effects.wrote else { return effects }
         effects.messages = try await newMessages(since: start)
         for number in seenVersions.keys.compactMap(RegisterKeys.number) {
-            effects.routes["\(number)"] = ServedRoute(registry.routes.entry(of: number))
+            effects.routes["\(number)"] = ServedRoute(registry.routes.entry(of: number), code: try codeHolder(number))
             effects.plannedLRNs["\(number)"] = try plannedLRN(of: number)
         }
         return effects
+    }
+
+    private func codeHolder(_ number: TelephoneNumber) throws -> OCN? {
+        guard number.nanp != nil, let code = BlockPrefix(String("\(number)".dropFirst().prefix(7))),
+            let content = fixture.registers.local(RegisterKeys.key(code))?.version.content
+        else { return nil }
+        return try RecordCodec.decodeBlock(content).holder
     }
 
     private func plannedLRN(of number: TelephoneNumber) throws -> String? {
@@ -151,14 +158,18 @@ struct Effects {
 struct ServedRoute: Equatable {
     let lrn: String?
     let addresses: [String]
-    /// Without an LRN or a SIP address, the dialed digits lead to the block's holder.
+    /// Whether ENUM has a record. Without an LRN or a SIP address, only a number that was not ported has one.
+    let isAnswered: Bool
+    /// Whether the record leads to the number's carrier. The dialed digits alone lead to the CO code's holder.
     let isReachable: Bool
 
-    init?(_ entry: Routes.Entry) {
+    init?(_ entry: Routes.Entry, code: OCN?) {
         guard entry.route.ocn != nil else { return nil }
         lrn = entry.route.lrn?.description
         addresses = entry.reachability.map(\.uri)
-        isReachable = lrn != nil || !addresses.isEmpty || !entry.route.isPorted
+        let hasTarget = lrn != nil || !addresses.isEmpty
+        isAnswered = hasTarget || !entry.route.isPorted
+        isReachable = hasTarget || isAnswered && (code == nil || code == entry.route.ocn)
     }
 }
 

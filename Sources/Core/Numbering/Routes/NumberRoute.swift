@@ -19,6 +19,8 @@ public struct NumberRoute: Hashable, Sendable {
     public let ocn: OCN?
     /// Whether the serving carrier differs from the block holder, so that routing by the dialed digits would be wrong.
     public let isPorted: Bool
+    /// Whether another carrier than the one that receives the call holds the CO code, which the dialed digits lead to.
+    package let isPooled: Bool
     /// The kind of record that determined the route, or `nil` if calls to the number have no route.
     public let routedBy: Source?
     /// The carrier that holds the number's thousands-block, or the holder of the CO code if the thousands-block has no
@@ -84,6 +86,8 @@ public struct NumberRoute: Hashable, Sendable {
         self.number = number
         ocn = own?.ocn
         blockHolder = holder
+        let receiver = own?.ocn ?? holder
+        isPooled = (coCode?.holder ?? receiver) != receiver
         if let own {
             routedBy = .number
             isPorted = (holder ?? own.originalOCN ?? own.ocn) != own.ocn
@@ -93,7 +97,6 @@ public struct NumberRoute: Hashable, Sendable {
         } else if routesByBlock, let holder {
             routedBy = thousandsBlock != nil ? .thousandsBlock : number.nanp == nil ? .block : .coCode
             isPorted = false
-            let isPooled = (coCode?.holder ?? holder) != holder
             lrn = blockLRN(holder) ?? (isPooled ? carrierLRN(holder) : nil)
         } else {
             routedBy = nil
