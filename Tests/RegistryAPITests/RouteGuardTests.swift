@@ -255,6 +255,35 @@ struct RouteGuardTests {
         )
     }
 
+    @Test("An export still works after some of its numbers have left the losing carrier", arguments: ["6529", "073H"])
+    func staleExport(holder: String) async throws {
+        await api.core.setDefaultLRNs()
+        let customer = try await api.must(.post, "/v1/customers", as: verizon, #"{"name": "Acme"}"#)["id"]?.string ?? ""
+        try await api.must(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
+        try await api.must(.post, "/v1/numbers/+12127360002/port/hand-over", as: verizon, #"{"ocn": "\#(holder)"}"#)
+        let numbers = #"["\#(number)", "+12127360002", "+12127360003"]"#
+        let row = #"{"numbers": \#(numbers), "routingNumber": "+12129990000", "customer": "\#(customer)"}"#
+        let body = order(#", "leaveOut": true, "numberRouting": [\#(row)]"#).replacing(
+            #"["\#(number)"]"#,
+            with: numbers
+        )
+        let placed = try await api.must(.post, "/v1/port-orders", as: telnyx, body)
+        #expect(warnings(placed).contains("losing-carriers-values") && !placed.text.contains(customer))
+    }
+
+    @Test("The digits of a pooled block lead to the CO code's holder, so they are no route for its numbers")
+    func pooledBlock() async throws {
+        let code = "/v1/blocks/1212736"
+        try await api.must(.patch, block, as: verizon, body(""))
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736", "ocn": "9104"}"#)
+        #expect(try await !api.must(.get, "/v1/numbers?route=none", as: verizon).text.contains(number))
+        let moved = try await api.must(.post, code + "/transfer", as: root, #"{"ocn": "073H"}"#)
+        #expect(warnings(moved) == ["no-route"])
+        #expect(try await api.must(.get, "/v1/numbers?route=none", as: verizon).text.contains(number))
+        try await api.must(.post, "/v1/numbers/\(number)/port/hand-over", as: verizon, #"{"ocn": "6529"}"#)
+        #expect(warnings(try await api.must(.post, "/v1/numbers/\(number)/port", as: verizon, "{}")) == ["no-route"])
+    }
+
     @Test("An export doesn't carry the losing carrier's LRN to the new holder of that LRN's block")
     func exportAfterTransfer() async throws {
         try await api.must(.patch, "/v1/ocns/9104", as: root, body("+12127360999"))

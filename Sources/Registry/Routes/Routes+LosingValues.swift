@@ -9,23 +9,25 @@ extension Routes {
     {
         var changes = asked
         var rules: [TelephoneNumber: LRNRule] = [:]
+        // A node that lags behind the export misses a new address, which the order's response then shows.
+        var known: [TelephoneNumber: NumberRecord] = [:]
+        for number in asked.numbers.keys {
+            known[number] = records.local(RegisterKeys.key(number), as: NumberRecord.self).map { settled($0.record) }
+        }
+        // A number may have left the carrier since the export, so the other rows also tell whose list this is.
+        let losing = Set(known.values.compactMap(\.ocn)).subtracting([gaining])
         for (number, row) in asked.numbers {
-            // A node that lags behind the export misses a new address, which the order's response then shows.
-            guard
-                let record = records.local(RegisterKeys.key(number), as: NumberRecord.self).map({ settled($0.record) }),
-                let losing = record.ocn
-            else { continue }
-            let routing = row.applied(to: .none)
-            if routing.customer?.ocn == losing { changes.numbers[number]?.ignore(.customer) }
-            if !routing.reachability.isEmpty {
-                let used = await earlierAddresses(of: number, at: losing) + record.reachability.map(\.uri)
+            let (routing, record) = (row.applied(to: .none), known[number])
+            if let ocn = routing.customer?.ocn, losing.contains(ocn) { changes.numbers[number]?.ignore(.customer) }
+            if !routing.reachability.isEmpty, let record, let holder = record.ocn {
+                let used = await earlierAddresses(of: number, at: holder) + record.reachability.map(\.uri)
                 changes.numbers[number]?.ignore(addresses: used)
             }
             guard let lrn = routing.routingNumber else { continue }
             if rules[lrn] == nil { rules[lrn] = await rule(for: lrn, at: gaining, routing: number) }
             // Getting the block that an LRN is in doesn't give the gaining carrier that switch.
             if let rule = rules[lrn], !rule.operators.contains(gaining),
-                rule.users.contains(losing) || route(of: record).lrn == lrn
+                !losing.isDisjoint(with: rule.users) || record.flatMap({ route(of: $0).routingNumber }) == lrn
             {
                 changes.numbers[number]?.ignore(.routingNumber)
             }
