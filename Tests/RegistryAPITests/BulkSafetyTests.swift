@@ -133,6 +133,31 @@ struct BulkSafetyTests {
         #expect(try await number("0000")?["state"] == "assigned")
     }
 
+    @Test(
+        "A null carrier doesn't widen an administrator's order to every carrier",
+        arguments: [
+            (#""where": {"areaCode": "212"}"#, 422), (#""block": "1212220-0""#, 422),
+            (#""range": {"first": "+12122200000", "count": 3}"#, 422),
+            (#""where": {"ocn": "073H"}"#, 202), (#""numbers": ["+12122200001"]"#, 200),
+        ]
+    )
+    func nullCarrier(selection: String, status: Int) async throws {
+        _ = try await order(range)
+        #expect(try await order(#""operation": "release", "ocn": null, "# + selection, as: root).status == status)
+        await api.core.registry.orders.waitForJobs()
+        #expect(try await number("0000")?["state"] == "assigned")
+    }
+
+    @Test("The dry run of a job that searches for its numbers applies the rule for LRNs")
+    func searchingJob() async throws {
+        await api.core.setDefaultLRNs()
+        for (lrn, possible) in [("+13129990000", 0), ("+12129990000", 3)] {
+            let search = #""matching": {"areaCode": "212", "count": 3}, "fields": {"routingNumber": "\#(lrn)"}"#
+            _ = try await order(#""operation": "allocate", "job": true, "dryRun": true, "# + search, key: "\(possible)")
+            #expect(try await job("\(possible)")?["counts"]?["possible"] ?? .number("0") == .number("\(possible)"))
+        }
+    }
+
     @Test("A refusal ends a job")
     func refusedJob() async throws {
         try await api.must(.post, "/v1/customers", as: verizon, #"{"name": "Acme", "reference": "1001"}"#)

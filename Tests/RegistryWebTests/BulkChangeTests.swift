@@ -44,6 +44,14 @@ struct BulkChangeTests {
         #expect(try await web.ask(.get, "/v1/numbers/+12122200123/state").text == "assigned")
     }
 
+    @Test("A mistyped number stops an all-or-nothing order")
+    func typo() async throws {
+        let fields = ["how": "list", "csv": "2122200150\n+1212220015", "allOrNothing": "1", "run": "real"]
+        let reply = try await web.post("/orders", as: .carrier, fields)
+        #expect(reply.status == 422 && reply.text.contains("“+1212220015”"))
+        #expect(try await web.ask(.get, "/v1/numbers/+12122200150/state").text == "available")
+    }
+
     @Test("An order that is too large to preview at once is previewed as a job")
     func large() async throws {
         let fields = ["how": "range", "first": "2122210000", "count": "1001", "cnam": "BOLT", "run": "dry"]

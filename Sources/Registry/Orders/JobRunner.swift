@@ -132,7 +132,10 @@ struct JobRunner {
             }
             guard !items.contains(where: \.isUnavailable) else { throw .unavailable }
             job.quota += items.count(where: \.usesQuota)
-            job.counts.possible += items.count { $0.refusal == nil }
+            job.counts.possible += items.count { item in
+                // The picked numbers are free, so what refuses a number without a record would refuse them too.
+                if case .refuse = item.command.decide(nil, 0) { false } else { item.refusal == nil }
+            }
         }
         (job.counts.rejected, job.position) = (job.total - job.counts.possible, job.total)
     }

@@ -21,6 +21,9 @@ struct OrderController: Controller {
         var unread: [Unread] = []
         var order = Order(operation: Order.Operation(body.operation), selection: try selection(body, unread: &unread))
         order.ocn = body.ocn
+        if body[json: \.ocn] == .null, command.caller.role == .systemAdministrator, order.spansCarriers {
+            throw .field("ocn", "must not be null; omit it to change every carrier's numbers")
+        }
         order.changes = try NumberFieldValues.changes(
             body[json: \.fields]?.members ?? [],
             isAbroad: order.selection.isAbroad(under: registry.countries.policy)
@@ -207,6 +210,17 @@ struct OrderController: Controller {
             $0.next = nil
         }
         return .written { $0.order(model, results: report.results, isDryRun: order.isDryRun) }
+    }
+}
+
+extension Order {
+    /// Whether only `ocn` keeps the order from changing every carrier's numbers in its selection.
+    fileprivate var spansCarriers: Bool {
+        switch selection {
+        case .numbers, .matching: false
+        case .range, .block: operation != .allocate
+        case .holdings(let query): query.ocn == nil
+        }
     }
 }
 

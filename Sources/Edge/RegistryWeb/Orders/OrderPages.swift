@@ -81,6 +81,12 @@ struct OrderPages: Sendable {
         }
         order.isDryRun = form["run"] != "real"
         order.isAllOrNothing = form.flag("allOrNothing")
+        if order.isAllOrNothing, let text = unread.first {
+            throw Explanation.field(
+                "csv",
+                "must all be valid in an all-or-nothing order, but “\(text.prefix(40))” is not"
+            )
+        }
         return order
     }
 
