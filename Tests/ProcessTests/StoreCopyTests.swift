@@ -75,6 +75,9 @@ struct StoreCopyTests {
         try await cluster.wait("node 4 to give up") { cluster.log(4).contains("no peer sent its store") }
         for node in 1...3 { try cluster.launch(node) }
         try await waitForSearch(cluster)
+        cluster.stop(4)
+        let rescue = ["--from", cluster.directory + "/node-4", "--to", cluster.directory + "/rescue.e164"]
+        #expect(try await cluster.run(["cluster", "backup"] + rescue, at: []).text.contains("was not a voter"))
     }
 
     @Test("A flipped bit is reported with its node, and a new node copies another voter", .timeLimit(.minutes(3)))

@@ -31,7 +31,9 @@ package struct SurvivorBackup {
             )
         }
         let store = try StoppedStore(at: data)
-        let (state, membership) = (store.state, store.state.sealed ?? store.state.membership)
+        let state = store.state
+        // A store records no membership until its node has seen one change.
+        let membership = state.sealed ?? state.membership ?? MembershipFile(in: data).read()
         let peers = membership?.members.map(\.store) ?? Array(state.witnesses.keys)
         let modified =
             (try? FileManager.default.attributesOfItem(atPath: store.witnessFile))?[.modificationDate] as? Date

@@ -3,7 +3,7 @@ import Foundation
 import Replication
 import Storage
 
-/// A copy of the latest membership in a node's data directory, for `e164 doctor`.
+/// A copy of the latest membership in a node's data directory, for `e164 doctor` and `cluster backup --from`.
 ///
 /// `node.yaml` lists the members at the time when the node was created, and only the running node can open the store.
 /// The node itself never reads this file.
@@ -12,8 +12,10 @@ package struct MembershipFile: Sendable {
     private let queue = DispatchQueue(label: "space.e164.membership-file")
 
     package init(_ configuration: NodeConfiguration, beside path: String) {
-        self.path = configuration.resolve(configuration.data, beside: path) + "/membership"
+        self.init(in: configuration.resolve(configuration.data, beside: path))
     }
+
+    init(in dataDirectory: String) { path = dataDirectory + "/membership" }
 
     /// Returns `nil` if the node has not run yet, or if this user can't read its data directory.
     package func read() -> Membership? {
