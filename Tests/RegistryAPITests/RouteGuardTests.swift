@@ -271,6 +271,18 @@ struct RouteGuardTests {
         #expect(warnings(placed).contains("losing-carriers-values") && !placed.text.contains(customer))
     }
 
+    @Test("An export's SIP address is ignored after its number has gone to a third carrier, unless it is won back")
+    func formerAddress() async throws {
+        let address = #""reachability": "sip:old.example.net""#
+        try await api.must(.patch, "/v1/numbers/" + number, as: verizon, "{\(address)}")
+        try await api.must(.post, "/v1/numbers/\(number)/port/hand-over", as: verizon, #"{"ocn": "6529"}"#)
+        let body = order(#", "dryRun": true, "numberRouting": [{"numbers": ["\#(number)"], \#(address)}]"#)
+        for (gaining, isIgnored) in [(telnyx, true), (verizon, false)] {
+            let reply = try await api.must(.post, "/v1/port-orders", as: gaining, body)
+            #expect(warnings(reply).contains("losing-carriers-values") == isIgnored, "\(reply.text)")
+        }
+    }
+
     @Test("The digits of a pooled block lead to the CO code's holder, so they are no route for its numbers")
     func pooledBlock() async throws {
         let code = "/v1/blocks/1212736"

@@ -19,8 +19,8 @@ extension Routes {
         for (number, row) in asked.numbers {
             let (routing, record) = (row.applied(to: .none), known[number])
             if let ocn = routing.customer?.ocn, losing.contains(ocn) { changes.numbers[number]?.ignore(.customer) }
-            if !routing.reachability.isEmpty, let record, let holder = record.ocn {
-                let used = await earlierAddresses(of: number, at: holder) + record.reachability.map(\.uri)
+            if !routing.reachability.isEmpty, let record {
+                let used = await earlierAddresses(of: number, besides: gaining) + record.reachability.map(\.uri)
                 changes.numbers[number]?.ignore(addresses: used)
             }
             guard let lrn = routing.routingNumber else { continue }
@@ -35,15 +35,15 @@ extension Routes {
         return changes
     }
 
-    /// The SIP addresses in a number's latest versions at a carrier, because an export can be older than the last change.
-    private func earlierAddresses(of number: TelephoneNumber, at carrier: OCN) async -> [String] {
+    /// The SIP addresses in a number's latest versions, because an export can be older than the last change or port.
+    private func earlierAddresses(of number: TelephoneNumber, besides gaining: OCN) async -> [String] {
         let key = RegisterKeys.key(number)
         guard let last = records.registers.local(key)?.version.number, last > 1 else { return [] }
         let versions = await records.registers.history(key, max(last, 17) - 16...last - 1).compactMap {
             NumberRecord(content: $0.content)
         }
-        // A number that a carrier is winning back may still have that carrier's address in the version of its port.
-        let foreign = versions.filter { $0.ocn != carrier }.flatMap(\.reachability).map(\.uri)
-        return versions.flatMap(\.reachability).map(\.uri).filter { !foreign.contains($0) }
+        // A number that a carrier is winning back may get that carrier's former address again.
+        let own = versions.filter { $0.ocn == gaining }.flatMap(\.reachability).map(\.uri)
+        return versions.flatMap(\.reachability).map(\.uri).filter { !own.contains($0) }
     }
 }
