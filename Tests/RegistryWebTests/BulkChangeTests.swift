@@ -46,9 +46,9 @@ struct BulkChangeTests {
 
     @Test("A mistyped number stops an all-or-nothing order")
     func typo() async throws {
-        let fields = ["how": "list", "csv": "2122200150\n+1212220015", "allOrNothing": "1", "run": "real"]
+        let fields = ["how": "list", "csv": "2122200150\n21222001512122200152", "allOrNothing": "1", "run": "real"]
         let reply = try await web.post("/orders", as: .carrier, fields)
-        #expect(reply.status == 422 && reply.text.contains("“+1212220015”"))
+        #expect(reply.status == 422 && reply.text.contains("“21222001512122200152”"))
         #expect(try await web.ask(.get, "/v1/numbers/+12122200150/state").text == "available")
     }
 
