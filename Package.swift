@@ -28,6 +28,8 @@ func settings(_ optimization: Optimization) -> [SwiftSetting] {
         .enableUpcomingFeature("MemberImportVisibility"),
         .enableUpcomingFeature("NonisolatedNonsendingByDefault"),
     ]
+    // SwiftPM would use the name of the clone's folder, and then clones could not share compiled modules.
+    if build != nil { settings.append(.unsafeFlags(["-package-name", "e164"])) }
     if build == "development" { settings.append(.define("DEVELOPMENT")) }
     if optimization == .never || optimization == .inRelease && build == "development" {
         // Assertions stay off, so that the module behaves as it does when optimized.
@@ -50,6 +52,7 @@ func module(
         dependencies: dependencies,
         path: "Sources/\(layer)/\(name)",
         exclude: exclude,
+        packageAccess: build == nil,
         swiftSettings: settings(optimized)
     )
 }
@@ -63,13 +66,24 @@ func tests(
     _ dependencies: [Target.Dependency]
 ) -> Target? {
     guard chosenTests?.contains(where: ([name] + tiers.map(\.rawValue)).contains) ?? true else { return nil }
-    return .testTarget(name: name, dependencies: dependencies + ["CTestWidth"], swiftSettings: settings(optimized))
+    return .testTarget(
+        name: name,
+        dependencies: dependencies + ["CTestWidth"],
+        packageAccess: build == nil,
+        swiftSettings: settings(optimized)
+    )
 }
 
 /// A module that only tests use.
 @MainActor
 func testSupport(_ name: String, optimized: Optimization = .never, _ dependencies: [Target.Dependency]) -> Target {
-    .target(name: name, dependencies: dependencies, path: "Tests/\(name)", swiftSettings: settings(optimized))
+    .target(
+        name: name,
+        dependencies: dependencies,
+        path: "Tests/\(name)",
+        packageAccess: build == nil,
+        swiftSettings: settings(optimized)
+    )
 }
 
 /// A system library.
@@ -169,6 +183,7 @@ let registry: [Target?] = [
     .target(
         name: "Registry",
         dependencies: ["Formats", "Paxos", "Replication", "Numbering", "Wire", crypto, cryptoExtras, logging],
+        packageAccess: build == nil,
         swiftSettings: settings(.inRelease)
     ),
     // In-memory registers for the registry and API tests.
@@ -418,6 +433,7 @@ let program: [Target?] = [
             argumentParser, logging,
         ],
         path: "Sources/Program/e164",
+        packageAccess: build == nil,
         swiftSettings: settings(.never)
     ),
     tests(

@@ -1,4 +1,4 @@
-"""Tests scripts/cache/swiftc with the real compiler, on a one-file dependency laid out as SwiftPM does."""
+"""Tests scripts/cache/swiftc with the real compiler, on a one-file module laid out as SwiftPM does."""
 
 import json
 import os
@@ -20,9 +20,11 @@ class CacheTests(unittest.TestCase):
         self.compiler.write_text(f'#!/bin/sh\ntouch "{self.root}/compiled"\nexec swiftc "$@"\n')
         self.compiler.chmod(0o755)
 
-    def compiles(self, clone, source="import CPart\npublic let size = SIZE", header="#define SIZE 1", flags=()):
-        """Builds the dependency in a clone, and returns whether that ran the compiler."""
-        checkout = self.root / clone / ".build/checkouts/part"
+    def compiles(
+        self, clone, source="import CPart\npublic let size = SIZE", header="#define SIZE 1", flags=(), own=False
+    ):
+        """Builds a dependency or one of the project's own modules, and returns whether that ran the compiler."""
+        checkout = self.root / clone / ("Sources/Part" if own else ".build/checkouts/part")
         folder = self.root / clone / ".build/triple/release/Part.build"
         module = folder.parent / "Modules/Part.swiftmodule"
         for path in (checkout, folder, module.parent):
@@ -30,7 +32,7 @@ class CacheTests(unittest.TestCase):
         file = checkout / "Part.swift"
         file.write_text(source)
         (checkout / "part.h").write_text(header)
-        (checkout / "module.modulemap").write_text('module CPart { header "part.h" }')
+        (checkout / "module.modulemap").write_text('module CPart [system] { header "part.h" }')
         (folder / "sources").write_text(f"{file}\n")
         outputs = {"": {"dependencies": f"{folder}/Part.d"}, str(file): {"object": f"{folder}/Part.swift.o"}}
         (folder / "output-file-map.json").write_text(json.dumps(outputs))
@@ -52,6 +54,21 @@ class CacheTests(unittest.TestCase):
         self.assertTrue(self.compiles("source", source="public let size = 2"))
         self.assertTrue(self.compiles("flag", flags=["-O"]))
         self.assertTrue(self.compiles("header", header="#define SIZE 2"))
+
+    def test_an_own_module_is_reused_until_a_header_of_the_clone_changes(self):
+        self.assertTrue(self.compiles("first", flags=["-gnone"], own=True))
+        self.assertFalse(self.compiles("second", flags=["-gnone"], own=True))
+        self.assertTrue(self.compiles("header", header="#define SIZE 2", flags=["-gnone"], own=True))
+
+    def test_an_own_module_that_names_its_clone_is_not_reused(self):
+        for clone in ("first", "second"):
+            self.assertTrue(self.compiles(f"{clone}-path", "let file = #filePath", flags=["-gnone"], own=True))
+            self.assertTrue(self.compiles(f"{clone}-debug", flags=["-g"], own=True))
+
+    def test_a_header_that_is_edited_during_the_compilation_leaves_no_entry(self):
+        self.compiler.write_text(f'#!/bin/sh\nswiftc "$@"\necho >>"{self.root}/first/Sources/Part/part.h"\n')
+        self.compiles("first", flags=["-gnone"], own=True)
+        self.assertEqual(list(self.root.glob("cache/swift/*")), [])
 
     def test_a_damaged_entry_is_replaced(self):
         self.compiles("first")
