@@ -28,8 +28,9 @@ struct AllocationLoad {
     let seconds: Double
     let seed: UInt64
 
-    /// How many blocks to allocate from, regardless of the number of records.
-    private static let blocks = 300
+    /// How many blocks to allocate from, regardless of the number of records. Listing more than a short run can use
+    /// would take longer than the run.
+    private var blocks: Int { Int(min(300, max(20, 100 * seconds))) }
 
     func run() async throws -> Result {
         let client = try node.makeClient()
@@ -67,7 +68,7 @@ struct AllocationLoad {
         var random = SplitMix64(seed: seed &+ 1_000)
         var free: [(order: UInt64, free: Free)] = []
         var seen: Set<String> = []
-        for _ in 0..<Self.blocks {
+        for _ in 0..<blocks {
             let areaCode = sample.areaCodes[Int(random.next() % UInt64(sample.areaCodes.count))]
             let exchange = sample.exchanges[Int(random.next() % UInt64(sample.exchanges.count))]
             let digit = UInt8(random.next() % 10)

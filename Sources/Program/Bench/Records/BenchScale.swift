@@ -10,8 +10,8 @@ struct BenchScale: AsyncParsableCommand {
         discussion: """
             Creates a cluster in a new directory, writes records directly to its stores, and starts the nodes. The \
             benchmark then sends the first node the same queries as `e164 bench search`, and allocates available \
-            numbers from 300 random blocks. Prints one row of results, including the node's CPU time per allocation. \
-            The cluster's directory is deleted afterward.
+            numbers from up to 300 random blocks. Prints one row of results, including the node's CPU time per \
+            allocation. The cluster's directory is deleted afterward.
 
             Examples:
               e164 bench scale --records 1000000
