@@ -42,7 +42,7 @@ extension Accounts {
     /// For a subscriber, `contact` is the verified contact to send the code to, or `nil` for the number itself. An
     /// account's code always goes to its email address. A node that can't send such a message refuses the request.
     /// A retry with the same `id` sends no second code, which would make the first one useless.
-    public func requestReset(
+    package func requestReset(
         of name: LogInName,
         to contact: ContactKind? = nil,
         id: RequestID? = nil,

@@ -38,12 +38,12 @@ extension Numbers {
                     RegistryIndex.read
                 )?.number
             else { break }
-            let block = routes.route(of: next, record: nil, at: records.now)
             var end: TelephoneNumber?
             if defaults?.standard?.callingCode == next.callingCode {
                 end = next.range(varying: next.digitCount - next.countryCode.count).upperBound
-            } else if block.blockHolder == ocn && (!block.isPooled || block.lrn != nil)
-                || next.nanp != nil && defaults?.routingNumber(for: next) != nil
+            } else if case let block = routes.route(of: next, record: nil, at: records.now),
+                block.blockHolder == ocn && (!block.isPooled || block.lrn != nil)
+                    || next.nanp != nil && defaults?.routingNumber(for: next) != nil
             {
                 end = records.tables.block(of: next)?.numbers.upperBound
             }

@@ -133,8 +133,9 @@ struct JobRunner {
             guard !items.contains(where: \.isUnavailable) else { throw .unavailable }
             job.quota += items.count(where: \.usesQuota)
             job.counts.possible += items.count { item in
+                guard item.refusal == nil else { return false }
                 // The picked numbers are free, so what refuses a number without a record would refuse them too.
-                if case .refuse = item.command.decide(nil, 0) { false } else { item.refusal == nil }
+                return if case .refuse = item.command.decide(nil, 0) { false } else { true }
             }
         }
         (job.counts.rejected, job.position) = (job.total - job.counts.possible, job.total)
