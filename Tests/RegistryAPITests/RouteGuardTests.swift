@@ -191,6 +191,16 @@ struct RouteGuardTests {
         #expect(try await lrn(number) == "+13129990000")
     }
 
+    @Test("The preview of a reversal counts the route that it changes")
+    func reversal() async throws {
+        await api.core.setDefaultLRNs()
+        let port = "/v1/numbers/\(number)/port"
+        try await api.must(.post, port + "/hand-over", as: verizon, #"{"ocn": "073H"}"#)
+        let preview = try await api.must(.post, port + "/reverse?preview=true&dryRun=true", as: root, "{}")
+        #expect(preview.json?["routes"]?["changed"]?.integer == 1, "\(preview.text)")
+        #expect(try await lrn(number) == "+13129990000")
+    }
+
     @Test("A port without a route gets a warning, and its number is listed until it has one")
     func warning() async throws {
         func unrouted() async throws -> [JSONValue?] {

@@ -7,11 +7,11 @@ public struct PortReversalEndpoints: EndpointGroup {
 
     public let requestForNumber = Request(
         .post, "/v1/numbers/{number}/port/reverse", "Ask to reverse a number's latest port",
-        [.dryRun, .returnsVersion], problems: Self.problems + [.number, .rule]
+        [.dryRun, .preview, .returnsVersion], problems: Self.problems + [.number, .rule]
     )
     public let requestForOrder = Request(
         .post, "/v1/port-orders/{id}/reverse", "Ask to reverse a completed port order",
-        [.dryRun, .returnsVersion, .bulk], problems: Self.problems
+        [.dryRun, .preview, .returnsVersion, .bulk], problems: Self.problems
     )
     public let list = Endpoint<Void, API.PortReversalQuery, API.Page<API.PortReversalSummary>>(
         .get, "/v1/port-reversals", "List port reversals"

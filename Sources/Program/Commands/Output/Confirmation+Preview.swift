@@ -36,17 +36,20 @@ extension Confirmation {
         }
     }
 
-    /// Reviews a request whose own response says what it does, showing the response to a dry run.
+    /// Reviews a request whose own response says what it does, showing the response to a dry run. `more` are the
+    /// consequences that the response lacks.
     func review(
         resultOf request: ClientRequest,
         _ client: RegistryClient,
-        asking question: String
+        asking question: String,
+        more: () async throws -> [String] = { [] }
     ) async throws {
-        guard !client.configuration.isDryRun else { return }
-        try await review(question) {
+        try await review(question, isDryRun: client.configuration.isDryRun) {
+            // The command prints the response to its own dry run.
+            guard !client.configuration.isDryRun else { return try await more() }
             var request = request
             request.askForDryRun()
-            return LossReport.lines(ofDryRun: try await client.value(request))
+            return try await LossReport.lines(ofDryRun: client.value(request)) + more()
         }
     }
 }

@@ -50,7 +50,10 @@ struct PortReverse: AsyncParsableCommand {
             let reversals = client.v1.portReversals
             let call = order == nil ? reversals.requestForNumber : reversals.requestForOrder
             let planned = call.request(subject, id: request.id) { $0[text: \.cause] = cause }
-            try await confirmation.review(resultOf: planned, client, asking: question)
+            try await confirmation.review(resultOf: planned, client, asking: question) {
+                let preview = try await call.preview(subject, id: request.id) { $0[text: \.cause] = cause }
+                return preview?.routes?.impact.sentences ?? []
+            }
             try PortReversalCommand.show(try await call(subject, id: request.id) { $0[text: \.cause] = cause }, output)
         }
     }
