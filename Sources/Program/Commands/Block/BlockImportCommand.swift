@@ -18,9 +18,9 @@ struct BlockImportCommand: AsyncParsableCommand {
             With --country, the file is that country's regulator's list as its plan describes it, or a table with the \
             columns block, holder and availability. Holders are found by their national code or name.
 
-            A blank cell keeps the block's stored value, but a block that changes holders loses its LRN. On a terminal, \
-            the command first shows the holders and values that it would overwrite, and asks for confirmation. \
-            --dry-run shows those too, and the rows that would be rejected.
+            A blank cell keeps the block's stored value. If a block changes holders, its LRN stays with the former \
+            holder's numbers. On a terminal, the command first shows the holders and values that it would overwrite, \
+            and asks for confirmation. --dry-run shows those too, and the rows that would be rejected.
 
             \(ImportRun.files)
 

@@ -44,6 +44,9 @@ struct OrderCancel: AsyncParsableCommand {
         commandName: "cancel",
         abstract: "Cancel a large order. Numbers already allocated are kept, unless the order is all-or-nothing.",
         discussion: """
+            A job finishes its current 1,000 numbers first. Follow it with `e164 order show` and the ID that this \
+            command prints.
+
             Example:
               e164 order cancel 7f0c2a31
             """
