@@ -107,7 +107,7 @@ extension Ledger {
         if new.cnam != port.ownName ?? port.before.cnam { report(.reversalRestores, "the caller name differs") }
         if new.customer?.code != port.before.customer?.code { report(.reversalRestores, "the customer differs") }
         if let contact = chosenContacts[tenure], stored.values.contains(where: { $0.contains(contact) }),
-            new.contacts.mail?.address.text != contact
+            !removedContacts.contains(contact), new.contacts.mail?.address.text != contact
         {
             report(.changesLast, "a reversal dropped the contact that the subscriber had chosen")
         }

@@ -60,6 +60,7 @@ struct OwnershipTests {
         "port customerLeaves@with:reversal:74 port@hurried openOrder@hurried contact@with:customer:59",
         "port merger@dies3 reversal@with:routedPort:83 reversal@lagging",
         "order askBack partialMerger reversal@with:partialMerger:26 routedOrder@with:buyout:78 askBack",
+        "order port reversal@lagging order@hurried customerLeaves@with:partialMerger:38 stop@with:contact:69 reversal@dies8",
     ]
 
     /// The operations that a test starts with: all of them, or those in `E164_TEST_FIRST`.
