@@ -9,8 +9,8 @@ struct EraseHolds: AsyncParsableCommand {
         abstract: "List the numbers under a legal hold, whose data can't be erased.",
         discussion: """
             Place a hold with `e164 number lock NUMBER --lock legal_hold`, and lift it with \
-            `e164 number unlock NUMBER --lock legal_hold`. Only a system administrator can list holds, or erase \
-            despite one with --override-hold.
+            `e164 number unlock NUMBER --lock legal_hold`. System administrators and auditors can list holds. A \
+            system administrator can erase despite one with --override-hold.
 
             Example:
               e164 erase list-holds
