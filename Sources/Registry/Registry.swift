@@ -40,6 +40,7 @@ public final class Registry: Sendable {
     public let hooks: Hooks
     public let cluster: Cluster
     public let nodes: Nodes
+    package let forks: Forks
     public let policies: Policies
     public let deactivations: Deactivations
     /// The locations of postal codes.
@@ -186,6 +187,7 @@ public final class Registry: Sendable {
         hooks = Hooks(records: records, orderBook: orderBook)
         cluster = Cluster(records: records, audit: audit, backup: backup)
         nodes = Nodes(records: records, scheduler: scheduler)
+        forks = Forks(records: records)
         policies = Policies(records: records)
     }
 
@@ -228,6 +230,8 @@ public final class Registry: Sendable {
             if block.isChanging { deactivations?.note(key) }
             blockHolders.note(block, version: accepted.version.number)
         }
+        await records.restores.load(from: registers)
+        await forks.start()
         await loadTables()
         if let firstKey { await establish(firstKey, firstAccount) }
         tables.markLoaded()
@@ -259,7 +263,7 @@ public final class Registry: Sendable {
         [
             deactivations.steps, orders.jobs, mergers.progress, portReversals.completion, ports.completion,
             portOrders.progress, numbers.expiration, numbers.unindexedExpiration, erasures.retention, erasures.oldJobs,
-            certificates.expiration, customers.removals,
+            certificates.expiration, customers.removals, forks.reports,
         ]
     }
 

@@ -118,7 +118,6 @@ extension ModelOperation {
         case .wait: return read.hasQuorum ? .mayFallBack : .none
         case .agreed(let accepted): return answer(accepted?.version, model, &catalog)
         case .disagreed: return .mayFallBack
-        case .violated(let violation): return .finding(Finding(.noAlarm, "a quorum read met \(violation)"))
         }
     }
 

@@ -65,6 +65,7 @@ struct AuthorizationTableTests {
         (.assignMailDomains, [.denied, .denied, .denied, .any]),
         (.eraseData, [.denied, .ownOCN, .ownOCN, .any]),
         (.managePolicy, [.denied, .denied, .denied, .any]),
+        (.resolveFork, [.denied, .denied, .denied, .any]),
         (.mergeCarriers, [.denied, .denied, .denied, .any]),
         (.reversePort, [.denied, .ownOCN, .ownOCN, .any]),
         (.readRoutes, [.denied, .any, .any, .any]),

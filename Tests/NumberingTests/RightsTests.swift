@@ -73,6 +73,7 @@ struct RightsTests {
         (.assignMailDomains, "---", "---", "---"),
         (.eraseData, "---", "y--", "y--"),
         (.managePolicy, "---", "---", "---"),
+        (.resolveFork, "---", "---", "---"),
         (.mergeCarriers, "---", "---", "---"),
         (.reversePort, "---", "y--", "y--"),
         (.readRoutes, "---", "yyy", "yyy"),

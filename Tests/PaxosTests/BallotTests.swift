@@ -68,8 +68,8 @@ struct BallotTests {
         #expect("\(Ballot.floor(epoch: 2, round: 17))" == "2.17.*")
     }
 
-    @Test("Only 1 to 63 are valid node numbers in external input", arguments: [0, 1, 63, 64, 65_536, .max] as [UInt64])
+    @Test("Only 1 to 65,534 are valid node numbers in input", arguments: [0, 1, 64, 65_534, 65_535, .max] as [UInt64])
     func nodeNumbers(raw: UInt64) {
-        #expect((NodeID(checking: raw) != nil) == (1...63).contains(raw))
+        #expect((NodeID(checking: raw) != nil) == (1...65_534).contains(raw))
     }
 }

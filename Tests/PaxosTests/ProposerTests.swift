@@ -162,13 +162,16 @@ struct ProposerTests {
         #expect(proposer.accepted(by: NodeID(2), ballot(5)) == .chosen(held(1, 5)))
     }
 
-    @Test("Two values under one ballot, and a promise that names a higher ballot, are violations")
-    func violations() {
+    @Test("Of two values under one ballot, neither counts as chosen, so one is settled under the new ballot")
+    func twins() {
         var twins = ProposerTests.preparing()
         _ = twins.promised(by: NodeID(1), ballot(5), accepted: held(8, 3), change: ProposerTests.claim(1))
         let twin = twins.promised(by: NodeID(2), ballot(5), accepted: held(9, 3), change: ProposerTests.claim(1))
-        #expect(twin == .violated(.twoValues(ballot(3))))
+        #expect(twin == .accept(ballot(5), held(8, 3).version))
+    }
 
+    @Test("A promise that names a higher ballot is a violation")
+    func violations() {
         for high in [ballot(5), ballot(5, 2), ballot(6)] {
             var proposer = ProposerTests.preparing()
             let accepted = Accepted(ballot: high, version: version(9))

@@ -67,10 +67,10 @@ struct QuorumReadTests {
         #expect(read.reply(from: NodeID(3), held(1, 2)) == .agreed(held(1, 2)))
     }
 
-    @Test("Two versions under one ballot are a violation")
-    func violation() {
+    @Test("Two versions under one ballot need a full round")
+    func twins() {
         var read = QuorumRead(quorum: quorum(of: 5))
         _ = read.reply(from: NodeID(1), held(1, 1))
-        #expect(read.reply(from: NodeID(2), held(2, 1)) == .violated(.twoValues(ballot(1))))
+        #expect(read.reply(from: NodeID(2), held(2, 1)) == .disagreed)
     }
 }

@@ -37,7 +37,7 @@ struct QuorumTests {
         var set = NodeSet()
         var twin: Set<NodeID> = []
         for _ in 0..<100 {
-            let node = NodeID(UInt16.random(in: 1...63, using: &random))
+            let node = NodeID(UInt16.random(in: 1...12, using: &random) * (seed.isMultiple(of: 2) ? 8 : 5_000))
             if Bool.random(using: &random) {
                 set.insert(node)
                 twin.insert(node)
@@ -45,6 +45,7 @@ struct QuorumTests {
                 set.remove(node)
                 twin.remove(node)
             }
+            #expect(set == NodeSet(twin) && set.contains(node) == twin.contains(node), "replay with seed \(seed)")
             #expect(set.count == twin.count, "replay with seed \(seed)")
             #expect(set.nodes == twin.sorted(), "replay with seed \(seed)")
         }

@@ -51,6 +51,38 @@ struct MembershipTests {
         try await writer.check(at: [5])
     }
 
+    @Test("Node IDs go on after 63, and so do writes, feeds and restarts", .timeLimit(.minutes(3)))
+    func largeIDs() async throws {
+        let cluster = try TestCluster(count: 1, spares: 2)
+        defer { cluster.stopAllAndRemove() }
+        try await cluster.startAll()
+        try await cluster.prepare()
+        let spent = #"{"change": "add", "node": "63", "store": "00000000000000aa", "peer": "127.0.0.1:1", "api": "-"}"#
+        for (epoch, change) in [(2, spent), (3, #"{"change": "remove", "node": "63"}"#)] {
+            try #require(try await cluster.call(.POST, 1, "/v1/cluster/membership", body: change).status == 200)
+            try await cluster.wait("epoch \(epoch)") {
+                try await cluster.call(.GET, 1, "/v1/cluster").json["epoch"] == "\(epoch)"
+            }
+        }
+        for (node, id) in [(2, 64), (3, 65)] {
+            // The test cluster knows a node by its folder and its ports.
+            let folder = "\(cluster.directory)/node-"
+            try FileManager.default.createSymbolicLink(
+                atPath: folder + "\(node)",
+                withDestinationPath: folder + "\(id)"
+            )
+            try await Self.add(node, cluster, at: [1])
+        }
+        cluster.stop(1)
+        cluster.kill(3)
+        try cluster.launch(3)
+        for node in 2...3 { try await cluster.waitUntilReady(node) }
+        let path = "/v1/numbers/+12125560001"
+        #expect(try await cluster.call(.POST, 3, path + "/allocate", body: #"{"ocn": "9104"}"#).status == 201)
+        #expect(try await cluster.call(.GET, 2, path + "/history").body.contains(#""node":65"#))
+        #expect(try await cluster.call(.GET, 2, "/v1/cluster").body.contains("node IDs above 63"))
+    }
+
     @Test("A removed node that keeps running receives nothing, also after a restart", .timeLimit(.minutes(3)))
     func removedNode() async throws {
         let cluster = try TestCluster()

@@ -24,6 +24,7 @@ struct SurvivorTests {
         try await cluster.waitUntilCaughtUp()
         cluster.kill(2)
         try #require(try await cluster.call(.PATCH, 1, Self.path, body: #"{"cnam": "DORA"}"#).status == 200)
+        let cursor = try #require(try await cluster.call(.GET, 1, "/v1/changes").json["next"])
         cluster.kill(1)
         try await cluster.wait("node 3 to be alone") { try await cluster.call(.GET, 3, "/readyz").status == 503 }
         #expect(try await cluster.call(.GET, 3, Self.path + "/route").body.contains("9104"))
@@ -42,6 +43,9 @@ struct SurvivorTests {
         try await restored.startAll()
         #expect(try await restored.call(.GET, 1, Self.path, token: cluster.firstKey).json["cnam"] == "DORA")
         #expect(try await restored.call(.GET, 2, Self.path + "/history").body.contains("BERTA"))
+        let changes = try await restored.run(["changes", "list", "--after", cursor, "--format", "json"], at: [1]).text
+        #expect(changes.contains("restored from a backup") && changes.contains(#""cluster""#), "\(changes)")
+        #expect(try await restored.call(.GET, 1, "/v1/cluster").json["restoredTo"] != nil)
         let added = try await restored.run(
             ["cluster", "add", cluster.directory, cluster.place(4), "--no-wait"],
             at: [1]

@@ -63,7 +63,7 @@ struct VerificationTests {
     }
 
     @Test(
-        "Planted differences are reported and repaired by a majority; two values under one ballot raise an alarm",
+        "Planted differences are reported and repaired by a majority; two values under one ballot are a fork",
         .timeLimit(.minutes(3))
     )
     func planted() async throws {
@@ -100,18 +100,16 @@ struct VerificationTests {
         try await cluster.start([3])
         #expect(try await cluster.call(.GET, 3, view).body != truth)
 
-        let (status, text) = try await cluster.run(["cluster", "verify", "--format", "csv"], at: [1])
-        #expect(status == 1)
+        let text = try await cluster.run(["cluster", "verify", "--format", "csv"], at: [1]).text
         #expect(text.contains("\(Self.key(Self.released)),3,behindThere"), "\(text)")
         #expect(text.contains("\(Self.key(Self.damaged)),3,conflict"), "\(text)")
-        #expect(text.contains("2 differed, 1 were repaired"), "\(text)")
-        #expect(text.contains("ALARM: 1 records"), "\(text)")
+        #expect(text.contains("2 differed, 2 were repaired"), "\(text)")
         try await cluster.wait("node 3 to show what was chosen") {
             try await cluster.call(.GET, 3, view).body == truth
         }
-        #expect(try await cluster.call(.GET, 1, "/v1/cluster").json["conflicts"] == "1")
-        #expect(try await cluster.call(.GET, 1, "/metrics").body.contains("e164_audit_conflicts 1\n"))
-        #expect(cluster.log(1).contains("ALARM"))
+        try await cluster.wait("the fork") { try await cluster.call(.GET, 1, "/v1/cluster").json["forks"] == "1" }
+        let (status, again) = try await cluster.run(["cluster", "verify"], at: [1])
+        #expect(status == 1 && again.contains("1 record has forked"), "\(again)")
         #expect((1...3).allSatisfy { cluster.isRunning($0) })
         let denied = try await cluster.call(.POST, 1, "/v1/cluster/verification", token: "nonsense")
         #expect(denied.status == 401)

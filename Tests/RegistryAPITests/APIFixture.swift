@@ -56,6 +56,7 @@ struct APIFixture: Sendable {
         _ core: RegistryFixture,
         registry: Registry,
         streams: StreamSettings,
+        cluster: String = "",
         parseNumber: @escaping PhoneNumberParsing = APIFixture.digits
     ) {
         self.core = core
@@ -64,6 +65,7 @@ struct APIFixture: Sendable {
             additionalMetrics: { "e164_test 1\n" }
         )
         configuration.streams = streams
+        configuration.cluster = cluster
         let router = RegistryAPI.router(registry: registry, configuration: configuration.following(registry))
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         app = Application(router: router, logger: logger)
@@ -118,6 +120,7 @@ struct Reply: Sendable {
 extension HTTPField.Name {
     static let idempotencyKey = HTTPField.Name.made("Idempotency-Key")
     static let requestID = HTTPField.Name.made("Request-Id")
+    static let cluster = HTTPField.Name.made("E164-Cluster")
     static let dryRun = HTTPField.Name.made("Dry-Run")
     static let changesCursor = HTTPField.Name.made("Changes-Cursor")
     static let replayed = HTTPField.Name.made("Idempotency-Replayed")

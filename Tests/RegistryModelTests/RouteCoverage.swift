@@ -19,6 +19,8 @@ struct RouteCoverage {
         "POST /v1/cluster/recovery": "takes the CA key's signature instead of a caller; RecoveryTests covers it",
         "POST /v1/mergers/{id}/stop": "a merger ends before the next request; OwnershipTests stops interrupted ones",
         "POST /v1/cluster/membership": "in-memory registers have no membership to change",
+        "POST /v1/cluster/forks/resolve":
+            "a fork gives a number two holders, which the oracle rejects; ForkTests has them",
         "GET /v1/certificates/revoked.crl": "the test has no certificate authority to sign the list",
         "GET /v1/certificates/revoked.pem": "the test has no certificate authority to sign the list",
     ]

@@ -12,6 +12,8 @@ public final class MemoryRegisters: Registers {
         case refused(Outcome.Refusal)
         /// The caller does not learn the outcome.
         case unknown(isWritten: Bool)
+        /// Nothing goes wrong, so that a later proposal can.
+        case unharmed
     }
 
     public let node: NodeID
@@ -53,6 +55,7 @@ public final class MemoryRegisters: Registers {
         var isDiskFull = false
         var isBehind = false
         var learners: Set<NodeID> = []
+        var displaced: [NodeID: [DisplacedValue]] = [:]
         var proposals = 0
         var lookUps = 0
         var reads = 0
@@ -91,7 +94,7 @@ public final class MemoryRegisters: Registers {
     public var store: MemoryStore { state.withLock { $0.store } }
 
     /// What this node knows.
-    private var localStore: MemoryStore { state.withLock { $0.behind[node] ?? $0.store } }
+    var localStore: MemoryStore { state.withLock { $0.behind[node] ?? $0.store } }
 
     // MARK: - Fault injection
 
@@ -239,6 +242,20 @@ public final class MemoryRegisters: Registers {
         state.withLock { $0.store.registers[key]?.removeAll { $0.number == version } }
     }
 
+    /// Forks a register: it continues with `history`, and this node keeps the version that it had as displaced.
+    public func fork(_ key: RegisterKey, to history: [Version]) {
+        let news = state.withLock { state -> [@Sendable () -> Void] in
+            guard let old = state.store.registers[key]?.last, let last = history.last else { return [] }
+            state.displaced[node, default: []].append(DisplacedValue(key: key, version: old))
+            state.store.put(key, history)
+            return Self.news(key, Self.accepted(last), of: state) { _ in true }
+        }
+        for tell in news { tell() }
+    }
+
+    /// Gives this node a displaced version, as if it had been offline during a fork.
+    public func keep(_ value: DisplacedValue) { state.withLock { $0.displaced[node, default: []].append(value) } }
+
     /// How many changes were proposed.
     public var proposalCount: Int { state.withLock { $0.proposals } }
 
@@ -255,6 +272,14 @@ public final class MemoryRegisters: Registers {
     public var lastFeedRead: UInt64? { state.withLock { $0.lastFeedRead } }
 
     // MARK: - Registers
+
+    public func displaced(limit: Int) async -> [DisplacedValue] {
+        state.withLock { Array($0.displaced[node, default: []].prefix(limit)) }
+    }
+
+    public func forget(_ displaced: DisplacedValue) async {
+        state.withLock { $0.displaced[node]?.removeAll { $0 == displaced } }
+    }
 
     public func propose(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Outcome {
         await waitWhilePaused(key)
@@ -302,8 +327,9 @@ public final class MemoryRegisters: Registers {
     ) -> (Outcome, [@Sendable () -> Void]) {
         state.proposals += 1
         guard state.isQuorumReachable else { return (.refused(.noQuorum), []) }
-        let mishap = state.mishaps.isEmpty ? nil : state.mishaps.removeFirst()
+        var mishap = state.mishaps.isEmpty ? nil : state.mishaps.removeFirst()
         switch mishap {
+        case .unharmed: mishap = nil
         case .refused(let reason): return (.refused(reason), [])
         case .unknown(isWritten: false): return (.unknown, [])
         case .unknown(isWritten: true), nil: break
@@ -377,40 +403,6 @@ public final class MemoryRegisters: Registers {
         }
     }
 
-    public func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
-        localStore.index.rows(prefix: prefix, after: after, limit: limit)
-    }
-
-    public func searchIndex(
-        prefix: [UInt8],
-        after: [UInt8]?,
-        limit: Int,
-        containing text: [UInt8]
-    ) async -> IndexPage {
-        let rows = await scanIndex(prefix: prefix, after: after, limit: limit)
-        let found = rows.filter { String(decoding: $0, as: UTF8.self).contains(String(decoding: text, as: UTF8.self)) }
-        return IndexPage(rows: found, examined: rows.count, last: rows.count == limit ? rows.last : nil)
-    }
-
-    public func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result {
-        search(MemoryView(node: self))
-    }
-
-    func lastRows(ofIndex: Bool, prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
-        let rows = (ofIndex ? localStore.index : localStore.keys).rows(prefix: prefix, from: prefix)
-        return rows.prefix { $0.lexicographicallyPrecedes(end) }.suffix(limit).reversed()
-    }
-
-    var hasErasures: Bool {
-        localStore.registers.contains { key, versions in
-            versions.last.flatMap { RegistryIndex.erasureRow(of: key, $0) } != nil
-        }
-    }
-
-    func index(prefix: [UInt8], from first: [UInt8]) -> MemoryRows {
-        MemoryRows(localStore.index.rows(prefix: prefix, from: first))
-    }
-
     public func forgetIndex(_ rows: [[UInt8]]) async {
         state.withLock { state in
             for row in rows {
@@ -418,15 +410,6 @@ public final class MemoryRegisters: Registers {
                 state.behind[node]?.index.remove(row)
             }
         }
-    }
-
-    public func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
-        (localStore.registers[key] ?? []).filter { numbers.contains($0.number) }
-    }
-
-    public func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]
-    {
-        localStore.registers.filter { $0.value.contains { $0.content.withUnsafeBytes(isWanted) } }.keys.sorted()
     }
 
     public func changes(after position: UInt64, limit: Int) async -> FeedPage {

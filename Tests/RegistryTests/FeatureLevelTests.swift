@@ -119,7 +119,7 @@ struct FeatureLevelTests {
         #expect(refusal(await makeKey("routes", scopes: [.readRoutes])) == nil)
         #expect(refusal(await registry.erasures.erase(number, request("erase"))) == nil)
         #expect(refusal(await registry.mergers.start(scope, request("merger"))) != refused)
-        #expect(Numbering.Operation.allCases.allSatisfy { $0.featureLevel <= .third })
+        #expect(Numbering.Operation.allCases.filter { $0.featureLevel > .third } == [.resolveFork])
     }
 
     @Test("Remarks on a single port wait for the fourth level, because an older member wouldn't erase them")

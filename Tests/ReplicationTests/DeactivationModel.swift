@@ -42,7 +42,7 @@ struct DeactivationModel {
                 case .roundBound(let bound): visible.roundBound = bound
                 case .accept(let key, let row, _, _): visible.rows[key] = row
                 case .chosen(let key, let row, _): visible.chosen[key] = row.accepted
-                case .history, .cursor, .settledThrough, .witness, .quarantine, .seal, .activate: break
+                default: break
                 }
             }
             if queue.contains(where: \.mustSync) { synced = visible }

@@ -12,6 +12,8 @@ struct TestReplica {
         var roundBound: UInt64 = 0
         var membership: Membership?
         var sealed: Membership?
+        var past = StorePast()
+        var marks: [StoreID: StoreMark] = [:]
         private(set) var lookUps = 0
 
         func register(_ key: RegisterKey) -> StoredRegister? {
@@ -29,6 +31,8 @@ struct TestReplica {
                 roundBound: roundBound,
                 feedSequence: rows.values.map(\.feedSequence).max() ?? 0,
                 unsettled: open.sorted { $0.feedSequence < $1.feedSequence },
+                marks: marks,
+                past: past,
                 membership: membership,
                 sealed: sealed
             )
@@ -43,7 +47,9 @@ struct TestReplica {
             case .chosen(let key, _, _): unsettled.remove(key)
             case .seal(let membership): sealed = membership
             case .activate(let entered): membership = entered
-            case .history, .cursor, .settledThrough, .witness, .quarantine: break
+            case .past(let runs): past = runs
+            case .mark(let store, let mark): marks[store] = mark
+            case .history, .displaced, .leaveBranch, .cursor, .settledThrough, .witness, .quarantine: break
             }
         }
     }

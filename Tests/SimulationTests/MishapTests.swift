@@ -64,10 +64,7 @@ struct MishapTests {
         #expect(report.faults[.lostWrite] > 0)
     }
 
-    @Test(
-        "A detectable clone of a disk never votes, and peers report that the node is running twice",
-        arguments: 1...5 as ClosedRange<UInt64>
-    )
+    @Test("A detectable clone of a disk never votes", arguments: 1...5 as ClosedRange<UInt64>)
     func diskClone(seed: UInt64) {
         var options = SimulationOptions(calmSeed: seed)
         options.duration = 20_000_000
@@ -75,11 +72,10 @@ struct MishapTests {
         let report = Simulator.run(options)
         #expect(report.passed, "\(report)")
         #expect(report.faults[.diskClone] > 0)
-        #expect(report.clonesNoticed > 0)
         #expect(report.versions > 100)
     }
 
-    @Test("Restarts are not mistaken for clones", arguments: 1...5 as ClosedRange<UInt64>)
+    @Test("I22: restarts are not mistaken for rollbacks", arguments: 1...5 as ClosedRange<UInt64>)
     func restarts(seed: UInt64) {
         var options = SimulationOptions(calmSeed: seed)
         options.duration = 20_000_000
@@ -90,7 +86,6 @@ struct MishapTests {
         let report = Simulator.run(options)
         #expect(report.passed, "\(report)")
         #expect(report.faults[.crash] > 10)
-        #expect(report.clonesNoticed == 0)
     }
 
     @Test("Spurious refusals only delay clients")

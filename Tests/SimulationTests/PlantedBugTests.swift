@@ -90,6 +90,8 @@ struct PlantedBugTests {
         Plant(.rangeExceptionsForgotten, seeds: 30, prepare: oneWholeCode),
         Plant(.wholeRangePassedOver, seeds: 20, rule: "I15", prepare: missedRanges),
         Plant(.absentVoterAwaited, seeds: 5, rule: "I21") { $0 = SimulationOptions(progressSeed: $0.seed) },
+        Plant(.markIgnored, seeds: 10, rule: "I22") { $0 = SimulationOptions(forkSeed: $0.seed) },
+        Plant(.displacedDropped, seeds: 10, rule: "I23") { $0 = SimulationOptions(forkSeed: $0.seed) },
         Plant(.writeNotSynced, seeds: 5),
         Plant(.writeNotSynced, seeds: 40, .clients, prepare: powerCuts),
         Plant(.rollbackUnnoticed, seeds: 10),

@@ -41,7 +41,7 @@ struct Maker {
 
     mutating func ballot() -> Ballot {
         let epoch = UInt32.random(in: 0 ... .max, using: &random) >> UInt32.random(in: 0...32, using: &random)
-        let node = NodeID(.random(in: 1...63, using: &random))
+        let node = NodeID(.random(in: 1...NodeID.largest, using: &random))
         return Ballot(
             epoch: epoch,
             round: counter(),
@@ -141,7 +141,7 @@ struct Maker {
             )
         case 22: return .waiting(key(), optional { $0.ballot() })
         default:
-            let heartbeat = Heartbeat(
+            var heartbeat = Heartbeat(
                 store: StoreID(anyNumber()),
                 round: counter(),
                 settledThrough: counter(),
@@ -158,6 +158,8 @@ struct Maker {
                 clock: optional { $0.anyNumber() },
                 canStore: chance()
             )
+            heartbeat.witnessRun = optional { $0.anyNumber() }
+            heartbeat.mark = optional { StoreMark(run: $0.anyNumber(), witness: $0.witness()) }
             return .heartbeat(heartbeat)
         }
     }

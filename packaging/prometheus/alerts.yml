@@ -97,6 +97,22 @@ groups:
             This must never happen. Either a data store was modified externally or there is a bug. Run
             `e164 cluster verify` to list the numbers, and preserve the data stores of all nodes.
 
+      - alert: E164ForkedRecords
+        expr: e164_forked_records > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value }} records have forked, as seen by {{ $labels.instance }}"
+          description: >-
+            A node voted after it had lost data, and these records refuse changes. Run `e164 cluster fork list`, and
+            pick a value for each.
+
+      - alert: E164ClonedNode
+        expr: e164_cloned_peers > 0
+        labels: {severity: page}
+        annotations:
+          summary: "A peer of {{ $labels.instance }} is running twice"
+          description: Run `e164 doctor` for the clone's address. Stop that process, and delete its data directory.
+
       - alert: E164StoreDamaged
         expr: e164_store_damaged == 1
         labels: {severity: page}

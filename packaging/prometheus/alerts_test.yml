@@ -113,6 +113,18 @@ tests:
         eval_time: 6m
         exp_samples: [{labels: '{alertname="E164ConflictingRegisters"}', value: 1}]
 
+  - name: A fork and a clone alert immediately
+    interval: 1m
+    input_series:
+      - {series: 'e164_forked_records{job="e164", instance="a"}', values: 0x5 2x5}
+      - {series: 'e164_cloned_peers{job="e164", instance="a"}', values: 0x5 1x5}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="E164ForkedRecords"}', value: 1}
+          - {labels: '{alertname="E164ClonedNode"}', value: 1}
+
   - name: A damaged store alerts immediately
     interval: 1m
     input_series:

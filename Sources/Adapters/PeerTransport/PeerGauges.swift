@@ -17,6 +17,7 @@ final class PeerGauges: Sendable {
         var store: StoreID?
         var program: PeerProgram?
         var lastRefused: String?
+        var clones = CloneWatch()
         var sentMessages: UInt64 = 0
         var sentFrames: UInt64 = 0
         var sentBytes: UInt64 = 0
@@ -39,8 +40,9 @@ final class PeerGauges: Sendable {
         values.withLock { $0.address = address }
     }
 
-    func linkUp() {
+    func linkUp(to process: PeerProcess?) {
         values.withLock { values in
+            values.clones.reached = process?.run
             values.isLinkUp = true
             values.linkChangedAt = .now()
         }
@@ -51,9 +53,15 @@ final class PeerGauges: Sendable {
         values.withLock { values in
             if values.isLinkUp { values.linkChangedAt = .now() }
             values.isLinkUp = false
+            values.clones.reached = nil
             values.lastFailure = reason
             if let refusal { values.lastRefusal = refusal }
         }
+    }
+
+    /// Records a connection from one of the peer's processes, and returns whether that is a clone.
+    func connected(_ run: UInt64, from address: PeerAddress) -> Bool {
+        values.withLock { $0.clones.connected(run, from: address, at: .now()) }
     }
 
     func sessionUp(store: StoreID, program: PeerProgram?) {
@@ -107,6 +115,7 @@ final class PeerGauges: Sendable {
             store: values.store,
             program: values.program,
             lastRefused: values.lastRefused,
+            clone: values.clones.clone(at: now),
             queuedMessages: queued,
             droppedMessages: dropped,
             sentMessages: values.sentMessages,

@@ -23,6 +23,8 @@ public struct PeerStatus: Hashable, Sendable {
     public let program: PeerProgram?
     /// Why this node last rejected the peer's connection handshake.
     public let lastRefused: String?
+    /// The address of a second process with the peer's store that has tried to connect in the last minute.
+    public let clone: PeerAddress?
 
     public let queuedMessages: Int
     public let droppedMessages: UInt64

@@ -58,6 +58,7 @@ public final class PeerTransport: Service {
         let credentials = try CredentialStore(configuration.credentials, identity: configuration.identity)
         let directory = PeerDirectory(epoch: configuration.epoch, peers: configuration.peers)
         let table = SessionTable(
+            process: PeerProcess(run: .random(in: 0...UInt64.max), port: UInt16(configuration.listenAddress.port)),
             gauges: directory,
             receiver: receiver,
             connectionLimit: limits.inboundConnections,
@@ -98,8 +99,10 @@ public final class PeerTransport: Service {
     public var droppedConnections: (timedOut: Int, evicted: Int) { table.dropped }
 
     private func makeLink(to node: NodeID, _ gauges: PeerGauges) -> PeerLink {
-        PeerLink(
-            hello: configuration.hello(to: node),
+        var hello = configuration.hello(to: node)
+        hello.process = table.process
+        return PeerLink(
+            hello: hello,
             epoch: { [directory] in directory.epoch },
             gauges: gauges,
             codec: codec,

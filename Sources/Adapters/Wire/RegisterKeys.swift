@@ -43,6 +43,8 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 ///     i9104               identity provider of a carrier: its OCN
 ///     policy              the cluster's policy
 ///     v3                  node: its number; never backed up
+///     x3fa4c2d1...        displaced value of a forked record: a hash of the record's key and the value
+///     z7K4M2XQD           restore: the ID of the cluster that it created
 ///
 /// Each record has exactly one register key. A register key that `key(_:)` could not have produced does not identify
 /// any record.
@@ -107,6 +109,13 @@ public enum RegisterKeys {
     public static let policy = RegisterKey("policy")
 
     public static func key(node: NodeID) -> RegisterKey { RegisterKey("v\(node.rawValue)") }
+
+    public static func key(displaced version: ValueHash, of record: RegisterKey) -> RegisterKey {
+        RegisterKey(displacedPrefix + VersionHash.hash(number: 1, base: version, content: record.bytes).description)
+    }
+
+    /// Returns `nil` unless `cluster` is printable ASCII, as every cluster ID is.
+    public static func key(restoreOf cluster: String) -> RegisterKey? { RegisterKey(checking: restorePrefix + cluster) }
 
     // MARK: - From keys
 
@@ -192,6 +201,8 @@ public enum RegisterKeys {
     public static let portOrderPrefix = "qp"
     public static let mergerPrefix = "qm"
     public static let portReversalPrefix = "qv"
+    public static let displacedPrefix = "x"
+    public static let restorePrefix = "z"
 
     /// The key prefix of all records of a kind.
     public static func prefix(_ kind: RegisterKind) -> String { String(kind.rawValue) }

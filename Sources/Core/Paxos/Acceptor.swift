@@ -4,7 +4,7 @@
 ///                    otherwise                     ->                          NACK(max(promised, accepted))
 ///     ACCEPT(b, v):  b >= promised, b > accepted   ->  accepted := (b, v)      ACCEPTED(b)   once the write is durable
 ///                    b == accepted, same value     ->                          ACCEPTED(b)
-///                    b == accepted, other value    ->                          the node stops
+///                    b == accepted, other value    ->                          no reply
 ///                    otherwise                     ->                          NACK(max(promised, accepted))
 ///
 /// `accepted` is durable. `promised` is kept only in memory, but it never exceeds the node's durable round bound
@@ -58,7 +58,7 @@ public struct Acceptor: Hashable, Sendable {
         case repeated
         /// The ACCEPT is rejected, because the acceptor has already promised or accepted the associated, higher ballot.
         case refused(Ballot)
-        /// The ballot carries two different values, so a safety rule has been violated. The node must stop.
+        /// The ballot carries two different values, so its proposer has lost data and the register may have forked.
         case conflict
     }
 

@@ -31,6 +31,9 @@ public struct Proposer: Hashable, Sendable {
         public fileprivate(set) var highest: Accepted?
         /// Whether all promises so far report the same accepted ballot.
         public fileprivate(set) var isUnanimous = true
+        /// Whether two promises report different versions under one ballot, which takes a fork. Settling either one
+        /// makes the other's holder report it.
+        fileprivate var hasTwins = false
     }
 
     public struct Accepting: Hashable, Sendable {
@@ -162,9 +165,7 @@ public struct Proposer: Hashable, Sendable {
         if let accepted, accepted.ballot >= ballot {
             return .violated(.promiseOutOfOrder(ballot, accepted: accepted.ballot))
         }
-        if let accepted, accepted.ballot == state.highest?.ballot, accepted.version != state.highest?.version {
-            return .violated(.twoValues(accepted.ballot))
-        }
+        if accepted?.ballot == state.highest?.ballot, accepted != state.highest { state.hasTwins = true }
         if state.promises.count > 0, accepted?.ballot != state.highest?.ballot { state.isUnanimous = false }
         if (accepted?.ballot ?? .zero) > (state.highest?.ballot ?? .zero) { state.highest = accepted }
         state.promises.insert(node)
@@ -216,6 +217,7 @@ public struct Proposer: Hashable, Sendable {
     /// copied that ballot during a membership change without voting for it, and other voters may have copied a higher
     /// ballot.
     private func isProven(_ state: Preparing, known: Ballot?) -> Bool {
+        guard !state.hasTwins else { return false }
         guard let found = state.highest?.ballot, found.epoch < state.ballot.epoch else { return state.isUnanimous }
         return found == known
     }

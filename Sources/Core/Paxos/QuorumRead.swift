@@ -14,8 +14,6 @@ public struct QuorumRead: Hashable, Sendable {
         case agreed(Accepted?)
         /// The read cannot prove that any version is chosen. A full Paxos round must settle the register.
         case disagreed
-        /// A safety rule has been violated. The node must stop.
-        case violated(SafetyViolation)
     }
 
     public let quorum: Quorum
@@ -44,7 +42,8 @@ public struct QuorumRead: Hashable, Sendable {
         replies.append(accepted)
         var alike = 0
         for other in replies where other?.ballot == accepted?.ballot {
-            if let accepted, other?.version != accepted.version { return .violated(.twoValues(accepted.ballot)) }
+            // The register has forked.
+            guard other?.version == accepted?.version else { return .disagreed }
             alike += 1
         }
         if alike >= quorum.size { return isMerged ? .disagreed : .agreed(accepted) }

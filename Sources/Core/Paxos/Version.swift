@@ -42,6 +42,16 @@ public struct Version: Hashable, Sendable {
         return number == other.number + 1 && base == other.hash
     }
 
+    /// Whether a proposal with a higher ballot than that of `held` can carry this version without a fork (I4).
+    ///
+    /// It must descend from `held` if that is chosen, and otherwise from its base, which always is. Returns `true` if
+    /// versions are missing in between, because the hash chain cannot be checked then.
+    public func mayReplace(_ held: Version, isChosen: Bool) -> Bool {
+        let chosen = isChosen ? (number: held.number, hash: held.hash) : (number: held.number - 1, hash: held.base)
+        if number > chosen.number + 1 { return true }
+        return (number > chosen.number ? base : hash) == chosen.hash
+    }
+
     public static func == (left: Version, right: Version) -> Bool { left.hash == right.hash }
 
     public func hash(into hasher: inout Hasher) { hasher.combine(hash) }

@@ -66,12 +66,13 @@ public enum ReplicaEvent: Hashable, Sendable {
     case catchingUp(from: NodeID, behind: UInt64)
     /// This node now has every change that the peer had at the time of the peer's reply.
     case caughtUp(from: NodeID, adopted: UInt64)
-    /// This node's store has less data than its peers saw earlier, because the store was restored from a copy or lost
+    /// This node's store lacks data that its peers saw earlier, because the store was restored from a copy or lost
     /// writes. The node will never vote again.
     case quarantined(has: StoreWitness, had: StoreWitness)
-    /// Two processes are running as this node with the same store. The node's data directory was copied to another
-    /// machine.
-    case runsTwice(NodeID, store: StoreID)
+    /// A peer's store has lost data.
+    case peerQuarantined(NodeID)
+    /// A register continues without the version with this number, which may have been acknowledged.
+    case forked(RegisterKey, displaced: UInt64)
     /// The membership of a later epoch is chosen. The membership lists the nodes to connect to.
     case membershipChosen(Membership)
     /// This node has activated the new epoch. If this node is a voter, it now votes in that epoch.

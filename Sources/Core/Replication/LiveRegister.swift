@@ -12,6 +12,8 @@ struct LiveRegister {
     var commit: UInt64 = 0
     /// Whether the current acceptance is not yet known to be chosen.
     var isUnsettled = false
+    /// Whether the current acceptance repeats a version that was chosen under a lower ballot.
+    var wasChosen = false
     /// The latest version before the current acceptance that is known to be chosen.
     var chosenBefore: Version?
 

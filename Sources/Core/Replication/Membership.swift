@@ -24,6 +24,9 @@ public struct Membership: Hashable, Sendable {
         }
     }
 
+    /// The most members at a time. Every node connects to every other, and tells it about all of them.
+    public static let memberLimit = 63
+
     public let epoch: UInt32
     /// The voters and learners, sorted by node ID.
     public let members: [Member]

@@ -17,6 +17,7 @@ public enum MembershipError: Error, Hashable, Sendable, CustomStringConvertible 
     case notAMember(NodeID)
     case notALearner(NodeID)
     case lastVoter(NodeID)
+    case tooManyMembers
 
     public var description: String {
         switch self {
@@ -26,6 +27,7 @@ public enum MembershipError: Error, Hashable, Sendable, CustomStringConvertible 
         case .notAMember(let node): "node \(node.rawValue) is not a member of the cluster"
         case .notALearner(let node): "node \(node.rawValue) is already a voter"
         case .lastVoter(let node): "node \(node.rawValue) is the last voter"
+        case .tooManyMembers: "a cluster has at most \(Membership.memberLimit) members: remove one first"
         }
     }
 }
@@ -38,6 +40,7 @@ extension Membership {
         case .add(var member):
             guard member.node > largestNode else { throw .nodeInUse(member.node, largest: largestNode) }
             guard everybody.allSatisfy({ $0.store != member.store }) else { throw .storeInUse(member.store) }
+            guard members.count < Self.memberLimit else { throw .tooManyMembers }
             member.isVoter = false
             members.append(member)
         case .promote(let node, let replaced):

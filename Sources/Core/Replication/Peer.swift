@@ -9,8 +9,8 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var lastHeard: Moment?
     /// Whether the peer can store changes, according to its latest heartbeat.
     public internal(set) var canStore = true
-    /// Whether the peer has lost data and no longer votes, according to its latest heartbeat. This is only reported,
-    /// and the protocol never reads it.
+    /// Whether the peer has lost data and no longer votes, according to its latest heartbeat. No quorum depends
+    /// on it.
     public internal(set) var isQuarantined = false
     /// The position up to which the peer's replication log is known to be chosen, as last reported by the peer.
     public internal(set) var head: UInt64 = 0
@@ -27,8 +27,6 @@ public struct Peer: Hashable, Sendable {
     var lastSentAt: Moment?
     /// The ID of the peer's current process (its run ID), from its latest heartbeat.
     var run: UInt64?
-    /// Detects two processes running as this peer at the same time.
-    var runs = RunWatch()
     /// When this node sent its outstanding request for the peer's replication log, or `nil` if no request is
     /// outstanding.
     var pullSince: Moment?

@@ -87,8 +87,12 @@ public struct Heartbeat: Hashable, Sendable {
     public let answeredRun: UInt64?
     /// How far the sender's store has durably progressed, or `nil` if the sender is quarantined.
     public let witness: StoreWitness?
-    /// The furthest progress that the sender has seen for each other store, including the receiver's store.
+    /// The run in which the sender's store reached `witness`. Earlier releases omit it.
+    public var witnessRun: UInt64?
+    /// The furthest progress that the sender has seen for the stores of the other nodes, including the receiver's.
     public let seen: [StoreID: StoreWitness]
+    /// The latest state that the receiver's store has reported to the sender. Earlier releases omit it.
+    public var mark: StoreMark?
     /// The latest epoch whose membership the sender knows to be chosen.
     public let epoch: UInt32
     /// The sender's wall clock at the time of sending, in microseconds since 1970. Earlier releases omit it.

@@ -25,6 +25,9 @@ public struct RecoveredState: Hashable, Sendable {
     public var cursors: [StoreID: UInt64]
     /// The highest progress counters (witness) seen for each other store.
     public var witnesses: [StoreID: StoreWitness]
+    /// The latest state that each other store has reported directly.
+    public var marks: [StoreID: StoreMark]
+    public var past: StorePast
     /// Whether this store has lost promises or votes. The loss was either recorded earlier or detected when the store
     /// was opened.
     public var isQuarantined: Bool
@@ -39,6 +42,8 @@ public struct RecoveredState: Hashable, Sendable {
         unsettled: [Unsettled] = [],
         cursors: [StoreID: UInt64] = [:],
         witnesses: [StoreID: StoreWitness] = [:],
+        marks: [StoreID: StoreMark] = [:],
+        past: StorePast = StorePast(),
         isQuarantined: Bool = false,
         membership: Membership? = nil,
         sealed: Membership? = nil
@@ -48,6 +53,8 @@ public struct RecoveredState: Hashable, Sendable {
         self.unsettled = unsettled
         self.cursors = cursors
         self.witnesses = witnesses
+        self.marks = marks
+        self.past = past
         self.isQuarantined = isQuarantined
         self.membership = membership
         self.sealed = sealed

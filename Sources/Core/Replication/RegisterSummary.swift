@@ -89,7 +89,7 @@ public struct RegisterDifference: Hashable, Sendable {
         case behindHere
         /// This node holds a later acceptance.
         case behindThere
-        /// The nodes hold different values under the same ballot, which is a safety violation.
+        /// The nodes hold different values under the same ballot, so the register has forked or is damaged.
         case conflict
     }
 

@@ -57,7 +57,7 @@ extension Replica {
         var register = before
         switch register.acceptor.adopt(chosen: chosen) {
         case .conflict:
-            violate(.twoValues(chosen.ballot))
+            displace(chosen.version, of: key)
             return false
         case .write(let settledBase):
             rounds.observe(chosen.ballot.round)

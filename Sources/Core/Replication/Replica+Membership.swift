@@ -67,7 +67,7 @@ extension Replica {
     /// Raises the round bound, which peers track, so that the peers can detect a store restored from a copy made before
     /// the epoch was sealed.
     mutating func raiseBound() {
-        write(.roundBound(rounds.raise()))
+        advance(by: .roundBound(rounds.raise()))
         roundBoundCommit = commit
     }
 
@@ -84,6 +84,7 @@ extension Replica {
             everybody.append(member)
         }
         others = everybody.map(\.node).filter { $0 != configuration.node }.sorted()
+        stores = Dictionary(uniqueKeysWithValues: everybody.map { ($0.node, $0.store) })
         for member in everybody where member.node != configuration.node && peers[member.node] == nil {
             var peer = Peer()
             peer.isLinked = linked.contains(member.node)
@@ -158,7 +159,7 @@ extension Replica {
         let before = register
         switch register.acceptor.merge(accepted) {
         case .conflict:
-            violate(.twoValues(accepted.ballot))
+            displace(accepted.version, of: key)
         case .write(let settledBase):
             rounds.observe(accepted.ballot.round)
             hold(key, register, instead: before, settledBase: settledBase)

@@ -131,7 +131,7 @@ extension Replica {
         startWaiting(rights.lost(range, ballot, until: until))
     }
 
-    private mutating func startWaiting(_ keys: [RegisterKey]) {
+    mutating func startWaiting(_ keys: [RegisterKey]) {
         for key in keys where contests.with(key, { $0.proposer.ballot == nil }) ?? false { startAttempt(key) }
     }
 }

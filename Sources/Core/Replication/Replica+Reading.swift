@@ -77,8 +77,6 @@ extension Replica {
             answer(request, chosen)
         case .disagreed:
             settleThenAnswer(request)
-        case .violated(let violation):
-            violate(violation)
         }
     }
 

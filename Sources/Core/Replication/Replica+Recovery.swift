@@ -50,13 +50,15 @@ extension Replica {
     }
 
     mutating func sendHeartbeats() {
+        // Leave out former members, of which a cluster collects any number.
+        let seen = witnesses.filter { stores.values.contains($0.key) }
         for node in others {
             guard let peer = peers[node], peer.isLinked else { continue }
             var echo: Moment?
             if let sentAt = peer.lastSentAt, let heard = peer.lastHeard {
                 echo = sentAt.advanced(byMicroseconds: now.microseconds - heard.microseconds)
             }
-            let heartbeat = Heartbeat(
+            var heartbeat = Heartbeat(
                 store: configuration.store,
                 round: rounds.current,
                 settledThrough: settled.through,
@@ -65,11 +67,13 @@ extension Replica {
                 run: run,
                 answeredRun: peer.run,
                 witness: ownWitness,
-                seen: witnesses,
+                seen: seen,
                 epoch: latestMembership.epoch,
                 clock: clocks.reading(at: now),
                 canStore: storeTrouble == nil
             )
+            heartbeat.witnessRun = heartbeat.witness.flatMap { past.run(reaching: $0) }
+            heartbeat.mark = stores[node].flatMap { marks[$0] }
             send(.heartbeat(heartbeat), to: node)
         }
     }
@@ -82,7 +86,6 @@ extension Replica {
             peer.cursor = recoveredCursors[heartbeat.store] ?? 0
             peer.head = 0
             peer.pullSince = nil
-            peer.runs = RunWatch()
         }
         // A quarantined store reuses log positions, so the last position that it reports is meaningless.
         if heartbeat.witness != nil { peer.head = max(peer.head, heartbeat.settledThrough) }
@@ -91,6 +94,7 @@ extension Replica {
         peer.lastSentAt = heartbeat.sentAt
         peer.lastHeard = now
         peer.canStore = heartbeat.canStore
+        let hasLostData = heartbeat.witness == nil && !peer.isQuarantined
         peer.isQuarantined = heartbeat.witness == nil
         // Reply to a restarted peer right away. The peer cannot vote until the other nodes tell it how far its store
         // had progressed.
@@ -99,15 +103,16 @@ extension Replica {
         if isNewRun { nextHeartbeat = nil }
         // A timestamp echoed from before this node restarted refers to a different monotonic clock, so ignore it.
         let alive = heartbeat.answeredRun == run ? heartbeat.echo : nil
-        if peer.runs.heard(heartbeat.run, alive: alive, at: now) {
-            effects.events.append(.runsTwice(node, store: heartbeat.store))
-        }
         if let echo = heartbeat.echo, echo <= now {
             peer.roundTripMicroseconds = now.microseconds - echo.microseconds
         }
         peers[node] = peer
         if let alive, alive <= now {
             clocks.heard(heartbeat.clock, from: node, roundTrip: now.microseconds - alive.microseconds, at: now)
+        }
+        if hasLostData {
+            effects.events.append(.peerQuarantined(node))
+            distrustRangePromises()
         }
         noteWitnesses(heartbeat, from: node)
         tellMembership(to: node, knowing: heartbeat.epoch)

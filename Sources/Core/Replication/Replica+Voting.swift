@@ -53,7 +53,8 @@ extension Replica {
         case .refused(let seen):
             send(.refused(key, proposed.ballot, seen: seen), to: node)
         case .conflict:
-            violate(.twoValues(proposed.ballot))
+            // The proposer tries again under a higher ballot, and then finds both versions.
+            break
         case .repeated:
             send(.accepted(key, proposed.ballot), to: node, after: register.commit)
         case .write(let settledBase):
@@ -74,8 +75,10 @@ extension Replica {
             preconditionFailure("the register must have an accepted value")
         }
         let old = before.acceptor.accepted?.version
+        let isOldChosen = !before.isUnsettled || before.wasChosen
+        if let old, !accepted.version.mayReplace(old, isChosen: isOldChosen) { displace(old, of: key) }
+        register.wasChosen = isOldChosen && old == accepted.version
         if let old, !before.isUnsettled {
-            guard descends(accepted.version, from: old) else { return violate(.forkedChain(accepted.ballot)) }
             register.chosenBefore = old == accepted.version ? before.chosenBefore : old
             // The new version either skips versions that this node missed, or is the old version accepted again under a
             // higher ballot. In both cases, local reads still need the previously accepted version.
@@ -87,18 +90,11 @@ extension Replica {
         register.feedSequence = settled.open(key, settleAt: now.advanced(byMicroseconds: settleDelay))
         register.isUnsettled = true
         let row = StoredRegister(accepted: accepted, feedSequence: register.feedSequence)
-        write(.accept(key, row, replacing: before.feedSequence, settledBase: settledBase))
+        advance(by: .accept(key, row, replacing: before.feedSequence, settledBase: settledBase))
         register.commit = commit
         noteRow(of: key)
         awaitingDurability.append((commit, key))
         live[key] = register
-    }
-
-    /// Whether `version` could descend from `chosen`. Returns `true` if versions are missing between the two, because
-    /// the hash chain cannot be checked then.
-    private func descends(_ version: Version, from chosen: Version) -> Bool {
-        if version.number > chosen.number + 1 { return true }
-        return version == chosen || version.follows(chosen)
     }
 
     /// Whether this node may vote on `ballot`. The node ignores reserved ballots, ballots from other epochs, and all
@@ -110,7 +106,7 @@ extension Replica {
     /// Raises the durable round bound, if necessary, to cover a round that is about to be sent.
     mutating func cover(_ round: UInt64) {
         guard let bound = rounds.cover(round) else { return }
-        write(.roundBound(bound))
+        advance(by: .roundBound(bound))
         roundBoundCommit = commit
     }
 

@@ -56,6 +56,9 @@ public struct Replica: ~Copyable {
     /// The furthest progress seen for each other store. `unwrittenWitnesses` lists the stores whose progress has not
     /// been persisted yet.
     var witnesses: [StoreID: StoreWitness]
+    /// The latest state that each other store has reported to this node itself, after checking the one before.
+    var marks: [StoreID: StoreMark]
+    var past: StorePast
     var unwrittenWitnesses: Set<StoreID> = []
     var nextWitness: Moment?
 
@@ -94,6 +97,8 @@ public struct Replica: ~Copyable {
     var catchingUpFrom: NodeID?
     /// All other nodes that this node communicates with.
     var others: [NodeID] = []
+    /// The stores of this node and of `others`, according to the membership.
+    var stores: [NodeID: StoreID] = [:]
     /// The nodes with a working outgoing connection, whether or not they are cluster members.
     var linked = NodeSet()
     /// The node IDs in `peers`, stored as a bitmap because the sender of every message is checked against this set.
@@ -168,6 +173,8 @@ public struct Replica: ~Copyable {
         settledRanges = SettledRanges(limit: max(1, configuration.limits.ranges / 8), seed: seeds.next())
         durableFeedSequence = recovered.feedSequence
         witnesses = recovered.witnesses
+        marks = recovered.marks
+        past = recovered.past
         let latest = recovered.sealed.map { $0.epoch > configuration.epoch ? $0 : configuration.membership }
         let isAlone = (latest ?? configuration.membership).quorum.voters == [configuration.node]
         standing = recovered.isQuarantined ? .quarantined : isAlone ? .voting : .waiting
@@ -208,6 +215,8 @@ public struct Replica: ~Copyable {
             raiseFence(request, round: round, deadline: deadline)
         case .learned(let key, let chosen):
             if standing != .quarantined, !isFull { adopt(key, chosen) }
+        case .strayed(let key, let version):
+            if !isFull { displace(version, of: key) }
         case .received(let message, let node):
             if case .membership(let membership) = message {
                 // Accept a membership announcement from unknown nodes too, since they may have joined while this node

@@ -19,6 +19,8 @@ public enum ReplicaInput: Sendable {
     case fence(request: UInt64, round: UInt64, deadline: Moment)
     /// A linearizable read proved that this version is chosen. The local store may not have the version yet.
     case learned(RegisterKey, Accepted)
+    /// The hash chain shows that this version in the local history is no ancestor of the register's current one.
+    case strayed(RegisterKey, Version)
     case received(PeerMessage, from: NodeID)
     /// Every write up to this commit sequence is durable.
     case durable(through: UInt64)

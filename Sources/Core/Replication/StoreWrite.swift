@@ -23,11 +23,24 @@ public enum StoreWrite: Hashable, Sendable {
     /// Adds a chosen version to the register's history. Needs no sync.
     case history(RegisterKey, Version)
 
+    /// Keeps a version of a forked register that the register continues without. Must be synced.
+    case displaced(RegisterKey, Version)
+
+    /// Deletes a displaced version once it is replicated, and replaces the register's history, which may have the earlier
+    /// versions of that branch. Needs no sync.
+    case leaveBranch(RegisterKey, displaced: Version, history: [Version])
+
     /// Records that this node has applied another store's replication log up to this position. Needs no sync.
     case cursor(StoreID, UInt64)
 
     /// Records the furthest progress seen for another store. Needs no sync.
     case witness(StoreID, StoreWitness)
+
+    /// Records the latest state that another store has reported directly. Needs no sync.
+    case mark(StoreID, StoreMark)
+
+    /// Replaces the list of runs that advanced this store. Must be synced.
+    case past(StorePast)
 
     /// Records that this store has lost promises or votes and must never vote again. Must be synced.
     case quarantine
@@ -44,8 +57,8 @@ public enum StoreWrite: Hashable, Sendable {
     /// Whether a batch that contains this write must be synced before it is reported durable.
     public var mustSync: Bool {
         switch self {
-        case .roundBound, .accept, .quarantine, .seal, .activate: true
-        case .chosen, .history, .cursor, .witness, .settledThrough: false
+        case .roundBound, .accept, .displaced, .past, .quarantine, .seal, .activate: true
+        case .chosen, .history, .leaveBranch, .cursor, .witness, .mark, .settledThrough: false
         }
     }
 }

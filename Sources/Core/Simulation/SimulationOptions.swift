@@ -81,6 +81,8 @@ public struct SimulationOptions: Hashable, Sendable {
 
     /// Whether the only fault is that a minority of the nodes fails, so that every request has a time limit (I21).
     var checksProgress = false
+    /// Whether the only fault is a rollback that goes unnoticed for a while, so that registers fork (`ForkScript`).
+    var forks = false
 
     // The second fault schedule ("mishaps")
     /// The mean time between faults in the second fault schedule, in microseconds. A value of 0 disables the second

@@ -16,8 +16,8 @@ public struct SimulationReport: Sendable {
     /// The time in microseconds from the end of all faults until the cluster was idle, or `nil` if it never was.
     public let healingTime: UInt64?
     public let faults: FaultCounts
-    /// How many times a node reported that two processes were running as the same peer.
-    public let clonesNoticed: Int
+    /// The number of forked registers, counted once for each node that keeps a displaced version.
+    public let displaced: Int
     /// The number of replication log entries that nodes skipped because they had already settled those entries as part
     /// of a range.
     public let passedOver: Int

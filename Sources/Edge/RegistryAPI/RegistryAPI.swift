@@ -85,7 +85,7 @@ public enum RegistryAPI {
             OrderController(registry: registry, configuration: configuration).routes,
             ReportController(registry: registry).routes,
             ChangeController(registry: registry, configuration: configuration).routes,
-            SnapshotController(registry: registry).routes,
+            SnapshotController(registry: registry, configuration: configuration).routes,
             BlockController(registry: registry).routes,
             AreaCodeController(registry: registry).routes,
             OCNController(registry: registry, configuration: configuration).routes,

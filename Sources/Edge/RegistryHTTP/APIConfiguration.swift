@@ -34,8 +34,11 @@ public struct APIConfiguration: Sendable {
     public var bodyLimit = 64 << 10
     /// The maximum size of an import chunk or an order, in bytes.
     public var bulkBodyLimit = 8 << 20
-    /// The cluster's ID, by which a route server notices that a backup was restored.
+    /// The cluster's ID, by which route servers and other followers notice that a backup was restored.
     public var cluster = ""
+    package var clusterID: String? { cluster.isEmpty ? nil : cluster }
+    /// Returns the addresses of the processes that run a copy of a peer's store.
+    package var clones: @Sendable () -> [NodeID: String] = { [:] }
     public var streams = StreamSettings()
     /// The limiter for concurrent streams and downloads, shared by the API and the console.
     package var streamSlots = StreamSlots()

@@ -20,6 +20,7 @@ extension NodeService {
     func openAPI(
         _ registry: Registry,
         _ replica: ReplicaDriver,
+        _ peers: PeerTransport,
         _ metrics: NodeMetrics,
         _ connections: ListenerConnections,
         _ gate: ExperimentGate?,
@@ -31,6 +32,7 @@ extension NodeService {
         api.streams = StreamSettings(connections: budget.clients)
         api.streamSlots = connections.streams
         api.certificates = { certificates.terms }
+        api.clones = { peers.status.reduce(into: [:]) { $0[$1.node] = $1.clone?.description } }
         api.isSignedByCA = { certificates.peers.isSignedByIssuer($0, signature: $1) }
         api.proxies = configuration.api.proxies.flatMap { TrustedProxies($0) } ?? .nobody
         let site = try RegistryWeb.responder(

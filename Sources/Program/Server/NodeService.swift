@@ -112,6 +112,7 @@ public struct NodeService {
         let api = try openAPI(
             registry,
             replica,
+            peers,
             NodeMetrics(
                 data: configuration.resolve(configuration.data, beside: path),
                 replica: replica,

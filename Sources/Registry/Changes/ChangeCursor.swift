@@ -1,4 +1,6 @@
+import Paxos
 import Replication
+import Wire
 
 /// A client's position in the change feed: one position in the log of each relevant store.
 ///
@@ -19,9 +21,12 @@ public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
     /// Only the node that noted these positions can confirm them. Any other node discards them.
     var pending: Pending?
 
-    /// The maximum number of stores in a cursor. A seven-node cluster stays below this limit even after many years of
-    /// replacing nodes.
-    static let maximumStores = 32
+    /// The maximum number of stores in a cursor.
+    static let maximumStores = 128
+    /// From this many stores on, a cursor drops those of former members. Releases up to 0.4.0 read only 32.
+    static let crowdedStores = 24
+    /// No store has this ID. Its position is a digest of the cluster's ID, which earlier releases pass on unread.
+    private static let clusterEntry = StoreID(0)
 
     init(_ positions: [StoreID: UInt64] = [:]) {
         self.positions = positions
@@ -66,6 +71,15 @@ public struct ChangeCursor: Hashable, Sendable, CustomStringConvertible {
     }
 
     subscript(store: StoreID) -> UInt64? { positions[store] }
+
+    /// Whether a cluster issued this cursor, or `nil` if the cursor is from a release that didn't say.
+    func isFrom(cluster: String) -> Bool? { positions[Self.clusterEntry].map { $0 == Self.digest(of: cluster) } }
+
+    mutating func name(cluster: String) { positions[Self.clusterEntry] = Self.digest(of: cluster) }
+
+    private static func digest(of cluster: String) -> UInt64 {
+        VersionHash.hash(number: 1, base: .none, content: Array(cluster.utf8)).low >> 32
+    }
 
     /// Returns the cursor advanced to a position in a store's log, without any pending positions.
     func at(_ position: UInt64, of store: StoreID) -> ChangeCursor {

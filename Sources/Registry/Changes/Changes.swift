@@ -24,12 +24,14 @@ public final class Changes: Sendable {
 
     /// Lists the changes of the given `kinds` that the caller can see, in the order this node learned of them.
     ///
-    /// Delivery is at least once, so clients should compare versions, which only increase. Records that the caller
-    /// cannot see are omitted, so a page can be shorter than `limit`, or empty, while `hasMore` is true.
+    /// Delivery is at least once, so clients should compare versions, which only increase until a restore. Records
+    /// that the caller cannot see are omitted, so a page can be shorter than `limit`, or empty, while `hasMore` is true.
+    /// `cluster` is the cluster's ID, by which a later page tells that the cursor is from before a restore.
     public func list(
         from start: Start,
         kinds: Set<RegistryChange.Kind> = Set(RegistryChange.Kind.allCases),
         limit: Int,
+        cluster: String? = nil,
         caller: Caller
     ) async -> Answer<ChangePage> {
         if let denial = records.denial(of: .readChanges, caller: caller, resource: .common) { return .rejected(denial) }
@@ -37,13 +39,18 @@ public final class Changes: Sendable {
         let isCurrent = records.readiness.isCurrent
         let store = records.status.store
         var cursor = ChangeCursor()
-        var isRestarted = false
+        var (isRestarted, isRestored) = (false, false)
         switch start {
         case .beginning: break
         case .latest: cursor = cursor.at(records.status.settledThrough, of: store)
         case .cursor(let known):
-            cursor = known
-            isRestarted = known[store] == nil
+            if let cluster {
+                // A restored cluster has issued only cursors that name it.
+                let isForeign = known[store] == nil && records.restores.creating(cluster) != nil
+                isRestored = known.isFrom(cluster: cluster).map { !$0 } ?? isForeign
+            }
+            isRestarted = isRestored || known[store] == nil
+            if !isRestarted { cursor = known }
         }
         let limit = max(1, min(limit, records.limits.pageSize))
         var page = await records.registers.changes(after: cursor[store] ?? 0, limit: limit)
@@ -54,7 +61,10 @@ public final class Changes: Sendable {
             cursor = ChangeCursor()
             page = await records.registers.changes(after: 0, limit: limit)
         }
-        if isRestarted { cursor = ChangeCursor() }
+        if cursor.positions.count >= ChangeCursor.crowdedStores {
+            cursor = cursor.limited(to: Set(records.status.latest.members.map(\.store) + [store]))
+        }
+        if let cluster { cursor.name(cluster: cluster) }
         let listed = page.entries.compactMap { entry in
             Self.content(entry.register).flatMap { kinds.contains($0.0.kind) ? (entry.position, $0) : nil }
         }
@@ -87,6 +97,7 @@ public final class Changes: Sendable {
                 position: page.next,
                 hasMore: page.hasMore,
                 isRestarted: isRestarted,
+                isRestored: isRestored,
                 isCurrent: isCurrent,
                 asOf: records.now
             ),

@@ -85,6 +85,8 @@ public struct ChangePage: Sendable {
     public var hasMore: Bool
     /// Whether the cursor had no position for this node, so the feed restarts and delivers every record again.
     public var isRestarted: Bool
+    /// Whether the cursor is from before a restore, so that the client may have changes that the registry has lost.
+    public var isRestored: Bool
     /// Whether this node keeps up with the cluster. If not, other nodes may have more changes.
     public var isCurrent: Bool
     /// When the page was read.

@@ -16,7 +16,7 @@ public struct FeaturesInUse: Hashable, Sendable {
 
     private static let pageSize = 1_000
 
-    public init(_ view: any LocalView) {
+    public init(_ view: any LocalView, largestNode: NodeID) {
         func has(_ prefix: String) -> Bool { !view.scan(prefix: prefix, after: nil, limit: 1).isEmpty }
         var found: [(name: String, level: FeatureLevel)] = []
         found.append(
@@ -32,6 +32,8 @@ public struct FeaturesInUse: Hashable, Sendable {
         if hasRows(RegistryIndex.routedPorts) { found.append(("ports with routing", .fourth)) }
         if hasRows(IndexPrefix.legalHold.bytes) { found.append(("legal holds", .fifth)) }
         if hasRows(IndexPrefix.erasedNotes.bytes) { found.append(("erased notes of former carriers", .fifth)) }
+        if hasRows(IndexPrefix.resolvedFork.bytes) { found.append(("resolved forks", .fifth)) }
+        if largestNode.featureLevel == .fifth { found.append(("node IDs above 63", .fifth)) }
         // A node that can't read a key doesn't accept it, which is right for a revoked key.
         let keys = Self.level(under: RegisterKeys.prefix(.apiKey), in: view) { (key: APIKeyRecord) in
             key.revokedAt == nil
@@ -69,6 +71,12 @@ public struct FeaturesInUse: Hashable, Sendable {
 extension Nodes {
     /// The features that this node's records use.
     public func featuresInUse() async -> FeaturesInUse {
-        await records.registers.reading { FeaturesInUse($0) }
+        let largestNode = records.status.latest.largestNode
+        return await records.registers.reading { FeaturesInUse($0, largestNode: largestNode) }
     }
+}
+
+extension NodeID {
+    /// The level that a node needs to read a membership or a ballot with this ID.
+    var featureLevel: FeatureLevel { rawValue > 63 ? .fifth : .first }
 }

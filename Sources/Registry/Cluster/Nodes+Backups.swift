@@ -13,10 +13,10 @@ extension Nodes {
     /// Judges by the files that the nodes have described. The value is `nil` if an undescribed file could change it.
     public var backupCoverage: BackupCoverage? {
         let membership = records.status.latest
-        let makers = stride(from: 1, through: membership.largestNode.rawValue, by: 1).map { NodeID($0) }
-            .filter { record(of: $0)?.file?.settings["backup.everyHours"] != nil }
-        if makers.contains(where: { membership.member($0) != nil }) { return .scheduled }
+        func makesBackups(_ node: NodeID) -> Bool { record(of: node)?.file?.settings["backup.everyHours"] != nil }
+        if membership.members.contains(where: { makesBackups($0.node) }) { return .scheduled }
         guard membership.members.allSatisfy({ !$0.isVoter || record(of: $0.node)?.file != nil }) else { return nil }
-        return .missing(formerNode: makers.last)
+        let latest = (1...membership.largestNode.rawValue).reversed().prefix(Membership.memberLimit)
+        return .missing(formerNode: latest.map { NodeID($0) }.first(where: makesBackups))
     }
 }

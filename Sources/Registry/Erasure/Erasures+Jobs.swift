@@ -2,12 +2,6 @@ import Numbering
 import Paxos
 import Replication
 
-extension OrderJob {
-    /// The content of an erased job's final version. This placeholder keeps the job's ID in use, so that a very late
-    /// retry can't run the order again.
-    static let erasedContent = Array("order-job erased\n".utf8)
-}
-
 /// A finished job is erased completely, because it stores its requester's address, its filters and the field values
 /// that it sets.
 extension Erasures {
@@ -43,7 +37,7 @@ extension Erasures {
         guard let job = JobSummary(content: version.content), job.step.isEnd, isDue(job) else { return nil }
         if let refusal = records.upgradeNeeded(for: .third) { return .rejected(refusal) }
         guard !records.isDryRun else { return .done((), isReplay: false) }
-        let change = Change(remembered: nil) { $0 == version ? OrderJob.erasedContent : nil }
+        let change = Change(remembered: nil) { $0 == version ? Redaction.erasedContent : nil }
         switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
         case .chosen, .unchanged: return .done((), isReplay: false)
         case .refused(let reason): return .unavailable(reason)

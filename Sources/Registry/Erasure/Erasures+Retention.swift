@@ -17,8 +17,8 @@ extension Erasures {
             RegisterKeys.prefix(.number), RegisterKeys.portOrderPrefix, RegisterKeys.prefix(.customer),
             RegisterKeys.prefix(.session), RegisterKeys.prefix(.account),
         ]
-        // Stagger the first pass by node ID, so that the later nodes find nothing left to erase.
-        let delay = Duration.seconds(60 * Int(records.node))
+        // Stagger the first pass by the node's place, so that the later nodes find nothing left to erase.
+        let delay = Duration.seconds(60 * (1 + records.voters.count { $0 < records.node }))
         return BackgroundTask(
             "retention",
             on: records,

@@ -8,8 +8,12 @@ import Wire
 /// A node applies the rules to every version that it stores in or reads from its history, so a lagging peer can never
 /// bring erased data back.
 public struct Redaction: Sendable {
+    /// The content of the final version of a job or a displaced value, which erases all earlier ones. This placeholder
+    /// keeps the key in use, so that a very late retry can't run an order again.
+    static let erasedContent = Array("order-job erased\n".utf8)
+
     public let rules: [ErasureRule]
-    /// The type of the record. The value is `nil` for an erased job, whose earlier versions keep only their hashes.
+    /// The type of the record. The value is `nil` after `erasedContent`, when earlier versions keep only their hashes.
     private let type: (any (StoredRecord & ErasableRecord).Type)?
 
     /// Reads the erasure rules from a version that is known to be chosen.
@@ -19,7 +23,7 @@ public struct Redaction: Sendable {
         type = current?.number ?? 0 > 1 ? Self.recordType(of: key) : nil
         if type != nil {
             rules = ErasureCodec.rules(in: current?.content ?? [])
-        } else if let current, current.number > 1, current.content == OrderJob.erasedContent {
+        } else if let current, current.number > 1, current.content == Self.erasedContent {
             var rule = ErasureRule(.emailAddress, through: current.number - 1)
             rule.orderedIn = current.number
             rules = [rule]

@@ -107,7 +107,7 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     /// `time version id`: a version of a reversal that requires notifications.
     case reversalNotice = "Vn"
 
-    // MARK: Jobs, mergers and erasures
+    // MARK: Jobs, mergers, erasures and forks
 
     /// `owner start key`: a job, newest first. The owner's hash and the inverted start time have 16 hex digits each.
     case job = "ej"
@@ -119,6 +119,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case unfinishedMerger = "Mr"
     /// `key " " version`: a record with a pending erasure, and the version that ordered it.
     case erasure = "z"
+    /// Nothing more: the one row exists once any fork has been resolved.
+    case resolvedFork = "eF"
 }
 
 extension IndexPrefix {

@@ -35,6 +35,8 @@ public enum RegistryIndex {
         case nil where key.text.hasPrefix(OrderJob.keyPrefix):
             guard let job = JobSummary(content: version.content) else { return [] }
             return [jobRow(job, key)] + (job.step.isEnd ? [] : [unfinishedJobs + key.text.utf8])
+        case nil where key.text.hasPrefix(RegisterKeys.displacedPrefix):
+            return version.number > 1 ? [IndexPrefix.resolvedFork.bytes] : []
         case nil where RegisterKeys.isMerger(key):
             return MergerRecord(content: version.content).map(mergerRows) ?? []
         case nil where RegisterKeys.isPortReversal(key):

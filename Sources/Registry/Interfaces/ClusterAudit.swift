@@ -10,8 +10,8 @@ public protocol ClusterAudit: Sendable {
     /// The report of the latest run, or `nil` if there has been no run yet.
     var report: AuditReport? { get }
 
-    /// The number of records found with two values under one ballot since this node started. Two values under one
-    /// ballot violate Paxos safety and must never occur.
+    /// The number of records that still had two values under one ballot after an attempt to repair them, so that a store
+    /// is damaged.
     var conflicts: Int { get }
 
     /// Starts verifying this node's files at full speed, unless that is already in progress.

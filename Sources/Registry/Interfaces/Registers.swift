@@ -1,5 +1,6 @@
 import Paxos
 import Replication
+import Wire
 
 /// The registry's interface to the node: registers that are changed by consensus, and local views of them.
 ///
@@ -63,6 +64,13 @@ public protocol Registers: Sendable {
     /// acceptance. The page contains only chosen versions. The page ends before any version that is not yet known to be
     /// chosen, so that no change is skipped.
     func changes(after position: UInt64, limit: Int) async -> FeedPage
+
+    /// Returns versions of forked registers that only this node's store has kept so far.
+    func displaced(limit: Int) async -> [DisplacedValue]
+
+    /// Deletes a displaced version from this node's store, with the rest of its branch. That has to wait while the
+    /// register is being changed, and the version is then listed again.
+    func forget(_ displaced: DisplacedValue) async
 
     /// This node's current view of the cluster.
     var status: ReplicaStatus { get }

@@ -266,7 +266,9 @@ public final class Numbers: Sendable {
     /// has caused.
     private func completed(_ entry: Versioned<NumberRecord>) async -> Answer<Versioned<NumberRecord>> {
         if let id = entry.record.boundOrder { return await orderBook.settled(entry, under: id) }
-        guard entry.record.settled(at: records.now) != entry.record else { return .done(entry, isReplay: false) }
+        guard entry.record.settled(at: records.now) != entry.record,
+            !records.forks.freezes(RegisterKeys.key(entry.record.number))
+        else { return .done(entry, isReplay: false) }
         return await completePort(of: entry.record.number)
     }
 

@@ -21,7 +21,7 @@ extension Orders {
         let known: OrderJob
         switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
         case .chosen(let accepted), .unchanged(.some(let accepted)):
-            if accepted.version.content == OrderJob.erasedContent { throw .refused(.requestIDReused(.allocateNumber)) }
+            if accepted.version.content == Redaction.erasedContent { throw .refused(.requestIDReused(.allocateNumber)) }
             guard let found = OrderJob(content: accepted.version.content) else { throw .unavailable }
             known = found
         case .unchanged(nil), .unknown: throw .unknown
@@ -154,7 +154,7 @@ extension Orders {
     }
 
     private func shown(_ version: Version?, at key: RegisterKey, to caller: Caller) -> Answer<OrderJob> {
-        guard let version, version.content != OrderJob.erasedContent else { return .rejected(.notFound) }
+        guard let version, version.content != Redaction.erasedContent else { return .rejected(.notFound) }
         guard let job = OrderJob(content: version.content) else { return .unreadable }
         if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
         ensureRunning(key, job)

@@ -29,7 +29,7 @@ extension Refusal {
         let (first, last) = (words.dropFirst().first ?? "", words.last ?? "")
         let time = Timestamp(millisecondsSinceEpoch: UInt64(last) ?? 0)
         var candidates: [Refusal] = [
-            .notAssigned, .notHolder, .notFound, .blockChanging, .areaCodeClosed, .denied(.otherOCN),
+            .notAssigned, .notHolder, .notFound, .blockChanging, .areaCodeClosed, .forked, .denied(.otherOCN),
             .reserved(until: time), .aging(until: time), .tooManyChanges(until: time), .portPending(since: time),
             .portTooLate(since: time),
             .poolLimit(Int(first) ?? 0, until: time), .upgradeNeeded(nodes: words.compactMap { UInt16($0) }),

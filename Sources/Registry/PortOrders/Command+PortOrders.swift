@@ -41,7 +41,7 @@ extension PortOrderRecord: StoredRecord {
             let isDue = entry.record.isOvertaken(by: records.now)
             // A node with a skewed clock cannot tell whether the numbers have been ported yet.
             guard records.isTimeCertain || !isDue && entry.record.state != .moving else { return .rejected(.clockOff) }
-            guard isDue else { return .done(entry, isReplay: false) }
+            guard isDue, !records.forks.freezes(key) else { return .done(entry, isReplay: false) }
             return await records.run(
                 key,
                 AdvancePortOrder(context: records.context(records.ownRequest), step: .settle).decide

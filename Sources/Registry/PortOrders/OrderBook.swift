@@ -26,10 +26,10 @@ public final class OrderBook: Sendable {
     ) async -> Answer<Versioned<NumberRecord>> {
         await PortOrderRecord.latest(id, in: records).flatMap { order in
             let settle = SettleNumber(context: records.context(records.ownRequest), order: order.record)
+            let key = RegisterKeys.key(entry.record.number)
             let answer: Answer<Versioned<NumberRecord>> =
-                settle.isDone(for: entry.record)
-                ? .done(entry, isReplay: false)
-                : await records.attempt(Command(key: RegisterKeys.key(entry.record.number), decide: settle.decide))
+                settle.isDone(for: entry.record) || records.forks.freezes(key)
+                ? .done(entry, isReplay: false) : await records.attempt(Command(key: key, decide: settle.decide))
             return answer.map { Versioned($0.record.showing(order.record), version: $0.version) }
         }
     }
@@ -76,7 +76,7 @@ public final class OrderBook: Sendable {
             let open = part.map { RegisterKeys.key($0) }.filter { key in
                 records.local(key, as: NumberRecord.self).map { !settle.isDone(for: $0.record) } ?? true
             }
-            let commands = open.map { Command(key: $0, decide: settle.decide) }
+            let commands = open.map { records.forks.guarding(Command(key: $0, decide: settle.decide)) }
             for (command, outcome) in zip(commands, await records.outcomes(of: commands)) {
                 if case .chosen = outcome { continue }
                 do { _ = try command.answer(outcome).finalRefusal() } catch { return false }

@@ -128,6 +128,6 @@ final class PortOrderExit: Sendable {
     /// Returns the command, set up to run against the port order as it stands after the numbers were removed. The order
     /// is passed in because a dry run does not store it.
     private func retry(_ command: Command<NumberRecord>, after order: PortOrderRecord) -> Command<NumberRecord> {
-        (records.isTimeCertain ? command : command.endingNothing).under(order, at: records.now)
+        records.forks.guarding(records.isTimeCertain ? command : command.endingNothing).under(order, at: records.now)
     }
 }

@@ -36,7 +36,7 @@ struct RecordFact {
         )
     }
 
-    private static func text(_ items: [String]) -> String? {
+    static func text(_ items: [String]) -> String? {
         guard !items.isEmpty else { return nil }
         let text = items.joined(separator: ", ")
         guard text.count > valueLength else { return text }

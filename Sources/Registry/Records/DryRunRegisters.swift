@@ -58,6 +58,11 @@ struct DryRunRegisters: Registers {
     /// A dry run removes no index rows.
     func forgetIndex(_ rows: [[UInt8]]) async {}
 
+    /// A dry run does no background work.
+    func displaced(limit: Int) async -> [DisplacedValue] { [] }
+
+    func forget(_ displaced: DisplacedValue) async {}
+
     // MARK: - As they are
 
     var node: NodeID { registers.node }

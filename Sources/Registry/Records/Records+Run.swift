@@ -86,14 +86,16 @@ extension Records {
 
     /// Returns the commands as this node can run them now. While this node's clock is skewed, the returned commands
     /// refuse to process expirations. While a member runs an older release, they refuse to write what it can't read.
-    private func restricted<Record>(_ commands: [Command<Record>]) -> [Command<Record>] {
+    /// They never change a forked record.
+    private func restricted<Record>(_ asked: [Command<Record>]) -> [Command<Record>] {
+        let commands = forks.isEmpty ? asked : asked.map { forks.guarding($0) }
         let timely = isTimeCertain ? commands : commands.map(\.endingNothing)
         let older = roster.recentOlderMembers
         return older.levels.isEmpty ? timely : timely.map { $0.readable(by: older) }
     }
 
     private func restricted<Record>(_ command: Command<Record>) -> Command<Record> {
-        let timely = isTimeCertain ? command : command.endingNothing
+        let timely = forks.guarding(isTimeCertain ? command : command.endingNothing)
         let older = roster.recentOlderMembers
         return older.levels.isEmpty ? timely : timely.readable(by: older)
     }

@@ -15,6 +15,8 @@ public final class Records: Sendable {
     let registers: any Registers
     let roster: Roster
     let newerData: NewerData
+    let forks: ForkTable
+    package let restores = Restores()
     /// The commands in progress, which deactivations wait for.
     let inFlight = CommandsInFlight()
     let majority: MajorityReads
@@ -34,6 +36,7 @@ public final class Records: Sendable {
         self.registers = registers
         roster = Roster(registers: registers, programs: programs)
         newerData = NewerData()
+        forks = ForkTable()
         self.tables = tables
         self.limits = limits
         majority = MajorityReads(lifetime: limits.quorumReadLifetime)
@@ -47,6 +50,7 @@ public final class Records: Sendable {
         registers = DryRunRegisters(records.registers)
         roster = records.roster
         newerData = records.newerData
+        forks = records.forks
         tables = records.tables
         identifiers = records.identifiers
         clock = records.clock

@@ -25,6 +25,7 @@ extension Answer {
         case .unavailable(let cause): .temporary("the node could not attempt the request (\(cause))")
         case .rejected(.clockOff): .skewedClock
         case .rejected(.portOrderUnread): .temporary("a port order could not be read")
+        case .rejected(.forked): .temporary("a forked record must be resolved first")
         case .rejected(.upgradeNeeded): .temporary("a member must be upgraded first")
         case .rejected(let refusal): .permanent("the change was refused (\(refusal.code))")
         case .unreadable: .permanent("the node can't read a record")

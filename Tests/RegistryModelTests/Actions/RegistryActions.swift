@@ -56,6 +56,7 @@ extension World {
             Request("POST /v1/cluster/verification"),
             Request("POST /v1/cluster/backup"),
             Request("POST /v1/cluster/file-check"),
+            Request("POST /v1/cluster/forks/resolve", body: ["keep": "00000000-00000000"]),
             Request("POST /v1/cluster/membership", body: ["change": "promote", "node": 2]),
             // The oracle assumes the default rules, so this changes a setting that no world depends on.
             Request("PATCH /v1/policy", body: ["settings": ["porting.holidays": "2040-12-24"]]),

@@ -323,7 +323,7 @@ nonisolated struct WireMessage: Sendable {
   init() {}
 }
 
-/// Node numbers are 1 to 63; only in `Refused.seen` may it be 65535, a round bound's floor.
+/// Node numbers are 1 to 65534; only in `Refused.seen` may it be 65535, a round bound's floor.
 nonisolated struct WireBallot: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
@@ -937,45 +937,133 @@ nonisolated struct WireHistory: Sendable {
   init() {}
 }
 
-nonisolated struct WireHeartbeat: Sendable {
+// Its storage is a class, which is copied before it is written while anybody else has it.
+nonisolated struct WireHeartbeat: @unchecked Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
   // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
   // methods supported on all messages.
 
-  var store: UInt64 = 0
+  var store: UInt64 {
+    get {_storage._store}
+    set {_uniqueStorage()._store = newValue}
+  }
 
   /// The highest round that the sender has used or seen.
-  var round: UInt64 = 0
+  var round: UInt64 {
+    get {_storage._round}
+    set {_uniqueStorage()._round = newValue}
+  }
 
-  var settledThrough: UInt64 = 0
+  var settledThrough: UInt64 {
+    get {_storage._settledThrough}
+    set {_uniqueStorage()._settledThrough = newValue}
+  }
 
   /// Microseconds of the sender's monotonic clock.
-  var sentAt: UInt64 = 0
+  var sentAt: UInt64 {
+    get {_storage._sentAt}
+    set {_uniqueStorage()._sentAt = newValue}
+  }
 
   /// `sent_at` of the receiver's latest heartbeat; absent before the first.
   var echo: UInt64 {
-    get {_echo ?? 0}
-    set {_echo = newValue}
+    get {_storage._echo ?? 0}
+    set {_uniqueStorage()._echo = newValue}
   }
   /// Returns true if `echo` has been explicitly set.
-  var hasEcho: Bool {self._echo != nil}
+  var hasEcho: Bool {_storage._echo != nil}
   /// Clears the value of `echo`. Subsequent reads from it will return its default value.
-  mutating func clearEcho() {self._echo = nil}
+  mutating func clearEcho() {_uniqueStorage()._echo = nil}
 
   /// Drawn at random by this run of the sender.
-  var run: UInt64 = 0
+  var run: UInt64 {
+    get {_storage._run}
+    set {_uniqueStorage()._run = newValue}
+  }
 
   /// `run` of the receiver's latest heartbeat; absent before the first.
   var answeredRun: WireRun {
-    get {_answeredRun ?? WireRun()}
-    set {_answeredRun = newValue}
+    get {_storage._answeredRun ?? WireRun()}
+    set {_uniqueStorage()._answeredRun = newValue}
   }
   /// Returns true if `answeredRun` has been explicitly set.
-  var hasAnsweredRun: Bool {self._answeredRun != nil}
+  var hasAnsweredRun: Bool {_storage._answeredRun != nil}
   /// Clears the value of `answeredRun`. Subsequent reads from it will return its default value.
-  mutating func clearAnsweredRun() {self._answeredRun = nil}
+  mutating func clearAnsweredRun() {_uniqueStorage()._answeredRun = nil}
 
   /// What is durable at the sender; absent while it is in quarantine.
+  var witness: WireStoreWitness {
+    get {_storage._witness ?? WireStoreWitness()}
+    set {_uniqueStorage()._witness = newValue}
+  }
+  /// Returns true if `witness` has been explicitly set.
+  var hasWitness: Bool {_storage._witness != nil}
+  /// Clears the value of `witness`. Subsequent reads from it will return its default value.
+  mutating func clearWitness() {_uniqueStorage()._witness = nil}
+
+  /// The most that the sender knows of the other nodes' stores, by ascending store; at most 255.
+  var seen: [WireSeenStore] {
+    get {_storage._seen}
+    set {_uniqueStorage()._seen = newValue}
+  }
+
+  /// The sender's disk is full or does not answer: it votes on no change.
+  var cannotStore: Bool {
+    get {_storage._cannotStore}
+    set {_uniqueStorage()._cannotStore = newValue}
+  }
+
+  /// The latest epoch whose membership the sender knows to be chosen.
+  var epoch: UInt32 {
+    get {_storage._epoch}
+    set {_uniqueStorage()._epoch = newValue}
+  }
+
+  /// Microseconds since 1970 of the sender's wall clock; absent in earlier releases.
+  var clock: UInt64 {
+    get {_storage._clock ?? 0}
+    set {_uniqueStorage()._clock = newValue}
+  }
+  /// Returns true if `clock` has been explicitly set.
+  var hasClock: Bool {_storage._clock != nil}
+  /// Clears the value of `clock`. Subsequent reads from it will return its default value.
+  mutating func clearClock() {_uniqueStorage()._clock = nil}
+
+  /// The run in which the sender's store reached `witness`; absent in earlier releases.
+  var witnessRun: WireRun {
+    get {_storage._witnessRun ?? WireRun()}
+    set {_uniqueStorage()._witnessRun = newValue}
+  }
+  /// Returns true if `witnessRun` has been explicitly set.
+  var hasWitnessRun: Bool {_storage._witnessRun != nil}
+  /// Clears the value of `witnessRun`. Subsequent reads from it will return its default value.
+  mutating func clearWitnessRun() {_uniqueStorage()._witnessRun = nil}
+
+  /// The latest state that the receiver's store reported to the sender; absent in earlier releases.
+  var mark: WireStoreMark {
+    get {_storage._mark ?? WireStoreMark()}
+    set {_uniqueStorage()._mark = newValue}
+  }
+  /// Returns true if `mark` has been explicitly set.
+  var hasMark: Bool {_storage._mark != nil}
+  /// Clears the value of `mark`. Subsequent reads from it will return its default value.
+  mutating func clearMark() {_uniqueStorage()._mark = nil}
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+nonisolated struct WireStoreMark: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The run in which the store reached this state.
+  var run: UInt64 = 0
+
   var witness: WireStoreWitness {
     get {_witness ?? WireStoreWitness()}
     set {_witness = newValue}
@@ -985,33 +1073,11 @@ nonisolated struct WireHeartbeat: Sendable {
   /// Clears the value of `witness`. Subsequent reads from it will return its default value.
   mutating func clearWitness() {self._witness = nil}
 
-  /// The most that the sender knows of other stores, by ascending store; at most 63.
-  var seen: [WireSeenStore] = []
-
-  /// The sender's disk is full or does not answer: it votes on no change.
-  var cannotStore: Bool = false
-
-  /// The latest epoch whose membership the sender knows to be chosen.
-  var epoch: UInt32 = 0
-
-  /// Microseconds since 1970 of the sender's wall clock; absent in earlier releases.
-  var clock: UInt64 {
-    get {_clock ?? 0}
-    set {_clock = newValue}
-  }
-  /// Returns true if `clock` has been explicitly set.
-  var hasClock: Bool {self._clock != nil}
-  /// Clears the value of `clock`. Subsequent reads from it will return its default value.
-  mutating func clearClock() {self._clock = nil}
-
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
-  fileprivate var _echo: UInt64? = nil
-  fileprivate var _answeredRun: WireRun? = nil
   fileprivate var _witness: WireStoreWitness? = nil
-  fileprivate var _clock: UInt64? = nil
 }
 
 /// This membership is chosen.
@@ -2794,7 +2860,168 @@ nonisolated extension WireHistory: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Heartbeat"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}store\0\u{1}round\0\u{3}settled_through\0\u{3}sent_at\0\u{1}echo\0\u{1}run\0\u{3}answered_run\0\u{1}witness\0\u{1}seen\0\u{4}\u{b}cannot_store\0\u{2}<epoch\0\u{1}clock\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}store\0\u{1}round\0\u{3}settled_through\0\u{3}sent_at\0\u{1}echo\0\u{1}run\0\u{3}answered_run\0\u{1}witness\0\u{1}seen\0\u{4}\u{b}cannot_store\0\u{2}<epoch\0\u{1}clock\0\u{3}witness_run\0\u{1}mark\0")
+
+  fileprivate class _StorageClass {
+    var _store: UInt64 = 0
+    var _round: UInt64 = 0
+    var _settledThrough: UInt64 = 0
+    var _sentAt: UInt64 = 0
+    var _echo: UInt64? = nil
+    var _run: UInt64 = 0
+    var _answeredRun: WireRun? = nil
+    var _witness: WireStoreWitness? = nil
+    var _seen: [WireSeenStore] = []
+    var _cannotStore: Bool = false
+    var _epoch: UInt32 = 0
+    var _clock: UInt64? = nil
+    var _witnessRun: WireRun? = nil
+    var _mark: WireStoreMark? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _store = source._store
+      _round = source._round
+      _settledThrough = source._settledThrough
+      _sentAt = source._sentAt
+      _echo = source._echo
+      _run = source._run
+      _answeredRun = source._answeredRun
+      _witness = source._witness
+      _seen = source._seen
+      _cannotStore = source._cannotStore
+      _epoch = source._epoch
+      _clock = source._clock
+      _witnessRun = source._witnessRun
+      _mark = source._mark
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularFixed64Field(value: &_storage._store) }()
+        case 2: try { try decoder.decodeSingularUInt64Field(value: &_storage._round) }()
+        case 3: try { try decoder.decodeSingularUInt64Field(value: &_storage._settledThrough) }()
+        case 4: try { try decoder.decodeSingularUInt64Field(value: &_storage._sentAt) }()
+        case 5: try { try decoder.decodeSingularUInt64Field(value: &_storage._echo) }()
+        case 6: try { try decoder.decodeSingularFixed64Field(value: &_storage._run) }()
+        case 7: try { try decoder.decodeSingularMessageField(value: &_storage._answeredRun) }()
+        case 8: try { try decoder.decodeSingularMessageField(value: &_storage._witness) }()
+        case 9: try { try decoder.decodeRepeatedMessageField(value: &_storage._seen) }()
+        case 20: try { try decoder.decodeSingularBoolField(value: &_storage._cannotStore) }()
+        case 80: try { try decoder.decodeSingularUInt32Field(value: &_storage._epoch) }()
+        case 81: try { try decoder.decodeSingularUInt64Field(value: &_storage._clock) }()
+        case 82: try { try decoder.decodeSingularMessageField(value: &_storage._witnessRun) }()
+        case 83: try { try decoder.decodeSingularMessageField(value: &_storage._mark) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      if _storage._store != 0 {
+        try visitor.visitSingularFixed64Field(value: _storage._store, fieldNumber: 1)
+      }
+      if _storage._round != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._round, fieldNumber: 2)
+      }
+      if _storage._settledThrough != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._settledThrough, fieldNumber: 3)
+      }
+      if _storage._sentAt != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._sentAt, fieldNumber: 4)
+      }
+      try { if let v = _storage._echo {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 5)
+      } }()
+      if _storage._run != 0 {
+        try visitor.visitSingularFixed64Field(value: _storage._run, fieldNumber: 6)
+      }
+      try { if let v = _storage._answeredRun {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
+      } }()
+      try { if let v = _storage._witness {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
+      } }()
+      if !_storage._seen.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._seen, fieldNumber: 9)
+      }
+      if _storage._cannotStore != false {
+        try visitor.visitSingularBoolField(value: _storage._cannotStore, fieldNumber: 20)
+      }
+      if _storage._epoch != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._epoch, fieldNumber: 80)
+      }
+      try { if let v = _storage._clock {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 81)
+      } }()
+      try { if let v = _storage._witnessRun {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 82)
+      } }()
+      try { if let v = _storage._mark {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 83)
+      } }()
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireHeartbeat, rhs: WireHeartbeat) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._store != rhs_storage._store {return false}
+        if _storage._round != rhs_storage._round {return false}
+        if _storage._settledThrough != rhs_storage._settledThrough {return false}
+        if _storage._sentAt != rhs_storage._sentAt {return false}
+        if _storage._echo != rhs_storage._echo {return false}
+        if _storage._run != rhs_storage._run {return false}
+        if _storage._answeredRun != rhs_storage._answeredRun {return false}
+        if _storage._witness != rhs_storage._witness {return false}
+        if _storage._seen != rhs_storage._seen {return false}
+        if _storage._cannotStore != rhs_storage._cannotStore {return false}
+        if _storage._epoch != rhs_storage._epoch {return false}
+        if _storage._clock != rhs_storage._clock {return false}
+        if _storage._witnessRun != rhs_storage._witnessRun {return false}
+        if _storage._mark != rhs_storage._mark {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireStoreMark: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".StoreMark"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}run\0\u{1}witness\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2802,18 +3029,8 @@ nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._Messa
       // allocates stack space for every case branch when no optimizations are
       // enabled. https://github.com/apple/swift-protobuf/issues/1034
       switch fieldNumber {
-      case 1: try { try decoder.decodeSingularFixed64Field(value: &self.store) }()
-      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.round) }()
-      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.settledThrough) }()
-      case 4: try { try decoder.decodeSingularUInt64Field(value: &self.sentAt) }()
-      case 5: try { try decoder.decodeSingularUInt64Field(value: &self._echo) }()
-      case 6: try { try decoder.decodeSingularFixed64Field(value: &self.run) }()
-      case 7: try { try decoder.decodeSingularMessageField(value: &self._answeredRun) }()
-      case 8: try { try decoder.decodeSingularMessageField(value: &self._witness) }()
-      case 9: try { try decoder.decodeRepeatedMessageField(value: &self.seen) }()
-      case 20: try { try decoder.decodeSingularBoolField(value: &self.cannotStore) }()
-      case 80: try { try decoder.decodeSingularUInt32Field(value: &self.epoch) }()
-      case 81: try { try decoder.decodeSingularUInt64Field(value: &self._clock) }()
+      case 1: try { try decoder.decodeSingularFixed64Field(value: &self.run) }()
+      case 2: try { try decoder.decodeSingularMessageField(value: &self._witness) }()
       default: break
       }
     }
@@ -2824,58 +3041,18 @@ nonisolated extension WireHeartbeat: SwiftProtobuf.Message, SwiftProtobuf._Messa
     // allocates stack space for every if/case branch local when no optimizations
     // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
     // https://github.com/apple/swift-protobuf/issues/1182
-    if self.store != 0 {
-      try visitor.visitSingularFixed64Field(value: self.store, fieldNumber: 1)
-    }
-    if self.round != 0 {
-      try visitor.visitSingularUInt64Field(value: self.round, fieldNumber: 2)
-    }
-    if self.settledThrough != 0 {
-      try visitor.visitSingularUInt64Field(value: self.settledThrough, fieldNumber: 3)
-    }
-    if self.sentAt != 0 {
-      try visitor.visitSingularUInt64Field(value: self.sentAt, fieldNumber: 4)
-    }
-    try { if let v = self._echo {
-      try visitor.visitSingularUInt64Field(value: v, fieldNumber: 5)
-    } }()
     if self.run != 0 {
-      try visitor.visitSingularFixed64Field(value: self.run, fieldNumber: 6)
+      try visitor.visitSingularFixed64Field(value: self.run, fieldNumber: 1)
     }
-    try { if let v = self._answeredRun {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 7)
-    } }()
     try { if let v = self._witness {
-      try visitor.visitSingularMessageField(value: v, fieldNumber: 8)
-    } }()
-    if !self.seen.isEmpty {
-      try visitor.visitRepeatedMessageField(value: self.seen, fieldNumber: 9)
-    }
-    if self.cannotStore != false {
-      try visitor.visitSingularBoolField(value: self.cannotStore, fieldNumber: 20)
-    }
-    if self.epoch != 0 {
-      try visitor.visitSingularUInt32Field(value: self.epoch, fieldNumber: 80)
-    }
-    try { if let v = self._clock {
-      try visitor.visitSingularUInt64Field(value: v, fieldNumber: 81)
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 2)
     } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
-  static func ==(lhs: WireHeartbeat, rhs: WireHeartbeat) -> Bool {
-    if lhs.store != rhs.store {return false}
-    if lhs.round != rhs.round {return false}
-    if lhs.settledThrough != rhs.settledThrough {return false}
-    if lhs.sentAt != rhs.sentAt {return false}
-    if lhs._echo != rhs._echo {return false}
+  static func ==(lhs: WireStoreMark, rhs: WireStoreMark) -> Bool {
     if lhs.run != rhs.run {return false}
-    if lhs._answeredRun != rhs._answeredRun {return false}
     if lhs._witness != rhs._witness {return false}
-    if lhs.seen != rhs.seen {return false}
-    if lhs.cannotStore != rhs.cannotStore {return false}
-    if lhs.epoch != rhs.epoch {return false}
-    if lhs._clock != rhs._clock {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -103,6 +103,7 @@ nonisolated enum WireOperation: SwiftProtobuf.Enum, Swift.CaseIterable {
   case eraseData // = 122
   case readRoutes // = 123
   case managePolicy // = 124
+  case resolveFork // = 125
   case UNRECOGNIZED(Int)
 
   init() {
@@ -175,6 +176,7 @@ nonisolated enum WireOperation: SwiftProtobuf.Enum, Swift.CaseIterable {
     case 122: self = .eraseData
     case 123: self = .readRoutes
     case 124: self = .managePolicy
+    case 125: self = .resolveFork
     default: self = .UNRECOGNIZED(rawValue)
     }
   }
@@ -245,6 +247,7 @@ nonisolated enum WireOperation: SwiftProtobuf.Enum, Swift.CaseIterable {
     case .eraseData: return 122
     case .readRoutes: return 123
     case .managePolicy: return 124
+    case .resolveFork: return 125
     case .UNRECOGNIZED(let i): return i
     }
   }
@@ -315,6 +318,7 @@ nonisolated enum WireOperation: SwiftProtobuf.Enum, Swift.CaseIterable {
     .eraseData,
     .readRoutes,
     .managePolicy,
+    .resolveFork,
   ]
 
 }
@@ -4149,12 +4153,34 @@ nonisolated struct WireNode: Sendable {
   fileprivate var _version: String? = nil
 }
 
+/// A version of a forked record that the record continued without.
+nonisolated struct WireDisplaced: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  /// The key of the record's register.
+  var key: String = String()
+
+  var version: UInt64 = 0
+
+  var hashHigh: UInt64 = 0
+
+  var hashLow: UInt64 = 0
+
+  var content: Data = Data()
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+}
+
 // MARK: - Code below here is support for the SwiftProtobuf runtime.
 
 fileprivate nonisolated let _protobuf_package = "e164.records.v1"
 
 nonisolated extension WireOperation: SwiftProtobuf._ProtoNameProviding {
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ALLOCATE_NUMBER\0\u{1}UPDATE_NUMBER\0\u{1}RELEASE_NUMBER\0\u{1}IMPORT_NUMBERS\0\u{1}SHOW_NUMBER\0\u{1}FIND_NUMBERS\0\u{1}READ_HISTORY\0\u{1}LIST_HOLDINGS\0\u{1}MANAGE_BLOCKS\0\u{1}MANAGE_AREA_CODES\0\u{1}MANAGE_OCNS\0\u{1}MANAGE_API_KEYS\0\u{1}SHOW_CLUSTER\0\u{1}READ_CHANGES\0\u{1}RESERVE_NUMBER\0\u{1}RECLAIM_NUMBER\0\u{1}SUSPEND_NUMBER\0\u{1}RESUME_NUMBER\0\u{1}LOCK_NUMBER\0\u{1}UNLOCK_NUMBER\0\u{1}SET_INTERMEDIATE\0\u{1}SET_ADMINISTRATIVE\0\u{1}QUARANTINE_NUMBER\0\u{1}TAKE_OVER_NUMBER\0\u{1}SET_ROUTING\0\u{1}MANAGE_CERTIFICATES\0\u{1}MERGE_CARRIERS\0\u{2}\u{e}MANAGE_ACCOUNTS\0\u{1}INVITE_SUBSCRIBER\0\u{1}LOG_IN\0\u{1}SET_PASSWORD\0\u{1}MANAGE_SESSIONS\0\u{1}READ_OUTBOX\0\u{1}SET_CONTACT\0\u{1}VERIFY_CONTACT\0\u{1}REMOVE_CONTACT\0\u{1}SET_PASSKEY\0\u{2}\u{b}SET_PIN\0\u{1}CLEAR_PIN\0\u{1}REQUEST_PORT\0\u{1}REFUSE_PIN\0\u{1}HAND_OVER_NUMBER\0\u{1}APPROVE_PORT\0\u{1}REJECT_PORT\0\u{1}DISPUTE_PORT\0\u{1}CANCEL_PORT\0\u{1}RESTORE_PORT\0\u{1}RESUBMIT_PORT\0\u{1}COMPLETE_PORT\0\u{1}LIST_PORTS\0\u{1}REVERSE_PORT\0\u{2}\u{3}BACK_UP_CLUSTER\0\u{2}\u{4}CHANGE_MEMBERSHIP\0\u{1}MANAGE_HOOKS\0\u{2}\u{13}MANAGE_CUSTOMERS\0\u{1}INVITE_CUSTOMER\0\u{1}LIST_OWN_NUMBERS\0\u{1}SET_CUSTOMER_PIN\0\u{1}REQUEST_BLOCK\0\u{2}\u{10}MANAGE_IDENTITY_PROVIDER\0\u{1}ASSIGN_MAIL_DOMAINS\0\u{1}ERASE_DATA\0\u{1}READ_ROUTES\0\u{1}MANAGE_POLICY\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0ALLOCATE_NUMBER\0\u{1}UPDATE_NUMBER\0\u{1}RELEASE_NUMBER\0\u{1}IMPORT_NUMBERS\0\u{1}SHOW_NUMBER\0\u{1}FIND_NUMBERS\0\u{1}READ_HISTORY\0\u{1}LIST_HOLDINGS\0\u{1}MANAGE_BLOCKS\0\u{1}MANAGE_AREA_CODES\0\u{1}MANAGE_OCNS\0\u{1}MANAGE_API_KEYS\0\u{1}SHOW_CLUSTER\0\u{1}READ_CHANGES\0\u{1}RESERVE_NUMBER\0\u{1}RECLAIM_NUMBER\0\u{1}SUSPEND_NUMBER\0\u{1}RESUME_NUMBER\0\u{1}LOCK_NUMBER\0\u{1}UNLOCK_NUMBER\0\u{1}SET_INTERMEDIATE\0\u{1}SET_ADMINISTRATIVE\0\u{1}QUARANTINE_NUMBER\0\u{1}TAKE_OVER_NUMBER\0\u{1}SET_ROUTING\0\u{1}MANAGE_CERTIFICATES\0\u{1}MERGE_CARRIERS\0\u{2}\u{e}MANAGE_ACCOUNTS\0\u{1}INVITE_SUBSCRIBER\0\u{1}LOG_IN\0\u{1}SET_PASSWORD\0\u{1}MANAGE_SESSIONS\0\u{1}READ_OUTBOX\0\u{1}SET_CONTACT\0\u{1}VERIFY_CONTACT\0\u{1}REMOVE_CONTACT\0\u{1}SET_PASSKEY\0\u{2}\u{b}SET_PIN\0\u{1}CLEAR_PIN\0\u{1}REQUEST_PORT\0\u{1}REFUSE_PIN\0\u{1}HAND_OVER_NUMBER\0\u{1}APPROVE_PORT\0\u{1}REJECT_PORT\0\u{1}DISPUTE_PORT\0\u{1}CANCEL_PORT\0\u{1}RESTORE_PORT\0\u{1}RESUBMIT_PORT\0\u{1}COMPLETE_PORT\0\u{1}LIST_PORTS\0\u{1}REVERSE_PORT\0\u{2}\u{3}BACK_UP_CLUSTER\0\u{2}\u{4}CHANGE_MEMBERSHIP\0\u{1}MANAGE_HOOKS\0\u{2}\u{13}MANAGE_CUSTOMERS\0\u{1}INVITE_CUSTOMER\0\u{1}LIST_OWN_NUMBERS\0\u{1}SET_CUSTOMER_PIN\0\u{1}REQUEST_BLOCK\0\u{2}\u{10}MANAGE_IDENTITY_PROVIDER\0\u{1}ASSIGN_MAIL_DOMAINS\0\u{1}ERASE_DATA\0\u{1}READ_ROUTES\0\u{1}MANAGE_POLICY\0\u{1}RESOLVE_FORK\0")
 }
 
 nonisolated extension WireRole: SwiftProtobuf._ProtoNameProviding {
@@ -8729,6 +8755,56 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     if lhs.hasFile_p != rhs.hasFile_p {return false}
     if lhs.policy != rhs.policy {return false}
     if lhs.settings != rhs.settings {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireDisplaced: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Displaced"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{1}version\0\u{3}hash_high\0\u{3}hash_low\0\u{1}content\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.key) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      case 3: try { try decoder.decodeSingularFixed64Field(value: &self.hashHigh) }()
+      case 4: try { try decoder.decodeSingularFixed64Field(value: &self.hashLow) }()
+      case 5: try { try decoder.decodeSingularBytesField(value: &self.content) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.key.isEmpty {
+      try visitor.visitSingularStringField(value: self.key, fieldNumber: 1)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 2)
+    }
+    if self.hashHigh != 0 {
+      try visitor.visitSingularFixed64Field(value: self.hashHigh, fieldNumber: 3)
+    }
+    if self.hashLow != 0 {
+      try visitor.visitSingularFixed64Field(value: self.hashLow, fieldNumber: 4)
+    }
+    if !self.content.isEmpty {
+      try visitor.visitSingularBytesField(value: self.content, fieldNumber: 5)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireDisplaced, rhs: WireDisplaced) -> Bool {
+    if lhs.key != rhs.key {return false}
+    if lhs.version != rhs.version {return false}
+    if lhs.hashHigh != rhs.hashHigh {return false}
+    if lhs.hashLow != rhs.hashLow {return false}
+    if lhs.content != rhs.content {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -11,6 +11,7 @@ package struct Hello: Hashable, Sendable {
     package var store: StoreID
     package var addressee: NodeID
     package var program: PeerProgram?
+    package var process: PeerProcess?
 
     package init(
         clusterID: String,
@@ -39,6 +40,7 @@ package struct Hello: Hashable, Sendable {
         store = try Hello.parse(PeerProtocol.storeHeader, in: headers) { UInt64($0, radix: 16).map(StoreID.init) }
         addressee = try Hello.parse(PeerProtocol.addresseeHeader, in: headers, NodeID.init(number:))
         program = headers.first(name: PeerProtocol.programHeader).flatMap(PeerProgram.init(header:))
+        process = headers.first(name: PeerProtocol.processHeader).flatMap(PeerProcess.init(header:))
     }
 
     package var headers: HTTPHeaders {
@@ -51,6 +53,7 @@ package struct Hello: Hashable, Sendable {
             PeerProtocol.addresseeHeader: String(addressee.rawValue),
         ]
         if let program { headers.add(name: PeerProtocol.programHeader, value: program.header) }
+        if let process { headers.add(name: PeerProtocol.processHeader, value: process.header) }
         return headers
     }
 

@@ -19,6 +19,8 @@ package enum PeerProtocol {
     package static let storeHeader = "e164-store"
     package static let addresseeHeader = "e164-to"
     package static let programHeader = "e164-program"
+    /// The only header of the hello that the response has too.
+    package static let processHeader = "e164-process"
 
     package static let frameType = "application/vnd.e164.peer-frames"
     package static let problemType = "application/problem+json"

@@ -26,6 +26,9 @@ package enum PeerRefusal: Error, Hashable, Sendable {
     /// The node presented a different store ID than before (rule 12), so its disk was lost or copied. The response
     /// status is 409.
     case foreignStore
+    /// The sender, which runs at this address, is a second process with a member's store (rule 17). The response status
+    /// is 409.
+    case clone(PeerAddress)
     /// The sender runs a release that can't read the receiver's data, for the given reason. The response status is 409.
     case tooOld(String)
     /// The receiver doesn't offer a copy of its store, for the given reason. The response status is 409.
@@ -38,7 +41,7 @@ package enum PeerRefusal: Error, Hashable, Sendable {
         case .notFound: .notFound
         case .malformedHello, .wrongProtocol: .badRequest
         case .wrongCluster, .notAPeer, .removed, .wrongCertificate: .forbidden
-        case .wrongEpoch, .foreignStore, .tooOld, .noCopy: .conflict
+        case .wrongEpoch, .foreignStore, .clone, .tooOld, .noCopy: .conflict
         case .wrongAddressee: .misdirectedRequest
         case .stopping: .serviceUnavailable
         }
@@ -56,6 +59,7 @@ package enum PeerRefusal: Error, Hashable, Sendable {
         case .wrongAddressee: "wrong-addressee"
         case .wrongCertificate: "wrong-certificate"
         case .foreignStore: "foreign-store"
+        case .clone: "clone"
         case .tooOld: "too-old"
         case .noCopy: "no-copy"
         case .stopping: "stopping"
@@ -76,6 +80,8 @@ package enum PeerRefusal: Error, Hashable, Sendable {
         case .wrongCertificate(let identity?): "The certificate belongs to \(identity)."
         case .wrongCertificate(nil): "The certificate does not identify a node."
         case .foreignStore: "The sender previously connected with a different store ID."
+        case .clone:
+            "The sender is a clone: another process runs the same store at the node's address. Stop and delete the copy."
         case .tooOld(let reason), .noCopy(let reason): reason
         case .stopping: "This node is shutting down."
         }

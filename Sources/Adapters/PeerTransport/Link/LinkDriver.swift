@@ -114,11 +114,11 @@ final class LinkDriver {
 
     // MARK: - Events of the connection
 
-    func opened(_ handler: LinkHandler) {
+    func opened(_ handler: LinkHandler, to process: PeerProcess?) {
         guard case .connecting = phase else { return handler.stop() }
         let now = NIODeadline.now()
         phase = .up(handler, since: now)
-        gauges.linkUp()
+        gauges.linkUp(to: process)
         logger.info("link up", metadata: ["peer.address": "\(gauges.address)"])
         receiver.linkUp(to: hello.addressee)
         if outbox.dropStale(olderThan: limits.staleOutbox, now: now) { reportDrops() }

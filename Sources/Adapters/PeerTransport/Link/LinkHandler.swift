@@ -149,7 +149,7 @@ final class LinkHandler: ChannelInboundHandler {
         phase = .streaming
         deadline?.cancel()
         watchWrites()
-        driver.opened(self)
+        driver.opened(self, to: head.headers.first(name: PeerProtocol.processHeader).flatMap(PeerProcess.init(header:)))
     }
 
     private func finished() {

@@ -175,6 +175,7 @@ final class SessionHandler: ChannelInboundHandler {
         watchSilence(context)
         let headers: HTTPHeaders = [
             "content-type": PeerProtocol.problemType, "transfer-encoding": "chunked", "cache-control": "no-store",
+            PeerProtocol.processHeader: table.process.header,
         ]
         let head = HTTPResponseHead(version: .http1_1, status: .ok, headers: headers)
         context.writeAndFlush(wrapOutboundOut(.head(head)), promise: nil)

@@ -37,6 +37,15 @@ final class SessionLog: Sendable {
         let node = known(node)
         if let node { gauges[node]?.refused("\(refusal.code): \(refusal.detail)") }
         guard shouldLog(node, refusal.code) else { return }
+        if case .clone(let address) = refusal {
+            return logger.critical(
+                """
+                two processes are running as the same node: its data directory was copied and started at another \
+                address. Stop and delete the copy immediately. If both processes vote, a number can be assigned twice.
+                """,
+                metadata: metadata(node, nil, ["clone.address": "\(address)"])
+            )
+        }
         logger.warning(
             "session refused",
             metadata: metadata(node, address, ["code": "\(refusal.code)", "reason": "\(refusal.detail)"])

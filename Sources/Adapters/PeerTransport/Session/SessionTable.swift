@@ -33,6 +33,8 @@ final class SessionTable: Sendable {
         var isStopping = false
     }
 
+    /// This node's own process.
+    let process: PeerProcess
     private let gauges: PeerDirectory
     private let receiver: any PeerReceiver
     private let isKnownStore: @Sendable (NodeID, StoreID) -> Bool
@@ -43,11 +45,13 @@ final class SessionTable: Sendable {
     private let events = Mutex(())
 
     init(
+        process: PeerProcess,
         gauges: PeerDirectory,
         receiver: any PeerReceiver,
         connectionLimit: Int,
         isKnownStore: @escaping @Sendable (NodeID, StoreID) -> Bool
     ) {
+        self.process = process
         self.gauges = gauges
         self.receiver = receiver
         self.connectionLimit = connectionLimit
@@ -108,6 +112,11 @@ final class SessionTable: Sendable {
         on channel: any Channel
     ) throws(PeerRefusal) -> (session: Session, replaced: Session?) {
         let isKnown = isKnownStore(hello.node, hello.store)
+        if isKnown, let process = hello.process, let host = channel.remoteAddress?.ipAddress {
+            let address = PeerAddress(host: host, port: Int(process.port))
+            // A clone's session would keep replacing that of the real node.
+            if gauges[hello.node]?.connected(process.run, from: address) == true { throw .clone(address) }
+        }
         let session = Session(node: hello.node, store: hello.store, channel: channel)
         let result = events.withLock { _ -> Result<Session?, PeerRefusal> in
             let result = content.withLock { content -> Result<Session?, PeerRefusal> in

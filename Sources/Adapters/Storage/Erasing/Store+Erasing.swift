@@ -82,6 +82,7 @@ extension Store {
                     database.compact(family, from: first.bytes, through: last.bytes + [1])
                 }
             }
+            database.compact(.meta, from: DisplacedRow.keys, through: DisplacedRow.keysEnd)
             // Compact the whole index, because a deleted index row can be in any file, and its tombstone still contains
             // the erased key.
             if includingIndex { database.compact(.index, from: [0], through: [0xff]) }

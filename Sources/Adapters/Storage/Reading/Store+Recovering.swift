@@ -19,8 +19,10 @@ extension OpenDatabase {
             roundBound: try number(MetaKey.roundBound),
             feedSequence: max(last, settledThrough),
             unsettled: try unsettled(after: settledThrough),
-            cursors: try cursors(),
-            witnesses: try witnesses(),
+            cursors: try byStore(MetaKey.cursors, MetaKey.cursorsEnd) { try MetaKey.number($0) },
+            witnesses: try byStore(MetaKey.witnesses, MetaKey.witnessesEnd) { try MetaKey.witness($0) },
+            marks: try byStore(MetaKey.marks, MetaKey.marksEnd) { try MetaKey.marks(in: $0).first },
+            past: StorePast(beginnings: try get(.meta, MetaKey.past) { try $0.map(MetaKey.marks(in:)) ?? [] }),
             isQuarantined: try hasLost || number(MetaKey.quarantine) != 0,
             membership: try membership(MetaKey.membership),
             sealed: try membership(MetaKey.sealed)
@@ -51,25 +53,19 @@ extension OpenDatabase {
         return unsettled
     }
 
-    private func witnesses() throws -> [StoreID: StoreWitness] {
-        var witnesses: [StoreID: StoreWitness] = [:]
-        let rows = RowIterator(self, .meta, from: MetaKey.witnesses, to: MetaKey.witnessesEnd)
+    /// Reads the rows in a key range that has one row for each store.
+    private func byStore<Value>(
+        _ first: [UInt8],
+        _ end: [UInt8],
+        _ decode: (UnsafeRawBufferPointer) throws -> Value?
+    ) throws -> [StoreID: Value] {
+        var values: [StoreID: Value] = [:]
+        let rows = RowIterator(self, .meta, from: first, to: end)
         while rows.isValid {
-            witnesses[try MetaKey.store(rows.key)] = try MetaKey.witness(rows.value)
+            values[try MetaKey.store(rows.key)] = try decode(rows.value)
             rows.next()
         }
         try rows.check()
-        return witnesses
-    }
-
-    private func cursors() throws -> [StoreID: UInt64] {
-        var cursors: [StoreID: UInt64] = [:]
-        let rows = RowIterator(self, .meta, from: MetaKey.cursors, to: MetaKey.cursorsEnd)
-        while rows.isValid {
-            cursors[try MetaKey.store(rows.key)] = try MetaKey.number(rows.value)
-            rows.next()
-        }
-        try rows.check()
-        return cursors
+        return values
     }
 }

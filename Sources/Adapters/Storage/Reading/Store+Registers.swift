@@ -131,10 +131,12 @@ extension Store {
         of key: RegisterKey,
         _ database: OpenDatabase
     ) throws -> ChosenVersion {
-        if let same = try historic(key, row.number, database), same.hash == row.hash {
+        let same = try historic(key, row.number, database)
+        if let same, same.hash == row.hash {
             return ChosenVersion(key: key, version: same, ballot: row.ballot, isPending: false)
         }
-        let before = row.number == 1 ? nil : try historic(key, upTo: row.number - 1, database)
+        // Another first version is one that a fork is about to displace.
+        let before = row.number == 1 ? same : try historic(key, upTo: row.number - 1, database)
         return ChosenVersion(key: key, version: before, ballot: nil, isPending: true)
     }
 

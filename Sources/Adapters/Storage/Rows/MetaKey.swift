@@ -44,6 +44,16 @@ enum MetaKey {
     static let witnesses = witnessPrefix
     static let witnessesEnd = [UInt8]("witness0".utf8)
 
+    /// The key for the latest `StoreMark` of another node's store: its run, and then its witness.
+    static func mark(_ store: StoreID) -> [UInt8] { marks + [UInt8](ordered: store.rawValue) }
+
+    /// The key prefix shared by all marks.
+    static let marks = [UInt8]("mark/".utf8)
+    static let marksEnd = [UInt8]("mark0".utf8)
+
+    /// The key for this store's `StorePast`, which is a sequence of marks.
+    static let past = [UInt8]("past".utf8)
+
     private static let cursorPrefix = [UInt8]("cursor/".utf8)
 
     /// The key for the position through which this node has copied another store's replication log.
@@ -53,7 +63,7 @@ enum MetaKey {
     static let cursors = cursorPrefix
     static let cursorsEnd = [UInt8]("cursor0".utf8)
 
-    /// Parses the store ID from the key of a cursor or a witness.
+    /// Parses the store ID from the key of a cursor, a witness or a mark.
     static func store(_ key: UnsafeRawBufferPointer) throws(MalformedRow) -> StoreID {
         guard let slash = key.firstIndex(of: UInt8(ascii: "/")) else { throw MalformedRow(what: "meta") }
         var reader = RowReader(UnsafeRawBufferPointer(rebasing: key[(slash + 1)...]), "meta")
@@ -68,6 +78,22 @@ enum MetaKey {
         let roundBound = try reader.ordered()
         try reader.end()
         return StoreWitness(feedSequence: feedSequence, roundBound: roundBound)
+    }
+
+    static func row(_ marks: [StoreMark]) -> [UInt8] {
+        marks.flatMap { [$0.run, $0.witness.feedSequence, $0.witness.roundBound].flatMap([UInt8].init(ordered:)) }
+    }
+
+    static func marks(in value: UnsafeRawBufferPointer) throws(MalformedRow) -> [StoreMark] {
+        var reader = RowReader(value, "mark")
+        var marks: [StoreMark] = []
+        for _ in 0..<value.count / 24 {
+            let run = try reader.ordered()
+            let witness = StoreWitness(feedSequence: try reader.ordered(), roundBound: try reader.ordered())
+            marks.append(StoreMark(run: run, witness: witness))
+        }
+        try reader.end()
+        return marks
     }
 
     static func origin(_ value: UnsafeRawBufferPointer) throws(MalformedRow) -> StoreOrigin {

@@ -64,6 +64,18 @@ struct BatchBuilder {
         case .history(let key, let version):
             putHistory(key, version, to: batch)
             for row in rules.lasting(rules.rows(key, version)) { index.put(row) }
+        case .displaced(let key, let version):
+            startRow()
+            HistoryRow.encode(version, into: &value)
+            batch.put(.meta, DisplacedRow.key(key, version), value)
+        case .leaveBranch(let key, let displaced, let history):
+            batch.delete(.meta, DisplacedRow.key(key, displaced))
+            batch.delete(.history, from: HistoryRow.key(key, 0), to: HistoryRow.key(key, .max))
+            for version in history { add(.history(key, version), at: place, to: batch) }
+        case .mark(let store, let mark):
+            batch.put(.meta, MetaKey.mark(store), MetaKey.row([mark]))
+        case .past(let past):
+            batch.put(.meta, MetaKey.past, MetaKey.row(past.beginnings))
         case .cursor(let store, let position):
             batch.put(.meta, MetaKey.cursor(store), [UInt8](ordered: position))
         case .witness(let store, let witness):

@@ -17,6 +17,8 @@ public enum PeerBatchCodec {
     public static let feedEntryLimit = 1 << 14
     /// The maximum number of versions in one history message.
     public static let historyVersionLimit = 1 << 12
+    /// The maximum number of stores that a heartbeat reports on: the members and previous voters of two epochs.
+    public static let seenLimit = 255
     /// The maximum size of a batch, in bytes.
     public static let batchByteLimit = 32 << 20
     /// An upper bound on every round, position, version number and timestamp, so that incrementing these values never

@@ -72,6 +72,8 @@ extension ProtobufReader {
         var epoch: UInt32 = 0
         var clock: UInt64?
         var cannotStore = false
+        var witnessRun: UInt64?
+        var mark: StoreMark?
         while let tag = try tag() {
             switch tag {
             case .fixed64(1): store = try fixed64()
@@ -88,16 +90,23 @@ extension ProtobufReader {
                 witness = try reader.witness()
             case .bytes(9):
                 var reader = try message()
-                let one = try reader.seenStore()
-                seen[one.store] = one.witness
-                guard seen.count <= Int(NodeID.largest) else { throw .invalid("seen") }
+                let one = try reader.identifiedWitness()
+                seen[StoreID(one.id)] = one.witness
+                guard seen.count <= PeerBatchCodec.seenLimit else { throw .invalid("seen") }
             case .varint(20): cannotStore = try flag()
             case .varint(80): epoch = try self.epoch()
             case .varint(81): clock = try varint()
+            case .bytes(82):
+                var reader = try message()
+                witnessRun = try reader.run()
+            case .bytes(83):
+                var reader = try message()
+                let one = try reader.identifiedWitness()
+                mark = StoreMark(run: one.id, witness: one.witness)
             default: try skip(tag)
             }
         }
-        return Heartbeat(
+        var heartbeat = Heartbeat(
             store: StoreID(store),
             round: round,
             settledThrough: settledThrough,
@@ -111,6 +120,8 @@ extension ProtobufReader {
             clock: clock,
             canStore: !cannotStore
         )
+        (heartbeat.witnessRun, heartbeat.mark) = (witnessRun, mark)
+        return heartbeat
     }
 
     private mutating func run() throws(WireError) -> UInt64 {
@@ -134,18 +145,19 @@ extension ProtobufReader {
         return StoreWitness(feedSequence: feedSequence, roundBound: roundBound)
     }
 
-    private mutating func seenStore() throws(WireError) -> (store: StoreID, witness: StoreWitness) {
-        var store: UInt64 = 0
+    /// Reads a `SeenStore` or a `StoreMark`, which have the same layout.
+    private mutating func identifiedWitness() throws(WireError) -> (id: UInt64, witness: StoreWitness) {
+        var id: UInt64 = 0
         var witness = StoreWitness.none
         while let tag = try tag() {
             switch tag {
-            case .fixed64(1): store = try fixed64()
+            case .fixed64(1): id = try fixed64()
             case .bytes(2):
                 var reader = try message()
                 witness = try reader.witness()
             default: try skip(tag)
             }
         }
-        return (StoreID(store), witness)
+        return (id, witness)
     }
 }

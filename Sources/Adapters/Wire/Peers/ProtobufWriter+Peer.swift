@@ -189,6 +189,13 @@ extension ProtobufWriter {
         flag(20, !heartbeat.canStore)
         varint(80, UInt64(heartbeat.epoch))
         if let clock = heartbeat.clock { presentVarint(81, clock) }
+        if let run = heartbeat.witnessRun { message(82) { $0.fixed64(1, run) } }
+        if let mark = heartbeat.mark {
+            message(83) {
+                $0.fixed64(1, mark.run)
+                $0.write(2, mark.witness)
+            }
+        }
     }
 
     private mutating func write(_ field: UInt32, _ witness: StoreWitness) {

@@ -76,6 +76,7 @@ extension Operation: WireCoded {
         case .eraseData: 122
         case .readRoutes: 123
         case .managePolicy: 124
+        case .resolveFork: 125
         }
     }
 
@@ -145,6 +146,7 @@ extension Operation: WireCoded {
         case 122: self = .eraseData
         case 123: self = .readRoutes
         case 124: self = .managePolicy
+        case 125: self = .resolveFork
         default: return nil
         }
     }

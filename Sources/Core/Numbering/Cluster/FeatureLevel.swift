@@ -19,8 +19,8 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
     public static let third = FeatureLevel(3)
     /// Adds numbering plans, the routing of ports, and remarks on the rejection or dispute of a single port.
     public static let fourth = FeatureLevel(4)
-    /// Adds the lock `legal_hold`, the policy that ports need a route, the erasure of a former carrier's notes, and
-    /// reversals in which a buyer answers for the gaining carrier.
+    /// Adds the lock `legal_hold`, the policy that ports need a route, the erasure of a former carrier's notes,
+    /// reversals in which a buyer answers for the gaining carrier, resolved forks, and node IDs above 63.
     package static let fifth = FeatureLevel(5)
     /// This program's level.
     public static let current = fifth

@@ -87,6 +87,8 @@ public enum Refusal: Error, Hashable, Sendable {
     /// The command depends on whether a deadline has passed, and this node's clock is skewed. Retry on another node.
     /// HTTP 503.
     case clockOff
+    /// The record has two conflicting values, and an administrator has yet to pick one. HTTP 409.
+    case forked
     /// These members run an older release that could not read the change. HTTP 409.
     case upgradeNeeded(nodes: [UInt16])
     /// The carrier has reached its monthly open pool quota. HTTP 409.
@@ -147,6 +149,7 @@ public enum Refusal: Error, Hashable, Sendable {
         case .otherCarrier: "other-carrier"
         case .wrongPIN: "wrong-pin"
         case .clockOff: "clock-off"
+        case .forked: "forked"
         case .upgradeNeeded: "upgrade-needed"
         case .poolLimit: "pool-limit"
         case .hasNumbers: "has-numbers"

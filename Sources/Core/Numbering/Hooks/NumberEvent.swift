@@ -73,7 +73,7 @@ extension Operation {
         case .allocateNumber, .importNumbers, .updateNumber, .releaseNumber, .reserveNumber, .reclaimNumber,
             .suspendNumber,
             .resumeNumber, .lockNumber, .unlockNumber, .setIntermediate, .setAdministrative, .quarantineNumber,
-            .takeOverNumber, .mergeCarriers:
+            .takeOverNumber, .mergeCarriers, .resolveFork:
             true
         // Before adding an operation to the list above, confirm that its event reveals no personal data.
         default: false

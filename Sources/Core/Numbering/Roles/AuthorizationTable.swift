@@ -162,6 +162,7 @@ public enum AuthorizationTable {
         case .listPorts:       Row(.denied,      .ownOCN, .ownOCN, .any)
         case .changeMembership: Row(.denied,     .denied, .denied, .any)
         case .managePolicy:    Row(.denied,      .denied, .denied, .any)
+        case .resolveFork:     Row(.denied,      .denied, .denied, .any)
         case .backUpCluster:   Row(.denied,      .denied, .denied, .any)
         // Customer records are private to their carrier. Even system administrators cannot manage customer records.
         case .manageCustomers: Row(.denied,      .ownOCN, .ownOCN, .denied)

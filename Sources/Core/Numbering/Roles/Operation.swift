@@ -82,11 +82,13 @@ public enum Operation: String, CaseIterable, Sendable {
     case reversePort
     /// Changes the rules that every node applies.
     case managePolicy
+    /// The operation that the history shows when an administrator picks the value of a forked record.
+    case resolveFork
 
     /// Whether an API key can have this scope. Only people can log in, set passwords and manage sessions.
     public var isForAPIKeys: Bool {
         switch self {
-        case .logIn, .setPassword, .setPasskey, .manageSessions, .refusePIN, .completePort: false
+        case .logIn, .setPassword, .setPasskey, .manageSessions, .refusePIN, .completePort, .resolveFork: false
         default: true
         }
     }

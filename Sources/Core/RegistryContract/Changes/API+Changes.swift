@@ -42,6 +42,8 @@ extension API {
         public let restarted = Member(
             "restarted", .boolean, "Whether the node could not resume from the cursor and started from the beginning."
         )
+        public let restored = Member.restored
+        public let cluster = Member.cluster
         public let isCurrent = Member(
             "isCurrent", optional: .boolean,
             "False if the node is cut off, catching up or unable to store changes, so that other nodes may have more. "
@@ -74,6 +76,8 @@ extension API {
     /// The data of the events `restart` and `stale`.
     public struct FeedRestart: ResponseBody {
         public static let shape = Shape(Self())
+        public let restored = Member.restored
+        public let cluster = Member.cluster
         public let asOf = Member.asOf
     }
 
@@ -100,6 +104,14 @@ extension API {
     public struct SnapshotHeader: ResponseBody {
         public static let shape = Shape(Self())
         public let cursor = Member("cursor", .text, "The change feed's cursor to continue from.")
+        public let cluster = Member.cluster
         public let asOf = Member.asOf
     }
+}
+
+extension Member where Value == Bool {
+    fileprivate static let restored = Member(
+        "restored", .boolean, default: false,
+        "Whether the cursor is from before a restore. If so, discard all records that you have, and their versions."
+    )
 }

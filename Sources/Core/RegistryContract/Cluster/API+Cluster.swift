@@ -7,6 +7,10 @@ extension API {
         public static let shape = Shape(Self())
         public let node = Member("node", .count)
         public let store = Member("store", .text)
+        public let cluster = Member.cluster
+        public let restoredTo = Member(
+            "restoredTo", optional: .time, "If a restore created the cluster, the time of that backup."
+        )
         public let epoch = Member("epoch", .count)
         public let largestNode = Member("largestNode", optional: .count, "The largest node ID that was ever used.")
         public let quorum = Member("quorum", .object(ClusterQuorum.self))
@@ -16,6 +20,7 @@ extension API {
         public let settledThrough = Member("settledThrough", .version)
         public let round = Member("round", .version)
         public let conflicts = Member("conflicts", optional: .count)
+        public let forks = Member("forks", optional: .count, "The number of forked records.")
         public let members = Member("members", .list(.object(ClusterNode.self)))
         public let certificates = Member("certificates", .list(.object(NodeCertificate.self)), default: [])
         public let predecessor = Member(
@@ -119,6 +124,10 @@ extension API {
         public let canStore = Member("canStore", optional: .boolean)
         public let isLinked = Member("isLinked", optional: .boolean)
         public let isReachable = Member("isReachable", optional: .boolean)
+        public let isQuarantined = Member("isQuarantined", optional: .boolean)
+        public let clone = Member(
+            "clone", optional: .text, "The address of a second process that runs a copy of the node's store."
+        )
         public let store = Member("store", nullable: .text)
         public let lag = Member(
             "lag", optional: .count, "The number of the peer's changes that this node has not yet copied."
@@ -154,6 +163,13 @@ extension API {
     public enum ReadinessKind: String, CaseIterable, Sendable {
         case changes, reads, current
     }
+}
+
+extension Member where Value == String? {
+    static let cluster = Member(
+        "cluster", optional: .text,
+        "The cluster's ID, which a restore changes. Versions are comparable only within one cluster."
+    )
 }
 
 extension ValueType where Value == Int {

@@ -25,6 +25,13 @@ public struct ClusterEndpoints: EndpointGroup {
     public let startFileCheck = Endpoint<Void, API.NoQuery, API.FileCheck>(
         .post, "/v1/cluster/file-check", "Start verifying the checksums in this node's files"
     )
+    public let forks = Endpoint<Void, API.PageQuery, API.Page<API.Fork>>(
+        .get, "/v1/cluster/forks", "List the forked records with their values"
+    )
+    public let resolveFork = Endpoint<Void, API.ForkChoice, API.ForkResolution>(
+        .post, "/v1/cluster/forks/resolve", "Keep one value of a forked record, and discard the others",
+        problems: [.noSuchResource, .versionMismatch]
+    )
     public let backup = Endpoint<Void, API.NoQuery, API.Backup>(
         .get, "/v1/cluster/backup", "Show the progress of the backup"
     )

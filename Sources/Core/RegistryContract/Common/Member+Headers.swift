@@ -20,6 +20,11 @@ extension Member where Value == String? {
         #"The version that you last read, in quotes, such as "3". The write fails if the record has another version."#
     )
 
+    package static let expectedCluster = header(
+        "E164-Cluster", pattern: "^[!-~]{1,64}$",
+        "The cluster that the version in If-Match is from. The write fails if that cluster has been restored since."
+    )
+
     /// Describes a request header for the OpenAPI document. The handler parses the header.
     package static func header(_ name: String, pattern: String, _ about: String) -> Member {
         Member(name, optional: .string("", schema: ["pattern": .string(pattern)], parse: { $0 }), about)

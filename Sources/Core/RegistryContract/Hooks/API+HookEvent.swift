@@ -39,6 +39,7 @@ extension API {
         public static let shape = Shape(Self())
         public let number = Member("number", optional: .number)
         public let version = Member("version", optional: .version)
+        public let cluster = Member.cluster
         public let operation = Member("operation", nullableChoice: Numbering.Operation.self)
         public let state = Member("state", nullableChoice: NumberState.self)
         public let ocn = Member("ocn", nullable: .ocn)

@@ -55,6 +55,7 @@ public enum ProblemCode: String, CaseIterable, Sendable {
     case hasNumbers = "has-numbers"
     case poolLimit = "pool-limit"
     case membership
+    case forked
     case upgradeNeeded = "upgrade-needed"
     // Errors caused by the state of the node
     case noQuorum = "no-quorum"

@@ -24,7 +24,7 @@ package enum ProblemSets {
     package static let open: [ProblemCode] = [
         .malformedHeader, .malformedJSON, .malformedBody, .bodyTooLarge, .unsupportedMediaType, .field, .unknownField,
         .noSuchResource, .noQuorum, .overloaded, .diskFull, .clockOff, .noStorage, .stopping, .unknownOutcome,
-        .tooManyChanges,
+        .tooManyChanges, .forked,
     ]
 
     /// The errors of routes that request a port.

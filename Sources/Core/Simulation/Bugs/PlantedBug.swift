@@ -80,6 +80,10 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
     /// Rule 15: a node adopts chosen versions before its peers report what they have seen of its store. Adopting chosen
     /// versions advances the store's progress counters, which hides the data loss.
     case learnedWhileWaiting
+    /// I22: a store is judged by its witness alone, which it can reach again after a rollback.
+    case markIgnored
+    /// I23: a node replaces a chosen version with its rival, and keeps no copy.
+    case displacedDropped
     /// Rules 15 and 19: recovery drops the damaged tail of the log, and the store keeps voting.
     case tailLossUnnoticed
 
@@ -148,7 +152,7 @@ public enum PlantedBug: String, Hashable, Sendable, CaseIterable {
         case .promiseForgotten, .promiseUncovered, .coverNotAwaited, .voteNotAwaited, .repeatedVoteNotAwaited,
             .readNotAwaited, .roundUncovered, .writeNotSynced, .rollbackUnnoticed, .tailLossUnnoticed,
             .cloneUnnoticed, .storeCopiesNeighbour, .storeCopiesAll, .earlierRunAnswered, .boundNotWitnessed,
-            .learnedWhileWaiting,
+            .learnedWhileWaiting, .markIgnored, .displacedDropped,
             .rangeExceptionsForgotten, .syncErrorIgnored, .unreadableTakenForEmpty, .lostWriteNotMended,
             .witnessNotSynced, .rangePromiseForgotten, .unknownTakenForRefused, .clocksUnheard, .mergeOneRegister,
             .mergeBeforeSeal, .mergeFromOne, .oldAgreementTrusted, .wholeRangePassedOver, .absentVoterAwaited:

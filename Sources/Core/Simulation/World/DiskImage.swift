@@ -20,6 +20,10 @@ struct DiskImage {
     private(set) var roundBound: UInt64 = 0
     private(set) var settledThrough: UInt64 = 0
     private(set) var witnesses: [StoreID: StoreWitness] = [:]
+    private(set) var marks: [StoreID: StoreMark] = [:]
+    private(set) var past = StorePast()
+    /// The displaced versions of the registers that have any.
+    private(set) var displaced: [Int: [Version]] = [:]
     private(set) var isQuarantined = false
     private(set) var membership: Membership?
     private(set) var sealed: Membership?
@@ -52,6 +56,8 @@ struct DiskImage {
             },
             cursors: cursors,
             witnesses: witnesses,
+            marks: marks,
+            past: past,
             isQuarantined: isQuarantined,
             membership: membership,
             sealed: sealed
@@ -137,6 +143,17 @@ struct DiskImage {
             return nil
         case .history(let key, let version):
             return remember(keys.index(of: key), version)
+        case .displaced(let key, let version):
+            displaced[keys.index(of: key), default: []].append(version)
+            return nil
+        case .leaveBranch:
+            return "only a node's driver rebuilds a history"
+        case .mark(let store, let mark):
+            marks[store] = mark
+            return nil
+        case .past(let past):
+            self.past = past
+            return nil
         case .cursor(let store, let position):
             cursors[store] = position
             return nil

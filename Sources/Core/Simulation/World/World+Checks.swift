@@ -5,6 +5,7 @@ import Replication
 extension World {
     mutating func violate(_ violation: Violation?) {
         guard let violation, violations.isEmpty else { return }
+        guard !options.forks || ForkScript.invariants.contains(violation.invariant) else { return }
         let inside: Set<String> = ["I1", "I2", "I3", "I4", "I5", "I6", "I7", "I8", "I9", "I15", "I17", "I19"]
         guard !options.checksHistoriesOnly || !inside.contains(violation.invariant) else { return }
         violations.append(violation)
@@ -152,7 +153,11 @@ extension World {
             // Save the stale disk image that peers will read when they merge this node's acceptances. The image can be
             // from up to 50 ms before the node stopped voting in the old epoch.
             nodes[node].olderImage = nodes[node].disk.visible
-        case .roundBound, .cursor, .witness, .quarantine, .activate:
+        case .displaced(let key, let version):
+            violate(Violation("fork", "finds a rival of version \(version.number)"), keys.index(of: key), node)
+        case .quarantine where !nodes[node].isAmnesiac && options.plantedBug == nil:
+            violate(Violation("I22", "\(nodes[node].id) enters quarantine, although its store has lost nothing"))
+        case .roundBound, .leaveBranch, .cursor, .witness, .mark, .past, .quarantine, .activate:
             break
         }
     }

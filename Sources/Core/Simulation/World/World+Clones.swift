@@ -88,12 +88,4 @@ extension World {
             plan(.synced(node: node, incarnation: machine.incarnation), after: clones.wait(mean: options.syncTime))
         }
     }
-
-    /// Handles a node's report that two processes are running as the same peer. Clock jumps can cause false reports.
-    mutating func noteClone(_ node: Int, by speaker: Int) {
-        record(.noted("hears two of \(nodes[node].id)", nodes[speaker].id))
-        clonesNoticed += 1
-        guard faults[.diskClone] == 0, !options.plannedFaults.contains(.clockJump) else { return }
-        violate(Violation("I5", "\(nodes[speaker].id) mistakes a restart of \(nodes[node].id) for a second process"))
-    }
 }

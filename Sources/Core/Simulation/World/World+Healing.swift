@@ -6,6 +6,7 @@ extension World {
     mutating func heal() {
         isHealing = true
         record(.noted("healing begins", nil))
+        if options.forks { noteBranches() }
         partition += 1
         cut { _, _ in false }
         for node in nodes.indices { endClone(node) }
@@ -33,12 +34,13 @@ extension World {
             plan(.turn(node: node, incarnation: nodes[node].incarnation), after: 1)
             plan(.tick(node: node, incarnation: nodes[node].incarnation), after: 1)
         }
-        plan(.inspect, after: 100_000)
+        // Replicas that agree need not have exchanged their heartbeats yet.
+        plan(.inspect, after: options.forks ? 2_000_000 : 100_000)
     }
 
     mutating func inspect() {
         guard let violation = unrest().map({ Violation("liveness", $0) }) ?? inequality() else {
-            guard inquiry == nil else { return isAtRest = true }
+            guard inquiry == nil, !options.forks else { return isAtRest = true }
             beginInquiry()
             return plan(.inspect, after: 1)
         }
@@ -69,7 +71,7 @@ extension World {
     /// Checks that all members agree with each other and with the chosen versions (I15).
     private func inequality() -> Violation? {
         let members = nodes.filter { membership.member($0.id) != nil && !$0.staysDown && !$0.isAmnesiac }
-        for node in members {
+        for node in members where !options.forks {
             for key in 0..<keys.count where node.disk.visible.chosen(key)?.version != chains[key].chain.last {
                 return Violation("I15", key: key, "\(node.id) lacks the last version of \(keys[key])")
             }

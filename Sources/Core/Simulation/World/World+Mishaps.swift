@@ -61,8 +61,8 @@ extension World {
             for to in nodes.indices { links[node][to].slowness = 1 }
         }
         // A reply meant for the clone can reach the original machine. The original's replication log cursor then skips
-        // entries that it lacks, so anti-entropy has to repair them.
-        if options.hasMishaps && options.mishapKinds.contains(.lostWrite) || options.hasClones {
+        // entries that it lacks, so anti-entropy has to repair them. It alone finds two versions under one ballot.
+        if options.hasMishaps && options.mishapKinds.contains(.lostWrite) || options.hasClones || options.forks {
             for node in nodes.indices { plan(.compare(node: node), after: 4_000_000) }
         }
     }

@@ -162,6 +162,7 @@ extension World {
             var input = nodes[node].inbox[index]
             if case .tick = input { isTick = true }
             if hidesWitnesses(from: node) { input = World.hideWitnesses(input) }
+            if options.plantedBug == .markIgnored { input = World.hideMark(input) }
             if options.plantedBug == .clocksUnheard { input = World.hideClock(input) }
             if options.plantedBug == .wholeRangePassedOver { input = hideKnownBallots(input, from: node) }
             if case .received(.feed(_, _, let entries, _, _), _) = input { checkPassing(over: entries, by: node) }
@@ -188,7 +189,11 @@ extension World {
         }
         if !effects.writes.isEmpty {
             for write in effects.writes { check(write, by: node) }
-            nodes[node].disk.enqueue(effects.writes, through: effects.commit)
+            var writes = effects.writes
+            if options.plantedBug == .displacedDropped {
+                writes.removeAll { if case .displaced = $0 { true } else { false } }
+            }
+            nodes[node].disk.enqueue(writes, through: effects.commit)
             if options.plantedBug == .writeNotSynced { post(.durable(through: effects.commit), to: node) }
             startDisk(node)
         }
@@ -199,7 +204,6 @@ extension World {
             flush(from: node)
         }
         for ending in effects.endings { ended(ending.request, ending.outcome, node) }
-        for case .runsTwice(let other, _) in effects.events { noteClone(index(of: other), by: node) }
         for case .clockOff(let other, _) in effects.events { noteWrongClock(index(of: other), by: node) }
         for request in effects.feedRequests {
             let incarnation = nodes[node].incarnation
@@ -226,6 +230,12 @@ extension World {
             canStore: heartbeat.canStore
         )
         return .received(.heartbeat(blind), from: sender)
+    }
+
+    private static func hideMark(_ input: ReplicaInput) -> ReplicaInput {
+        guard case .received(.heartbeat(var heartbeat), let sender) = input else { return input }
+        heartbeat.mark = nil
+        return .received(.heartbeat(heartbeat), from: sender)
     }
 
     private mutating func carryOutRogue(_ node: Int) {

@@ -23,8 +23,7 @@ struct World {
     var wallClocks: SplitMix64
     /// The index of the first node with a faulty wall clock.
     var firstWrongClock = 0
-    /// How many times a node reported that two processes were running as the same peer.
-    var clonesNoticed = 0
+    var forkScript = ForkScript()
     var passedOver = 0
     var copiedStores = 0
     /// The memberships that operators have requested.
@@ -126,12 +125,14 @@ struct World {
         if options.hasClones { plan(.clone, after: options.cloneInterval) }
         if options.hasWallClocks { startWallClocks() }
         if options.checksProgress { chooseMinority() }
+        if options.forks { plan(.fork(.copy), after: 2_000_000) }
         events.add(.heal, at: options.duration)
         while violations.isEmpty, !isAtRest, let next = events.popFirst() {
             now = next.time
             handle(next.event)
         }
-        if violations.isEmpty { checkHistories() }
+        guard violations.isEmpty else { return }
+        if options.forks { checkFork() } else { checkHistories() }
     }
 
     mutating func plan(_ event: WorldEvent, after microseconds: UInt64) {
@@ -170,6 +171,7 @@ struct World {
         case .startClone(let node, let copy): startClone(node, copy.image)
         case .takeTurns(let node): takeTurns(node)
         case .endClone(let node): endClone(node)
+        case .fork(let step): fork(step)
         case .heal: heal()
         case .inspect: inspect()
         }
@@ -199,7 +201,7 @@ struct World {
             simulatedTime: now,
             healingTime: isAtRest ? now - options.duration : nil,
             faults: faults,
-            clonesNoticed: clonesNoticed,
+            displaced: nodes.reduce(0) { $0 + $1.disk.visible.displaced.count },
             passedOver: passedOver,
             copiedStores: copiedStores,
             largestEpoch: membership.epoch,

@@ -47,6 +47,7 @@ enum WorldEvent {
     case takeTurns(node: Int)
     /// The clone is shut down.
     case endClone(node: Int)
+    case fork(ForkScript.Step)
     case heal
     /// A request with an unknown outcome is resent to a node.
     case inquire(node: Int)

@@ -12,7 +12,7 @@ struct ChangeController: Controller {
     let registry: Registry
     let configuration: APIConfiguration
 
-    var writer: ChangeWriter { ChangeWriter(records: records, orderBook: registry.orderBook, numbers: numbers) }
+    var feed: ClusterFeed { ClusterFeed(registry, configuration) }
     var routes: [Route] { [Route(API.v1.changes.list, list)] }
 
     private func list(_ call: APIRequest, _ query: Model<API.ChangeQuery>) async throws(Problem) -> Reply<
@@ -25,20 +25,19 @@ struct ChangeController: Controller {
         let wantsStream = call.request.headers[.accept]?.contains("text/event-stream") ?? false
         guard wantsStream else {
             let start = try Self.start(query.after)
-            let page = try await changes.list(from: start, kinds: kinds, limit: query.limit, caller: caller).get()
-            return .written { writer.write(page, to: &$0, caller: caller) }
+            let page = try await feed.list(from: start, kinds: kinds, limit: query.limit, caller: caller).get()
+            return .written { feed.write(page, to: &$0, caller: caller) }
         }
         let start = try Self.start(call.request.headers[.lastEventID] ?? query.after)
         // Read the first page before responding, because an error cannot be reported once the status has been sent.
-        let first = try await changes.list(
+        let first = try await feed.list(
             from: start,
             kinds: kinds,
             limit: configuration.streams.pageSize,
             caller: caller
         ).get()
         let stream = ChangeStream(
-            changes: changes,
-            writer: writer,
+            feed: feed,
             settings: configuration.streams,
             caller: caller,
             kinds: kinds,

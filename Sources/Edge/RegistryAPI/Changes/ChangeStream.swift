@@ -1,7 +1,9 @@
+import Formats
 import Hummingbird
 import NIOCore
 import Numbering
 import Registry
+import RegistryContract
 import RegistryHTTP
 import ServiceLifecycle
 
@@ -10,8 +12,7 @@ import ServiceLifecycle
 /// Only one page is in memory at a time, and the next is read once the client has consumed it. Source: HTML Living
 /// Standard, section 9.2.
 struct ChangeStream: Sendable {
-    let changes: Changes
-    let writer: ChangeWriter
+    let feed: ClusterFeed
     let settings: StreamSettings
     let caller: Caller
     let kinds: Set<RegistryChange.Kind>
@@ -24,7 +25,7 @@ struct ChangeStream: Sendable {
         var page = first
         // Write something immediately, so that proxies and clients see that the stream is open.
         try await output.write(ByteBuffer(string: "retry: 1000\n\n"))
-        if page.isRestarted { try await output.write(Self.notice("restart", page)) }
+        if page.isRestarted { try await output.write(notice("restart", page)) }
         // The first heartbeat is due at once. A client that asked for `latest` needs a cursor to reconnect with.
         var nextHeartbeat = ContinuousClock.now
         while true {
@@ -38,12 +39,12 @@ struct ChangeStream: Sendable {
             // start, because a browser never reconnects after one.
             if isStale {
                 return try await output.write(
-                    wantsStaleEvent ? Self.notice("stale", page) : ByteBuffer(string: ": stale\n\n")
+                    wantsStaleEvent ? notice("stale", page) : ByteBuffer(string: ": stale\n\n")
                 )
             }
             guard ContinuousClock.now < end, !Task.isShuttingDownGracefully else { return }
             if !page.hasMore { try await Task.sleep(for: settings.pause) }
-            let answer = await changes.list(
+            let answer = await feed.list(
                 from: .cursor(page.next),
                 kinds: kinds,
                 limit: settings.pageSize,
@@ -58,7 +59,7 @@ struct ChangeStream: Sendable {
         var buffer = ByteBuffer()
         for change in page.changes {
             var data = JSONWriter(capacity: 1_024)
-            writer.write(change, to: &data, caller: caller, now: page.asOf)
+            feed.write(change, to: &data, caller: caller, now: page.asOf)
             buffer.writeString("id: \(change.cursor)\nevent: \(change.content.kind.rawValue)\ndata: ")
             buffer.writeImmutableBuffer(data.buffer)
             buffer.writeString("\n\n")
@@ -73,7 +74,12 @@ struct ChangeStream: Sendable {
     }
 
     /// Returns an event about the stream itself.
-    private static func notice(_ type: String, _ page: ChangePage) -> ByteBuffer {
-        ByteBuffer(string: "event: \(type)\ndata: {\"asOf\":\"\(page.asOf)\"}\n\n")
+    private func notice(_ type: String, _ page: ChangePage) -> ByteBuffer {
+        let data = Model<API.FeedRestart> {
+            $0.asOf = page.asOf
+            if page.isRestored { $0.restored = true }
+            if let cluster = feed.cluster { $0.cluster = cluster }
+        }
+        return ByteBuffer(bytes: "event: \(type)\ndata: ".utf8 + data.json.bytes + "\n\n".utf8)
     }
 }

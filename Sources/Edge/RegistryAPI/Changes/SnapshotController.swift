@@ -14,8 +14,9 @@ import RegistryHTTP
 /// current data.
 struct SnapshotController: Controller {
     let registry: Registry
+    let configuration: APIConfiguration
 
-    var writer: ChangeWriter { ChangeWriter(records: records, orderBook: registry.orderBook, numbers: numbers) }
+    var feed: ClusterFeed { ClusterFeed(registry, configuration) }
     var routes: [Route] { [Route(API.v1.changes.snapshot, latest)] }
 
     /// The number of records per chunk. Each chunk is compressed separately.
@@ -28,9 +29,9 @@ struct SnapshotController: Controller {
         let format = query.format
         guard callRoutes.isReady else { throw .notServing(callRoutes) }
         // Get the cursor before reading any record, so that concurrent changes are repeated rather than missed.
-        let start = try await changes.list(from: .latest, limit: 1, caller: caller).get()
+        let start = try await feed.list(from: .latest, limit: 1, caller: caller).get()
         let body = Hummingbird.ResponseBody { output in
-            if let heading = format.heading(start) { try await output.write(Self.packed(heading)) }
+            if let heading = format.heading(start, of: feed.cluster) { try await output.write(Self.packed(heading)) }
             var lineCount = 0
             var pauses = 0
             var page = try await self.page(from: .beginning, format, caller)
@@ -67,7 +68,7 @@ struct SnapshotController: Controller {
         _ format: API.SnapshotQuery.Format,
         _ caller: Caller
     ) async throws -> ChangePage {
-        let answer = await changes.list(from: place, kinds: format.kinds, limit: Self.pieceSize, caller: caller)
+        let answer = await feed.list(from: place, kinds: format.kinds, limit: Self.pieceSize, caller: caller)
         guard case .done(let page, _) = answer else { throw SnapshotEnded() }
         return page
     }
@@ -85,8 +86,9 @@ struct SnapshotController: Controller {
         switch format {
         case .ndjson:
             var lines = JSONWriter(capacity: page.changes.count * 1_024)
+            let feed = feed
             for change in page.changes {
-                writer.write(change, to: &lines, caller: caller, now: page.asOf)
+                feed.write(change, to: &lines, caller: caller, now: page.asOf)
                 lines.endLine()
             }
             return lines.output
@@ -115,10 +117,11 @@ extension API.SnapshotQuery.Format {
         }
     }
 
-    fileprivate func heading(_ start: ChangePage) -> ArraySlice<UInt8>? {
+    fileprivate func heading(_ start: ChangePage, of cluster: String?) -> ArraySlice<UInt8>? {
         guard self == .ndjson else { return nil }
         let header = Model<API.SnapshotHeader> {
             $0.cursor = start.next.description
+            if let cluster { $0.cluster = cluster }
             $0.asOf = start.asOf
         }
         return header.json.bytes[...] + [0x0A]

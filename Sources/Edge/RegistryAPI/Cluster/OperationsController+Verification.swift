@@ -30,7 +30,7 @@ extension OperationsController {
             $0.missing = (report?.missing ?? []).map { Int($0.rawValue) }
             $0.differences = findings.count
             $0.repaired = findings.count(where: \.isRepaired)
-            $0.conflicts = findings.count { $0.difference.kind == .conflict }
+            $0.conflicts = findings.count { $0.difference.kind == .conflict && !$0.isRepaired }
             $0.findings = findings.prefix(Self.namedFindings).map(Self.model)
         }
     }

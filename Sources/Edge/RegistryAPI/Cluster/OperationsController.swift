@@ -21,7 +21,7 @@ struct OperationsController: Controller {
             Route(api.startVerification, startVerification), Route(api.backup, backup),
             Route(api.startBackup, startBackup), Route(api.changeMembership, changeMembership),
             Route(api.recoverAccess, recoverAccess), Route(api.fileCheck, fileCheck),
-            Route(api.startFileCheck, startFileCheck),
+            Route(api.startFileCheck, startFileCheck), Route(api.forks, forks), Route(api.resolveFork, resolveFork),
         ]
     }
 
@@ -41,7 +41,13 @@ struct OperationsController: Controller {
     private func scrape(_ call: APIRequest) async -> Reply<API.Unparsed> {
         var text = ""
         metrics.write(to: &text)
-        ReplicaMetrics.write(records.status, records.readiness, to: &text)
+        ReplicaMetrics.write(
+            records.status,
+            records.readiness,
+            forks: registry.forks.count,
+            clones: configuration.clones().count,
+            to: &text
+        )
         text += CertificateTerm.metrics(configuration.certificates(), now: records.now)
         text += CertificateTerm.carrierMetrics(records.tables, now: records.now)
         text += policies.report.metrics
@@ -60,6 +66,8 @@ struct OperationsController: Controller {
         return Reply {
             $0.node = Int(status.node.rawValue)
             $0.store = status.store.description
+            if let cluster = configuration.clusterID { $0.cluster = cluster }
+            if let restore = records.restores.creating(configuration.cluster) { $0.restoredTo = restore.backupTime }
             $0.epoch = Int(status.epoch)
             $0.largestNode = Int((status.next ?? status.membership).largestNode.rawValue)
             $0.quorum = Model {
@@ -78,7 +86,9 @@ struct OperationsController: Controller {
             $0.settledThrough = status.settledThrough
             $0.round = status.round
             $0.conflicts = Int(cluster.audit.conflicts)
-            $0.members = members(status).map { model($0, status, now: now) }
+            $0.forks = registry.forks.count
+            let clones = configuration.clones()
+            $0.members = members(status).map { model($0, status, clone: clones[$0.id], now: now) }
             $0.certificates = configuration.certificates().map { $0.model(now: records.now) }
             let policy = policies.report
             $0.policyVersion = policy.version
@@ -106,7 +116,12 @@ struct OperationsController: Controller {
         return members.sorted { $0.id < $1.id }
     }
 
-    private func model(_ member: ClusterMember, _ status: ReplicaStatus, now: Moment?) -> Model<API.ClusterNode> {
+    private func model(
+        _ member: ClusterMember,
+        _ status: ReplicaStatus,
+        clone: String?,
+        now: Moment?
+    ) -> Model<API.ClusterNode> {
         Model {
             $0.id = Int(member.id.rawValue)
             $0.name = member.name
@@ -125,6 +140,8 @@ struct OperationsController: Controller {
             $0.canStore = peer.canStore
             $0.isLinked = peer.isLinked
             $0.isReachable = status.reachablePeers.contains(member.id)
+            $0.isQuarantined = peer.isQuarantined
+            if let clone { $0.clone = clone }
             $0.store = peer.store?.description
             $0.lag = Int(clamping: peer.lag)
             $0.roundTripMicroseconds = peer.roundTripMicroseconds.map { Int(clamping: $0) }

@@ -43,6 +43,12 @@ struct APIRequest: Sendable {
 
     private func expectedVersion() throws(Problem) -> UInt64? {
         guard let header = request.headers.value(.ifMatch), header != "*" else { return nil }
+        if let cluster = request.headers.value(.cluster), cluster != configuration.cluster {
+            throw Problem(
+                .versionMismatch,
+                "The version is from another cluster, or from before a restore. Read the record again."
+            )
+        }
         var text = header[...]
         if text.hasPrefix("W/") { text = text.dropFirst(2) }
         // An entity tag is enclosed in quotes (RFC 9110, section 8.8.3). The version inside must not have a plus or
@@ -138,4 +144,9 @@ struct APIRequest: Sendable {
             throw Problem(.unsupportedMediaType, "Send the body as \(types[0]).")
         }
     }
+}
+
+extension HTTPField.Name {
+    /// The header that names the cluster that a version is from.
+    static let cluster = HTTPField.Name.known("E164-Cluster")
 }

@@ -10,11 +10,12 @@ public enum HookEventBody {
     public static func type(of event: NumberEvent) -> String { "number." + event.kind.rawValue }
 
     /// Returns the payload, which depends only on the arguments.
-    public static func text(_ event: NumberEvent, _ version: NumberVersion) -> String {
+    public static func text(_ event: NumberEvent, _ version: NumberVersion, cluster: String? = nil) -> String {
         let record = version.record
         return text(type(of: event), at: record.provenance.time) {
             $0.number = record.number
             $0.version = version.version
+            if let cluster { $0.cluster = cluster }
             $0.operation = record.provenance.operation
             $0.state = record.state
             $0.ocn = record.ocn

@@ -38,7 +38,7 @@ struct DocumentedOperation {
         }
         var headers = endpoint.headers
         if endpoint.isWrite { headers.append(Member.idempotencyKey.slot) }
-        if endpoint.traits.contains(.takesVersion) { headers.append(Member.ifMatch.slot) }
+        if endpoint.traits.contains(.takesVersion) { headers += [Member.ifMatch.slot, Member.expectedCluster.slot] }
         return query.map { Self.parameter($0, in: "query") } + headers.map { Self.parameter($0, in: "header") }
     }
 
@@ -65,7 +65,12 @@ struct DocumentedOperation {
 
     private var successes: [JSONValue.Member] {
         var headers = endpoint.responseHeaders.sorted { $0.key < $1.key }.map { Self.header($0.key, $0.value) }
-        if endpoint.traits.contains(.returnsVersion) { headers.append(Self.header("ETag", "The record's version.")) }
+        if endpoint.traits.contains(.returnsVersion) {
+            headers += [
+                Self.header("ETag", "The record's version."),
+                Self.header("E164-Cluster", "The ID of the cluster that the version is from."),
+            ]
+        }
         if endpoint.takesDryRun { headers.append(Self.header("Dry-Run", "`true` if nothing was written.")) }
         if endpoint.isWrite {
             headers += [
@@ -149,7 +154,7 @@ struct DocumentedOperation {
         if endpoint.isWrite {
             codes += [
                 .malformedBody, .bodyTooLarge, .unsupportedMediaType, .malformedJSON, .diskFull, .noStorage, .clockOff,
-                .unknownOutcome, .requestIDReused, .tooManyChanges, .upgradeNeeded,
+                .unknownOutcome, .requestIDReused, .tooManyChanges, .forked, .upgradeNeeded,
             ]
         }
         if endpoint.traits.contains(.takesVersion) { codes.append(.versionMismatch) }

@@ -58,6 +58,9 @@ struct RouteResponder: HTTPResponder {
                 response.headers[.dryRun] = "true"
                 response.headers[.eTag] = nil
             }
+            if response.headers.contains(.eTag), let cluster = configuration.clusterID {
+                response.headers[.cluster] = cluster
+            }
             if response.body.contentLength == nil { response = try guarding(response, of: call) }
             if let requestID { response.headers[.idempotencyKey] = requestID.text }
             return response

@@ -20,6 +20,9 @@ public struct ClientConfiguration: Sendable {
     public var pause: Duration = .milliseconds(300)
     /// The maximum number of connections per node.
     public var connectionsPerNode = 32
+    /// The ID of the cluster that the expected versions in your writes are from. After a restore, such writes then fail
+    /// instead of matching a version number that was used again.
+    public var cluster: String?
     /// Whether writes are dry runs: the node responds as usual but writes nothing.
     public var isDryRun = false
     /// Called before a request that writes, or previews a write of, a number without a country code.

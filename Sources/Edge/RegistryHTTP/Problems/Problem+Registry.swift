@@ -146,6 +146,8 @@ extension Problem {
             )
         case .clockOff:
             self.init(.clockOff)
+        case .forked:
+            self.init(.forked, "Nothing was written. A system administrator must first pick one of the values.")
         case .poolLimit(let limit, let until):
             self.init(
                 .poolLimit,

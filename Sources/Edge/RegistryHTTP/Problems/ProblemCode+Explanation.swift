@@ -68,6 +68,11 @@ extension ProblemCode {
             The record has had too many recent changes to detect retries safely. Wait, or send If-Match with the \
             version that you want to change.
             """
+        case .forked:
+            """
+            A node voted after it had lost data. The record accepts no changes until a system administrator picks one of \
+            its values.
+            """
         case .ocnUnknown: "The registry has no carrier with this OCN. Check the OCN, or ask an administrator to add it."
         case .ocnInactive:
             """

@@ -10,6 +10,7 @@ import Replication
 struct ClusterPages: Sendable {
     let changes: Changes
     let nodes: Nodes
+    let forks: Forks
 
     var routes: [PageRoute] {
         [
@@ -79,9 +80,25 @@ struct ClusterPages: Sendable {
                         "isClockOff": status.clocks[member.id]?.isOff == true,
                     ]
                 },
+                "problems": problems(request).map { text -> Model in ["text": text] },
                 "changes": await latest(request), "work": await work(now: request.records.now),
             ]
         )
+    }
+
+    /// What a node that lost data, or runs twice, has left for an administrator to do.
+    private func problems(_ request: PageRequest) -> [String] {
+        let quarantined = request.records.status.memberPeers.filter(\.value.isQuarantined).keys.sorted().map {
+            "Node \($0) has lost data and no longer votes. Replace it."
+        }
+        let clones = request.site.configuration.api.clones().sorted { $0.key < $1.key }.map {
+            "A clone of node \($0.key) is running at \($0.value). Stop and delete it."
+        }
+        let count = forks.count
+        let forked =
+            "\(CountWords.grouped(count)) \(count == 1 ? "record has" : "records have") conflicting values. "
+            + "A system administrator must pick which to keep."
+        return quarantined + clones + (count > 0 ? [forked] : [])
     }
 
     private func work(now: Timestamp) async -> [Model] {

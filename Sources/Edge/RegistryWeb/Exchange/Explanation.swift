@@ -59,6 +59,9 @@ package struct Explanation: Error, Sendable {
         case .noQuorum, .overloaded, .diskFull, .clockOff, .noStorage, .stopping, .notReady:
             say("The registry can't do this right now.", title)
             advice = "Nothing was changed. Try again in a moment, or use another node."
+        case .forked:
+            say("This record has two conflicting values.")
+            advice = "Nothing was changed. A system administrator must first pick one of them."
         case .rateLimited: advice = "Nothing was changed. Wait a minute, then try again."
         case .versionMismatch:
             say("This record changed after you opened it.")

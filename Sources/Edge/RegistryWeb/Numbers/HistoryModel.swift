@@ -156,6 +156,7 @@ extension Numbering.Operation {
         case .reversePort: "Port reversed"
         case .mergeCarriers: "Moved by a carrier merger"
         case .managePolicy: "Policy changed"
+        case .resolveFork: "Value picked after a fork"
         case .eraseData: "Personal data erased"
         default: words.capitalizedFirst
         }

@@ -113,7 +113,7 @@ public enum RegistryWeb {
             AreaCodePages(areaCodes: registry.areaCodes).routes,
             MergerPages(mergers: registry.mergers, dryRun: registry.dryRun().mergers).routes,
             MigrationPages(orders: registry.orders).routes,
-            ClusterPages(changes: registry.changes, nodes: registry.nodes).routes,
+            ClusterPages(changes: registry.changes, nodes: registry.nodes, forks: registry.forks).routes,
             PolicyPages(policies: registry.policies, dryRun: registry.dryRun().policies).routes,
             MessagePages(messages: registry.messages).routes,
             OutboxPages(messages: registry.messages).routes,

@@ -13,7 +13,8 @@ struct ChangesFollow: AsyncParsableCommand {
             is not current, the command continues on another node and may print some changes a second time, with the \
             same version numbers. If no node is current, it says so on standard error and keeps trying. If none \
             responds within --timeout, it exits. With --format json, each line is a JSON object that includes a \
-            cursor. To resume the stream later, pass the last cursor to --after.
+            cursor. To resume the stream later, pass the last cursor to --after. Each line also names the cluster. \
+            If that changes, a backup was restored: discard what you have, because its versions will be used again.
 
             Examples:
               e164 changes follow --kind number
@@ -66,11 +67,9 @@ struct ChangesFollow: AsyncParsableCommand {
                 $0[text: \.kind] = kind
             }
             for try await page in pages {
-                if page.restarted {
-                    Terminal.say("The change feed restarted from the beginning, so every record will be sent again.")
-                }
+                page.noteRestart()
                 if !page.items.isEmpty {
-                    write(page.items, isFirst: isFirst)
+                    write(page, isFirst: isFirst)
                     isFirst = false
                 }
                 staleness.note(page)
@@ -79,12 +78,12 @@ struct ChangesFollow: AsyncParsableCommand {
         }
     }
 
-    private func write(_ changes: [Model<API.Change>], isFirst: Bool) {
+    private func write(_ page: Model<API.ChangePage>, isFirst: Bool) {
         if output.quiet {
-            for change in changes { StandardOutput.write(line: change.key) }
+            for change in page.items { StandardOutput.write(line: change.key) }
             return
         }
-        let items = changes.map(\.json)
+        let items = page.lines
         guard output.format != .json else {
             for item in items { StandardOutput.write(item.bytes + [0x0A]) }
             return

@@ -46,10 +46,8 @@ struct ChangesList: AsyncParsableCommand {
             }
             try await RecordPrinter("key", columns: ChangesCommand.columns, output).list { body in
                 for try await page in pages {
-                    if page.restarted {
-                        Terminal.say("The feed restarted from the beginning, so every record will be sent again.")
-                    }
-                    try body(page.items.map(\.json))
+                    page.noteRestart()
+                    try body(page.lines)
                     if page.isCurrent == false, !page.hasMore {
                         Terminal.say("No node is current, so recent changes may be missing from this list.")
                     }

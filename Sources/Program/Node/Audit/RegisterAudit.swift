@@ -4,14 +4,14 @@ import Registry
 import Replication
 import Storage
 import Synchronization
+import Wire
 
 /// Compares this node's registers with its peers', one key range at a time, and repairs differences.
 ///
 /// A register that is being changed can briefly differ between nodes, so differences are rechecked after the pass.
 /// Registers that still differ are read from a majority, as a client would read them, and the node that is behind
 /// adopts the chosen value. No single node's copy is trusted. If two nodes have different values under the same ballot,
-/// the check only raises an alarm. Reading such a register would stop nodes, and an operator has to decide which value
-/// is right.
+/// this node fetches the peer's, which lists the register as forked. If that fails, a row is damaged.
 package final class RegisterAudit: ClusterAudit {
     /// The interval between background passes.
     private static let pause = Duration.seconds(60)
@@ -34,7 +34,7 @@ package final class RegisterAudit: ClusterAudit {
         /// Identifies the current anti-entropy pass. A running pass stops when this value no longer matches its own.
         var pass = 0
         var report: AuditReport?
-        var conflicts: Set<RegisterKey> = []
+        var conflicts: [RegisterKey: NodeID] = [:]
         var checked: UInt64 = 0
         var differences = 0
         var repaired = 0
@@ -98,6 +98,7 @@ package final class RegisterAudit: ClusterAudit {
     /// Runs comparisons and file checks in the background indefinitely.
     package func runInBackground() async {
         async let _ = files.run()
+        async let _ = watchQuarantines()
         while !Task.isCancelled {
             try? await Task.sleep(for: Self.pause)
             let pass: Int? = state.withLock { state in
@@ -106,6 +107,21 @@ package final class RegisterAudit: ClusterAudit {
                 return state.pass
             }
             if let pass, !Task.isCancelled { await run(pass, isAsked: false) }
+        }
+    }
+
+    /// Compares everything as soon as a peer turns out to have lost data. It may have used a ballot twice, and only a
+    /// comparison finds that kind of fork.
+    private func watchQuarantines() async {
+        var known: Set<NodeID> = []
+        while (try? await Task.sleep(for: .milliseconds(200))) != nil {
+            let status = driver.status
+            let quarantined = status.memberPeers.filter(\.value.isQuarantined).keys
+            guard !known.isSuperset(of: quarantined), status.isQuorumReachable, report?.isRunning != true else {
+                continue
+            }
+            known.formUnion(quarantined)
+            start()
         }
     }
 
@@ -154,6 +170,11 @@ package final class RegisterAudit: ClusterAudit {
         }
         guard isPresent(pass) else { return }
         await mend(&report.findings)
+        let conflicts = report.findings.filter { $0.difference.kind == .conflict && !$0.isRepaired }
+        state.withLock { [peers] state in
+            state.conflicts = state.conflicts.filter { !peers.contains($0.value) }
+            for finding in conflicts { state.conflicts[finding.difference.key] = finding.peer }
+        }
         report.isRunning = false
         publish(report, pass, isAsked)
     }
@@ -192,45 +213,40 @@ package final class RegisterAudit: ClusterAudit {
 
     private func mend(_ findings: inout [AuditReport.Finding]) async {
         state.withLock { $0.differences += findings.count }
-        for finding in findings { note(finding) }
-        let keys = Set(findings.filter { $0.difference.kind == .conflict }.map(\.difference.key))
-        for index in findings.indices where !keys.contains(findings[index].difference.key) {
-            findings[index].isRepaired = await repair(findings[index])
+        for index in findings.indices {
+            let (finding, key) = (findings[index], findings[index].difference.key)
+            let metadata: Logger.Metadata = [
+                "register.key": "\(key)", "peer.id": "\(finding.peer)",
+                "difference": "\(finding.difference.kind.rawValue)",
+            ]
+            logger.warning("a record differs from a peer's copy: reading it from a majority", metadata: metadata)
+            findings[index].isRepaired = await repair(finding)
+            guard finding.difference.kind == .conflict, !findings[index].isRepaired else { continue }
+            logger.critical(
+                """
+                ALARM: a peer holds a different value under the same ballot, and it could not be listed as a fork. \
+                Compare the record's history on both nodes, replace the node that differs from the others, and report \
+                the problem.
+                """,
+                metadata: metadata
+            )
         }
         let repaired = findings.count(where: \.isRepaired)
         state.withLock { $0.repaired += repaired }
     }
 
-    private func note(_ finding: AuditReport.Finding) {
-        let metadata: Logger.Metadata = [
-            "register.key": "\(finding.difference.key)", "peer.id": "\(finding.peer)",
-            "difference": "\(finding.difference.kind.rawValue)",
-        ]
-        guard finding.difference.kind == .conflict else {
-            return logger.warning(
-                "a record differs from a peer's copy: reading it from a majority",
-                metadata: metadata
-            )
-        }
-        state.withLock { _ = $0.conflicts.insert(finding.difference.key) }
-        logger.critical(
-            """
-            ALARM: a peer holds a different value under the same ballot. Either a store is damaged or a safety rule \
-            was violated. Compare the record's history on both nodes, replace the node that differs from the others, \
-            and report the problem.
-            """,
-            metadata: metadata
-        )
-    }
-
     /// Reads from a majority, so that any node that is behind adopts the chosen value.
     private func repair(_ finding: AuditReport.Finding) async -> Bool {
         let key = finding.difference.key
+        // The read may be answered by two nodes that agree.
+        let rival = finding.difference.kind == .conflict ? finding.difference.there?.hash : nil
+        if rival != nil { driver.send(.fetch(key), to: finding.peer) }
         guard case .unchanged(let chosen?) = await driver.submitRead(key, timeout: .seconds(5)) else { return false }
         driver.learn(key, chosen)
         driver.send(.chosen(key, chosen.ballot), to: finding.peer)
-        for _ in 0..<20 {
+        for _ in 0..<(rival == nil ? 20 : 50) {
             try? await Task.sleep(for: .milliseconds(100))
+            if let rival, driver.local(RegisterKeys.key(displaced: rival, of: key)) != nil { return true }
             let before = key.predecessor
             let own = await driver.summaries(after: before, through: key, limit: .max)
             let found = await driver.differences(with: finding.peer, after: before, through: key, own)

@@ -69,7 +69,9 @@ extension ReplicaDriver {
 
     func answer(_ pull: SummaryPull, to node: NodeID) {
         // A backup goes at the pace of the fastest majority, so a slow node must drop some of its requests.
-        guard store.damage == nil, summaryAnswers.load(ordering: .relaxed) < Int(NodeID.largest) else { return }
+        guard store.damage == nil, summaryAnswers.load(ordering: .relaxed) < 2 * status.latest.members.count + 2 else {
+            return
+        }
         summaryAnswers.add(1, ordering: .relaxed)
         Task {
             defer { summaryAnswers.subtract(1, ordering: .relaxed) }

@@ -67,7 +67,10 @@ struct BackupPass {
             keys.formUnion(found.filter { $0.kind == .behindHere }.map(\.key))
         }
         guard answers.count >= needed else {
-            throw BackupError("too few nodes responded; try again when a majority is reachable")
+            throw BackupError(
+                "too few nodes responded. A node with a damaged store doesn't, so run e164 doctor, and try again when "
+                    + "a majority is reachable and intact"
+            )
         }
         return keys
     }

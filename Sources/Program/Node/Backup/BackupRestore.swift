@@ -1,6 +1,7 @@
 import Foundation
 import Numbering
 import Paxos
+import Registry
 import Replication
 import Storage
 import Wire
@@ -75,7 +76,9 @@ public enum BackupRestore {
             let created = try ClusterFiles.create(in: directory, plan) { store, identities, firstKey in
                 guard let first = identities.first else { return }
                 let others = identities.map(\.store).filter { $0 != store.identity.store }
-                let added = [firstKey] + identities.map(nodeRegister)
+                let restore = Timestamp(summary.head.began).map { Restore(cluster: first.clusterID, backupTime: $0) }
+                let own = identities.map(nodeRegister) + [restore?.register].compactMap(\.self)
+                let added = [firstKey] + own.map { (key: $0.key, version: firstVersion($0.content)) }
                 try fill(store, from: path, adding: added, proposer: first.node, others: others) {
                     progress("writing node \(store.identity.node.rawValue)", $0)
                 }
@@ -115,12 +118,15 @@ public enum BackupRestore {
     }
 
     /// Records that a node runs this program, so that the cluster can use every feature before the node has started.
-    private static func nodeRegister(_ identity: StoreIdentity) -> (RegisterKey, Version) {
+    private static func nodeRegister(_ identity: StoreIdentity) -> (key: RegisterKey, content: [UInt8]) {
         let program = NodeProgram(level: .current)
         let record = NodeRecord(node: identity.node.rawValue, store: identity.store.rawValue, program: program)
-        let content = RecordCodec.encode(record)
+        return (RegisterKeys.key(node: identity.node), RecordCodec.encode(record))
+    }
+
+    private static func firstVersion(_ content: [UInt8]) -> Version {
         let hash = VersionHash.hash(number: 1, base: .none, content: content)
-        return (RegisterKeys.key(node: identity.node), Version(number: 1, base: .none, content: content, hash: hash))
+        return Version(number: 1, base: .none, content: content, hash: hash)
     }
 
     private static func fill(

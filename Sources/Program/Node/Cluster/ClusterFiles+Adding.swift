@@ -49,10 +49,15 @@ extension ClusterFiles {
         return try sample(in: directory, preferring: predecessor).configuration.api.certificate == nil
     }
 
-    /// Refuses the directory of another cluster, such as the one from before a restore. `stores` are the members' store IDs.
-    package static func check(_ directory: String, matches stores: [Int: String]) throws {
+    /// Refuses the directory of another cluster, such as the one from before a restore.
+    ///
+    /// An earlier release reports no `cluster` ID, so the members' `stores` are compared too.
+    package static func check(_ directory: String, matches cluster: String?, stores: [Int: String]) throws {
+        let own = try ClusterCertificates(in: directory).authority().clusterID
         let members = try sample(in: directory).configuration.members
-        guard members.contains(where: { stores[$0.node] ?? $0.store != $0.store }) else { return }
+        guard cluster ?? own != own || members.contains(where: { stores[$0.node] ?? $0.store != $0.store }) else {
+            return
+        }
         throw ConfigurationError(
             "\(directory) belongs to another cluster. After a restore, use the directory that it created"
         )

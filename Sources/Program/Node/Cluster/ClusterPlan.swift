@@ -1,12 +1,13 @@
 import Numbering
 import Paxos
+import Replication
 import PeerTransport
 import Registry
 
 /// The nodes of a new cluster and their addresses.
 public struct ClusterPlan: Sendable {
     public struct Node: Sendable {
-        /// The node number, from 1 to 63.
+        /// The node number, from 1 to `NodeID.largest`.
         public var number: Int
         /// The DNS name or IP address at which peers and clients reach the node.
         public var host: String
@@ -76,9 +77,12 @@ public struct ClusterPlan: Sendable {
             throw ConfigurationError("the administrator's email address '\(administrator)' \(MailAddress.rule)")
         }
         guard !nodes.isEmpty else { throw ConfigurationError("a cluster needs at least one node") }
+        guard nodes.count <= Membership.memberLimit else {
+            throw ConfigurationError("a cluster has at most \(Membership.memberLimit) nodes")
+        }
         for node in nodes {
             guard NodeID(checking: UInt64(clamping: node.number)) != nil else {
-                throw ConfigurationError("a node's number must be from 1 to 63, not \(node.number)")
+                throw ConfigurationError("a node's number must be from 1 to \(NodeID.largest), not \(node.number)")
             }
             for port in [node.peerPort, node.apiPort] where !(1...65535).contains(port) {
                 throw ConfigurationError("\(port) is not a TCP port")

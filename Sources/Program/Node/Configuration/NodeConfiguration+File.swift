@@ -54,7 +54,9 @@ extension NodeConfiguration {
         _ = try clusterPolicy()
         for member in members {
             guard NodeID(checking: UInt64(clamping: member.node)) != nil else {
-                throw ConfigurationError("a member's node number must be from 1 to 63, not \(member.node)")
+                throw ConfigurationError(
+                    "a member's node number must be from 1 to \(NodeID.largest), not \(member.node)"
+                )
             }
             guard UInt64(member.store, radix: 16) != nil else {
                 throw ConfigurationError(
@@ -82,7 +84,7 @@ extension NodeConfiguration {
             }
         }
         guard moves.count == moved?.count ?? 0 else {
-            throw ConfigurationError("each entry of 'moved' needs a unique node number from 1 to 63")
+            throw ConfigurationError("each entry of 'moved' needs a unique node number from 1 to \(NodeID.largest)")
         }
         guard members.contains(where: { $0.node == node }) else {
             throw ConfigurationError("node \(node) is not listed in 'members'")

@@ -54,11 +54,33 @@ extension ReplicaDriver {
     ) async -> [Version] {
         let own = await ownHistory(key, numbers)
         guard own.count < numbers.count else { return own }
+        let chain = await chain(of: key, numbers, before: next, trusting: own)
+        let known = Set(own.map(\.number))
+        let missed = chain.filter { !known.contains($0.number) }
+        guard !missed.isEmpty else { return chain }
+        // Before the gap is filled, because nothing looks at a history without one again.
+        for version in missed where version.number > 1 && !missed.contains(where: version.follows) {
+            let before = await ownHistory(key, version.number - 1...version.number - 1).first
+            if let before, !version.follows(before) { displace(before, of: key) }
+        }
+        keep(missed, of: key)
+        return chain
+    }
+
+    /// Returns the versions in a range that this node and its peers have. Those of peers, and `doubted` ones, are used
+    /// only if the hash chain links them to `next` or to a trusted version.
+    func chain(
+        of key: RegisterKey,
+        _ numbers: ClosedRange<UInt64>,
+        before next: Version?,
+        trusting own: [Version] = [],
+        doubting doubted: [Version] = []
+    ) async -> [Version] {
         let peers = status.reachablePeers
         let completed: @Sendable ([Version]) -> [Version] = { others in
             let erased = self.redaction(of: key).through
             let sound = others.filter { numbers.contains($0.number) && $0.matchesHash(erasedThrough: erased) }
-            return HistoryChain.complete(own, numbers, before: next, with: sound)
+            return HistoryChain.complete(own, numbers, before: next, with: sound + doubted)
         }
         let others = await historyExchange.collect(key, numbers, from: peers, timeout: Self.historyTimeout) {
             $0.count + own.count >= numbers.count && completed($0).count == numbers.count
@@ -66,11 +88,7 @@ extension ReplicaDriver {
             let pull = PeerMessage.historyPull(key, from: numbers.lowerBound, through: numbers.upperBound)
             for node in peers { self.send(pull, to: node) }
         }
-        let chain = completed(others)
-        let known = Set(own.map(\.number))
-        let missed = chain.filter { !known.contains($0.number) }
-        if !missed.isEmpty { keep(missed, of: key) }
-        return chain
+        return completed(others)
     }
 
     /// Fills a gap in a register's history by fetching the missing versions from peers and storing them.

@@ -24,6 +24,7 @@ package final class ReplicaDriver: Sendable {
         case fence(through: UInt64, Waiter, deadline: Moment)
         /// Versions that this node had missed, verified against the hash chain.
         case historyFound(RegisterKey, [Version])
+        case branchLeft(RegisterKey, displaced: Version, history: [Version])
         case drainStopped(CheckedContinuation<Void, Never>)
     }
 
@@ -182,6 +183,14 @@ package final class ReplicaDriver: Sendable {
     /// Puts versions that this node had missed into its history.
     func keep(_ versions: [Version], of key: RegisterKey) { inbox.append(.historyFound(key, versions)) }
 
+    /// Keeps a version in this node's history as displaced, because it belongs to another branch.
+    func displace(_ version: Version, of key: RegisterKey) { inbox.append(.input(.strayed(key, version))) }
+
+    /// Deletes a displaced version, and replaces the register's history.
+    func leaveBranch(of key: RegisterKey, displaced: Version, history: [Version]) {
+        inbox.append(.branchLeft(key, displaced: displaced, history: history))
+    }
+
     /// Adopts a version that a majority read proved to be chosen, if this node's store lacks it.
     func learn(_ key: RegisterKey, _ chosen: Accepted) { inbox.append(.input(.learned(key, chosen))) }
 
@@ -227,6 +236,10 @@ package final class ReplicaDriver: Sendable {
             // These history writes are queued with the replica's own writes, and are reported as durable together with
             // the writes before them.
             store.enqueue(versions.map { .history(key, $0) }, through: enqueuedThrough)
+        case .branchLeft(let key, let displaced, let found):
+            guard !isStopping, !isFull else { return }
+            let history = redaction(of: key).applied(to: found)
+            store.enqueue([.leaveBranch(key, displaced: displaced, history: history)], through: enqueuedThrough)
         case .drainStopped(let continuation):
             isStopping = true
             stopped = continuation

@@ -33,14 +33,18 @@ extension ReplicaEvent {
                     "round.bound": "\(has.roundBound)", "round.seen": "\(had.roundBound)",
                 ]
             )
-        case .runsTwice(let peer, let store):
+        case .peerQuarantined(let peer):
+            logger.error(
+                "another node has lost data and is in quarantine: replace it with `e164 cluster replace`",
+                metadata: ["peer.id": "\(peer)"]
+            )
+        case .forked(let key, let version):
             logger.critical(
                 """
-                two processes are running as the same node: its data directory was copied to another machine and \
-                started there. Stop and delete the copy immediately. If both processes vote, a number can be assigned \
-                twice.
+                a record has forked, because a node voted after it had lost data. This node keeps the value that was \
+                displaced: see `e164 cluster fork list`
                 """,
-                metadata: ["peer.id": "\(peer)", "peer.store": "\(store)"]
+                metadata: ["register.key": "\(key)", "version.displaced": "\(version)"]
             )
         case .membershipChosen(let membership):
             let voters = membership.quorum.voters.map(\.description).joined(separator: " ")

@@ -38,7 +38,9 @@ struct StoreView: LocalView {
 
 extension ReplicaDriver {
     /// The features that the store's records use. Blocks on a few reads, and on one for each API key.
-    package var featuresInUse: FeaturesInUse { FeaturesInUse(StoreView(store: store)) }
+    package var featuresInUse: FeaturesInUse {
+        FeaturesInUse(StoreView(store: store), largestNode: status.latest.largestNode)
+    }
 
     package var indexBacklog: Int { store.indexBacklog }
 }

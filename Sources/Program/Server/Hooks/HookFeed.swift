@@ -16,6 +16,7 @@ package actor HookFeed {
     }
 
     private let registry: Registry
+    private let cluster: String?
     private let sender: MessageSender
     private var positions: [Reader: UInt64] = [:]
     private var round = 0
@@ -35,7 +36,8 @@ package actor HookFeed {
     private static let wholeRoom = 50_000
     private static let pageSize = 64
 
-    init(registry: Registry, sender: MessageSender, room: Int) {
+    init(registry: Registry, cluster: String?, sender: MessageSender, room: Int) {
+        self.cluster = cluster
         self.registry = registry
         self.sender = sender
         self.room = room
@@ -102,13 +104,14 @@ package actor HookFeed {
             for hook in hooks where hook.hears(event, at: provenance.time) {
                 guard readers.contains(Reader(hook: hook.id, priority: priority)) else { continue }
                 let recipient = Recipient.webhook(hook.id)
-                let cause = "\(version.record.number) \(version.version) \(event.kind.rawValue)"
+                let change = "\(version.record.number) \(version.version) \(event.kind.rawValue)"
+                let cause = registry.records.restores.distinguishing(change, at: provenance.time)
                 let id = MessageID(cause: cause, recipient: recipient)
                 let message = Message(
                     id: id,
                     recipient: recipient,
                     event: HookEventBody.type(of: event),
-                    content: .event(id: id.description, body: HookEventBody.text(event, version)),
+                    content: .event(id: id.description, body: HookEventBody.text(event, version, cluster: cluster)),
                     isSecret: false,
                     priority: priority
                 )

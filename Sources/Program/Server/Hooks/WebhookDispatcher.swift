@@ -26,6 +26,7 @@ package struct WebhookDispatcher: Service, HookDeliveries {
     /// progress across all webhooks.
     package init(
         registry: Registry,
+        cluster: String? = nil,
         members: [UInt16],
         networks: AddressNetworks,
         proxy: ForwardProxy? = nil,
@@ -58,7 +59,7 @@ package struct WebhookDispatcher: Service, HookDeliveries {
             store: store,
             clock: clock
         )
-        feed = HookFeed(registry: registry, sender: sender, room: room)
+        feed = HookFeed(registry: registry, cluster: cluster, sender: sender, room: room)
         registry.hooks.show(self)
     }
 

@@ -7,7 +7,7 @@ struct ClusterCommand: AsyncParsableCommand {
         abstract: "Create and manage a cluster.",
         subcommands: [
             ClusterCreate.self, ClusterStatus.self, ClusterAdd.self, ClusterReplace.self, ClusterPromote.self,
-            ClusterRemove.self, ClusterVerify.self, ClusterBackup.self, ClusterRestore.self,
+            ClusterRemove.self, ClusterVerify.self, ClusterFork.self, ClusterBackup.self, ClusterRestore.self,
             ClusterCertificateCommand.self, ClusterRecoverAccess.self,
         ]
     )

@@ -125,6 +125,12 @@ struct ClusterRestore: ParsableCommand {
                 with `e164 key list` and `e164 account list`, and revoke them again.
                 """
             )
+            Terminal.say(
+                """
+                Tell the carriers that later changes are lost, and that version numbers will be used again. The change \
+                feed says "restored" to their mirrors, which must then start over.
+                """
+            )
             Terminal.say("New system administrator API key, shown only once:")
             print(created.firstKey)
         } catch {

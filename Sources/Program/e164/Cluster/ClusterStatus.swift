@@ -65,6 +65,11 @@ struct ClusterStatus: AsyncParsableCommand {
                     Terminal.say(line)
                 }
             }
+            var warned: Set<String> = []
+            for (text, advice) in views.compactMap(\.status).flatMap(\.forkWarnings) where warned.insert(text).inserted
+            {
+                Terminal.say("Warning: \(text). \(advice)")
+            }
             let backups = views.filter { !$0.isFormer }.compactMap { $0.status.flatMap(BackupExamination.finding) }
             if let lost = backups.first(where: { $0.verdict == .wrong }) {
                 Terminal.say("Warning: \(lost.text). \(lost.advice ?? "")")

@@ -16,11 +16,11 @@ struct ClusterVerify: AsyncParsableCommand {
 
             Then one node compares digests of its records with those of every other node. If a record still differs after \
             several seconds, the node reports the difference and repairs it by reading the record from a majority of \
-            the nodes. Two nodes should never hold different values for the same write, so such a conflict raises an \
-            alarm and is not repaired. Nodes also compare their records continuously in the background, at a slower \
+            the nodes. If two values were both chosen, the record has forked, and `e164 cluster fork list` shows it. \
+            Nodes also compare their records continuously in the background, at a slower \
             pace (anti-entropy).
 
-            The exit status is 0 if all nodes were compared and no damage or differences remain, and 1 otherwise.
+            The exit status is 0 if all nodes were compared and no damage, differences or forks remain, and 1 otherwise.
 
             Examples:
               e164 cluster verify
@@ -39,6 +39,9 @@ struct ClusterVerify: AsyncParsableCommand {
                 ($0.job, $0.checked)
             }
             try show(report)
+            let warnings = try await api.status().forkWarnings
+            for (text, advice) in warnings { Terminal.complain("\(text). \(advice)") }
+            guard warnings.isEmpty else { throw ExitStatus.refused.code }
         }
     }
 

@@ -31,9 +31,15 @@ extension RegistryClient {
         var bar = ProgressBar(noun: "files")
         defer { bar.end() }
         var reports = await v1.cluster.startFileCheck.answers().compactMap { try? $0.answer.get() }
-        while reports.contains(where: { $0.state == .running }), (try? await Task.sleep(for: .milliseconds(100))) != nil
+        var heard = reports.map { _ in ContinuousClock.now }
+        // A lost poll must neither end the wait nor forget damage that the node has reported.
+        while zip(reports, heard).contains(where: { $0.state == .running && $1.duration(to: .now) < .seconds(15) }),
+            (try? await Task.sleep(for: .milliseconds(100))) != nil
         {
-            reports = await v1.cluster.fileCheck.answers().compactMap { try? $0.answer.get() }
+            for case (_, .success(let report)) in await v1.cluster.fileCheck.answers() {
+                guard let place = reports.firstIndex(where: { $0.node == report.node }) else { continue }
+                (reports[place], heard[place]) = (report, .now)
+            }
             let (checked, files) = (reports.reduce(0) { $0 + $1.checked }, reports.reduce(0) { $0 + $1.files })
             bar.show(count: checked, countHere: checked, fraction: Double(checked) / Double(max(1, files)))
         }

@@ -61,7 +61,7 @@ struct NodeArrival {
             usesPlainHTTP: try ClusterFiles.usesPlainHTTP(in: options.directory, replacing: replaced)
         )
         let stores = status.members.reduce(into: [status.node: status.store]) { $0[$1.id] = $1.store ?? $0[$1.id] }
-        try ClusterFiles.check(options.directory, matches: stores)
+        try ClusterFiles.check(options.directory, matches: status.cluster, stores: stores)
         var change = Model<API.MembershipChange>(.add, node: node.number)
         change[text: \.store] = addition.store
         change.peer = addition.peer

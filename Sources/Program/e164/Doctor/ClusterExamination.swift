@@ -7,8 +7,10 @@ import Server
 
 /// Checks node health using public metrics and, with an API key, the cluster status.
 enum ClusterExamination {
+    private typealias Sign = (metric: String, isWrong: @Sendable (Double) -> Bool, text: String, advice: String)
+
     /// Metrics that indicate a problem, with a description and advice for each.
-    private static let signs: [(metric: String, isWrong: @Sendable (Double) -> Bool, text: String, advice: String)] = [
+    private static let signs: [Sign] = [
         (
             "e164_replica_quorum_reachable", { $0 == 0 }, "can't reach a majority of the nodes",
             "Check the network between the nodes, and any nodes that don't respond. "
@@ -27,13 +29,19 @@ enum ClusterExamination {
             "Replace the node while the others are intact: e164 cluster replace"
         ),
         (
-            "e164_audit_conflicts", { $0 > 0 }, "found records with two conflicting values, which should be impossible",
+            "e164_audit_conflicts", { $0 > 0 }, "found records whose values differ from a peer's and can't be repaired",
             "Run e164 cluster verify to list the conflicting records. Don't modify any node's store."
         ),
         (
             "e164_messages_failed", { $0 > 0 }, "failed to deliver messages in the last few days",
             "See the node's log for the reason."
         ),
+    ]
+
+    /// With an API key, the cluster's status tells more about these.
+    private static let signsWithoutKey: [Sign] = [
+        ("e164_forked_records", { $0 > 0 }, "has forked records", "Pick the values to keep: e164 cluster fork list"),
+        ("e164_cloned_peers", { $0 > 0 }, "has a peer that runs twice", "See the node's log for the clone's address."),
     ]
 
     static func findings(_ client: RegistryClient) async -> [Finding] {
@@ -43,7 +51,8 @@ enum ClusterExamination {
         for (index, address) in client.configuration.nodes.enumerated() {
             switch await client.metrics(of: index) {
             case .success(let metrics):
-                findings += judged(metrics, address) + WorkExamination.findings(metrics, address)
+                let signs = signs + (client.configuration.apiKey == nil ? signsWithoutKey : [])
+                findings += judged(metrics, by: signs, address) + WorkExamination.findings(metrics, address)
                 if client.configuration.apiKey == nil { note(PolicyExamination.findings(metrics)) }
             case .failure(let error):
                 findings.append(
@@ -67,14 +76,16 @@ enum ClusterExamination {
                 continue
             }
             findings += judged(status, address, asked: began)
-            note(PolicyExamination.findings(status))
+            note(PolicyExamination.findings(status) + status.forkWarnings.map { .wrong("cluster", $0.text, $0.advice) })
             if let backups = BackupExamination.finding(status) { note([backups]) }
         }
         return findings
     }
 
-    private static func judged(_ metrics: [String: Double], _ address: String) -> [Finding] {
-        let wrong = signs.filter { sign in metrics[sign.metric].map(sign.isWrong) ?? false }
+    private static func judged(_ metrics: [String: Double], by signs: [Sign], _ address: String) -> [Finding] {
+        var wrong = signs.filter { sign in metrics[sign.metric].map(sign.isWrong) ?? false }
+        // A quarantined node is part of no majority, whatever the network does.
+        if metrics["e164_replica_quarantined"] == 1 { wrong.removeAll { $0.metric == "e164_replica_quorum_reachable" } }
         guard wrong.isEmpty else { return wrong.map { .wrong("node", "\(address) \($0.text)", $0.advice) } }
         // Version 0.1.0 nodes don't report this metric.
         let isReady = metrics["e164_ready"] ?? 1

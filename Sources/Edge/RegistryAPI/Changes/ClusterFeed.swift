@@ -4,13 +4,30 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
-/// Writes change feed entries with their records, limited to the fields that the caller may see.
+/// Reads this cluster's change feed, and writes its entries with their records, limited to the fields that the caller may see.
 ///
 /// This writes `API.Change` and `API.ChangePage` by hand, because a snapshot has millions of number records.
-struct ChangeWriter: Sendable {
-    let records: Records
-    let orderBook: OrderBook
-    let numbers: Numbers
+struct ClusterFeed: Sendable {
+    let cluster: String?
+    private let changes: Changes
+    private let records: Records
+    private let orderBook: OrderBook
+    private let numbers: Numbers
+
+    init(_ registry: Registry, _ configuration: APIConfiguration) {
+        cluster = configuration.clusterID
+        (changes, records) = (registry.changes, registry.records)
+        (orderBook, numbers) = (registry.orderBook, registry.numbers)
+    }
+
+    func list(
+        from start: Changes.Start,
+        kinds: Set<RegistryChange.Kind> = Set(RegistryChange.Kind.allCases),
+        limit: Int,
+        caller: Caller
+    ) async -> Answer<ChangePage> {
+        await changes.list(from: start, kinds: kinds, limit: limit, cluster: cluster, caller: caller)
+    }
 
     /// Writes a page of changes. `next` is never null, because the feed can always be resumed.
     func write(_ page: ChangePage, to writer: inout JSONWriter, caller: Caller) {
@@ -22,6 +39,8 @@ struct ChangeWriter: Sendable {
         writer.member("next", page.next.description)
         writer.member("hasMore", page.hasMore)
         writer.member("restarted", page.isRestarted)
+        writer.member("restored", page.isRestored)
+        if let cluster { writer.member("cluster", cluster) }
         writer.member("isCurrent", page.isCurrent)
         writer.member("asOf", page.asOf)
         writer.endObject()

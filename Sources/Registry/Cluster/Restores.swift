@@ -1,0 +1,49 @@
+import Numbering
+import Paxos
+import Replication
+import Synchronization
+import Wire
+
+/// The restore that created a cluster, or an earlier one that its data went through.
+package struct Restore: Hashable, Sendable {
+    /// The ID of the cluster that the restore created.
+    package let cluster: String
+    /// When the backup was begun. What happened later is lost, and its version numbers are used again.
+    package let backupTime: Timestamp
+
+    package init(cluster: String, backupTime: Timestamp) {
+        self.cluster = cluster
+        self.backupTime = backupTime
+    }
+
+    fileprivate init?(_ register: ScannedRegister) {
+        guard let time = UInt64(String(decoding: register.accepted.version.content, as: UTF8.self)) else { return nil }
+        cluster = String(register.key.text.dropFirst(RegisterKeys.restorePrefix.count))
+        backupTime = Timestamp(millisecondsSinceEpoch: time)
+    }
+
+    /// The register that a restore adds to the new stores. Its content is the time in milliseconds since 1970.
+    package var register: (key: RegisterKey, content: [UInt8])? {
+        RegisterKeys.key(restoreOf: cluster).map { ($0, Array("\(backupTime.millisecondsSinceEpoch)".utf8)) }
+    }
+}
+
+/// The restores that this cluster's data went through. They don't change while the cluster exists.
+package final class Restores: Sendable {
+    private let all = Mutex<[Restore]>([])
+
+    func load(from registers: any Registers) async {
+        var found: [Restore] = []
+        for await page in registers.pages(prefix: RegisterKeys.restorePrefix) { found += page.compactMap(Restore.init) }
+        all.withLock { [found] in $0 = found }
+    }
+
+    /// Returns the restore that created a cluster, if one did.
+    package func creating(_ cluster: String) -> Restore? { all.withLock { $0.first { $0.cluster == cluster } } }
+
+    /// Returns a message's cause in a form that differs from every cause that a restore has lost. Receivers drop a
+    /// message whose ID they have seen. A change from before the backup keeps its IDs, so that it isn't sent again.
+    package func distinguishing(_ cause: String, at time: Timestamp) -> String {
+        all.withLock { $0.filter { $0.backupTime < time } }.reduce(cause) { "\($0) \($1.cluster)" }
+    }
+}

@@ -1,0 +1,168 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Lists forked records, and lets an administrator pick their values. See `docs/internals/PROTOCOL.md`, "Forks".
+///
+/// Each displaced value gets a register, so that it outlives the node that kept it. Resolving the fork erases that
+/// register, whose key then keeps a node that was offline from reporting the same value again.
+package final class Forks: Sendable {
+    private let records: Records
+
+    init(records: Records) {
+        self.records = records
+    }
+
+    /// The number of records that wait for an administrator.
+    package var count: Int { records.forks.count }
+
+    /// Loads the forks, and keeps them current.
+    func start() async {
+        let table = records.forks
+        records.registers.observe(kinds: Set(RegisterKeys.displacedPrefix)) { table.note($0, $1.version) }
+        for await page in records.registers.pages(prefix: RegisterKeys.displacedPrefix) {
+            for entry in page { table.note(entry.key, entry.accepted.version) }
+        }
+    }
+
+    // MARK: - Reporting
+
+    /// Replicates the versions that this node's store has kept.
+    var reports: BackgroundTask {
+        BackgroundTask(
+            "forks",
+            on: records,
+            .init(every: .seconds(1), batchSize: WorkList.pageSize, needsClock: false),
+            list: .keys { [self] in Set(await kept().map(\.key)).sorted() },
+            due: { [records] _ in Due(since: records.now, by: .everyNode) },
+            batch: { [self] items in
+                let keys = Set(items.map(\.key))
+                return await withTaskGroup(of: (RegisterKey, Setback?).self) { group in
+                    for value in await kept() where keys.contains(value.key) {
+                        group.addTask { (value.key, await Setback.of { try await self.report(value) }) }
+                    }
+                    var setbacks: [RegisterKey: Setback] = [:]
+                    for await case (let key, let setback?) in group { setbacks[key] = setback }
+                    return setbacks
+                }
+            }
+        )
+    }
+
+    private func kept() async -> [DisplacedValue] { await records.registers.displaced(limit: WorkList.pageSize) }
+
+    private func report(_ value: DisplacedValue) async throws {
+        // Nobody could choose between two values of a job or of the nodes' own bookkeeping, or would for a session.
+        if Redaction.recordType(of: value.key) != nil {
+            if RegisterKeys.kind(of: value.key) != .session {
+                let content = value.content
+                guard content.count <= RecordCodec.byteLimit else {
+                    throw Setback.permanent("the displaced value is too large to replicate")
+                }
+                try await change(value.entry) { $0 == nil ? content : nil }
+            }
+            // Mirrors, route servers and the nodes' own tables keep the highest version, which must be the current one.
+            let lost = value.version.number
+            var number: UInt64 = 0
+            while number <= lost {
+                let repeated = try await change(value.key) { $0.flatMap { $0.number <= lost ? $0.content : nil } }
+                number = repeated?.number ?? .max
+            }
+        }
+        await records.registers.forget(value)
+    }
+
+    /// Makes a change that is safe to repeat, and returns the register's version afterward.
+    @discardableResult
+    private func change(
+        _ key: RegisterKey,
+        _ next: @escaping @Sendable (Version?) -> [UInt8]?
+    ) async throws(RequestFailure) -> Version? {
+        let change = Change(remembered: nil, next: next)
+        let version = try await records.registers.propose(key, change, timeout: records.limits.commandTimeout).version()
+        if let version, key.text.hasPrefix(RegisterKeys.displacedPrefix) { records.forks.note(key, version) }
+        return version
+    }
+
+    // MARK: - Listing
+
+    /// Returns the keys of the forked records in ascending order.
+    package func keys(caller: Caller) -> Answer<[RegisterKey]> {
+        denial(to: caller).map { .rejected($0) } ?? .done(records.forks.records.sorted(), isReplay: false)
+    }
+
+    /// Describes one of the records that `keys` returned, from the local replica.
+    package func fork(_ key: RegisterKey, caller: Caller) -> Fork {
+        let displaced = records.forks.entries(of: key).compactMap { records.registers.local($0) }
+            .compactMap { DisplacedValue(content: $0.version.content)?.version }
+        return Fork(key, current: records.registers.local(key)?.version, displaced: displaced, for: caller, in: records)
+    }
+
+    private func denial(to caller: Caller) -> Refusal? {
+        records.denial(of: .changeMembership, caller: caller, resource: .common)
+    }
+
+    // MARK: - Resolving
+
+    /// Makes the value with this ID its record's next version, and discards the other values. Returns that version.
+    package func resolve(keeping id: String, _ request: RegistryRequest) async -> Answer<UInt64> {
+        if let refusal = denial(to: request.caller) ?? records.upgradeNeeded(for: .fifth) { return .rejected(refusal) }
+        return await .of {
+            for key in records.forks.records where id.hasPrefix(Fork.id(of: key)) {
+                guard let type = Redaction.recordType(of: key),
+                    let version = try await resolve(key, as: type, keeping: id, request)
+                else { continue }
+                return .done(version, isReplay: false)
+            }
+            return .rejected(.notFound)
+        }
+    }
+
+    /// Returns `nil` if the record has no value with this ID.
+    private func resolve<Record: StoredRecord>(
+        _ key: RegisterKey,
+        as type: Record.Type,
+        keeping id: String,
+        _ request: RegistryRequest
+    ) async throws(RequestFailure) -> UInt64? {
+        guard var current = try await change(key, { _ in nil }) else { return nil }
+        // From a quorum, and after the record, or a lagging node could resolve the fork again over a later change.
+        var displaced: [DisplacedValue] = []
+        for entry in records.forks.entries(of: key) {
+            let version = try await change(entry) { _ in nil }
+            if let value = version.flatMap({ DisplacedValue(content: $0.content) }) { displaced.append(value) }
+        }
+        func isOwn(_ version: Version) -> Bool {
+            let provenance = Record(content: version.content)?.provenance
+            return provenance?.operation == .resolveFork && provenance?.requestID == request.id
+        }
+        if !isOwn(current) {
+            let other = displaced.map(\.version).first { Fork.id(of: $0, in: key) == id }
+            guard !displaced.isEmpty, let kept = id == Fork.currentID(in: key) ? current : other else { return nil }
+            guard let picked = Record(content: kept.content) else { throw .unreadable }
+            let context = records.context(request)
+            let command = Command<Record>(key: key) { [expected = current.number] former, version in
+                guard let former, version == expected else { return .refuse(.versionMismatch(current: version)) }
+                return .write(picked.picked(after: former, context))
+            }
+            let written = try await change(key, command.change(hasOlderMembers: false).next)
+            guard let written, isOwn(written) else { throw .rejected(.versionMismatch(current: written?.number ?? 0)) }
+            current = written
+        }
+        for value in displaced { try await change(value.entry) { $0?.number == 1 ? Redaction.erasedContent : nil } }
+        return current.number
+    }
+}
+
+extension Outcome {
+    /// The version that the register has after the request.
+    fileprivate func version() throws(RequestFailure) -> Version? {
+        switch self {
+        case .chosen(let accepted): accepted.version
+        case .unchanged(let accepted): accepted?.version
+        case .refused(let reason): throw .unavailable(reason)
+        case .unknown: throw .unknown
+        }
+    }
+}

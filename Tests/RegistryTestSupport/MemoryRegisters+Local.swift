@@ -1,0 +1,49 @@
+import Paxos
+import Registry
+import Replication
+
+/// Searches of what one node knows.
+extension MemoryRegisters {
+    public func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
+        localStore.index.rows(prefix: prefix, after: after, limit: limit)
+    }
+
+    public func searchIndex(
+        prefix: [UInt8],
+        after: [UInt8]?,
+        limit: Int,
+        containing text: [UInt8]
+    ) async -> IndexPage {
+        let rows = await scanIndex(prefix: prefix, after: after, limit: limit)
+        let found = rows.filter { String(decoding: $0, as: UTF8.self).contains(String(decoding: text, as: UTF8.self)) }
+        return IndexPage(rows: found, examined: rows.count, last: rows.count == limit ? rows.last : nil)
+    }
+
+    public func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result {
+        search(MemoryView(node: self))
+    }
+
+    func lastRows(ofIndex: Bool, prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
+        let rows = (ofIndex ? localStore.index : localStore.keys).rows(prefix: prefix, from: prefix)
+        return rows.prefix { $0.lexicographicallyPrecedes(end) }.suffix(limit).reversed()
+    }
+
+    var hasErasures: Bool {
+        localStore.registers.contains { key, versions in
+            versions.last.flatMap { RegistryIndex.erasureRow(of: key, $0) } != nil
+        }
+    }
+
+    func index(prefix: [UInt8], from first: [UInt8]) -> MemoryRows {
+        MemoryRows(localStore.index.rows(prefix: prefix, from: first))
+    }
+
+    public func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
+        (localStore.registers[key] ?? []).filter { numbers.contains($0.number) }
+    }
+
+    public func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]
+    {
+        localStore.registers.filter { $0.value.contains { $0.content.withUnsafeBytes(isWanted) } }.keys.sorted()
+    }
+}
