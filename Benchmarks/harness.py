@@ -188,6 +188,8 @@ def wrk_threads(connections: int) -> int:
 
 
 def wrk(script, url, connections, seconds, *arguments):
+    # Otherwise the kernel writes back what a build or an installation left in memory, and the nodes' syncs wait for that.
+    os.sync()
     command = ["wrk", f"-t{wrk_threads(connections)}", f"-c{connections}", f"-d{seconds}s", "--latency", "--timeout", "10s", "-s",
                str(LUA / script), url, "--", *map(str, arguments)]
     output = subprocess.run(command, capture_output=True, text=True, timeout=seconds + 60, env=LUA_ENVIRONMENT)
