@@ -13,7 +13,7 @@ import Testing
     @Test(
         "Anything other than the exact format is not an identity",
         arguments: [
-            "", "e164://", "e164://a/node/0", "e164://a/node/64", "e164://a/node/01", "e164://a/node/+1",
+            "", "e164://", "e164://a/node/0", "e164://a/node/65535", "e164://a/node/01", "e164://a/node/+1",
             "e164://a/node/1/", "e164://a/node/1?x", "E164://a/node/1", "e164:/a/node/1", "e164://a/nodes/1",
             "e164:///node/1", "e164://a b/node/1", "e164://é/node/1", "https://a/node/1", "e164://a/node/ 1",
             "e164://\(String(repeating: "a", count: 65))/node/1",

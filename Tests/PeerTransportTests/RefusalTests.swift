@@ -40,7 +40,7 @@ struct RefusalTests {
             Case(change: ["e164-cluster": "other-cluster"], status: 403, code: "wrong-cluster"),
             Case(change: ["e164-node": "3"], status: 403, code: "wrong-certificate"),
             Case(change: ["e164-node": "1"], status: 403, code: "wrong-certificate"),
-            Case(change: ["e164-node": "64"], status: 400, code: "malformed-hello"),
+            Case(change: ["e164-node": "65535"], status: 400, code: "malformed-hello"),
             Case(change: ["e164-to": "3"], status: 421, code: "wrong-addressee"),
             Case(change: ["e164-store": "not a store"], status: 400, code: "malformed-hello"),
             Case(change: ["e164-protocol": "2"], status: 400, code: "wrong-protocol"),

@@ -109,7 +109,7 @@ struct OpeningTests {
             "", "hello", "e164.space store\n", "e164.space store\nformat x\n", "e164.space store\nformat 1\n",
             "e164.space store\nformat 1\ncluster a b\nnode 2\nstore 1\n",
             "e164.space store\nformat 1\ncluster a\nnode 0\nstore 1\n",
-            "e164.space store\nformat 1\ncluster a\nnode 64\nstore 1\n",
+            "e164.space store\nformat 1\ncluster a\nnode 65535\nstore 1\n",
             "e164.space store\nformat 1\ncluster a\nnode 2\nstore xyz\n",
             "e164.space store\nformat 1\ncluster a\nnode 2\nstore 1\nmore\n",
         ]
