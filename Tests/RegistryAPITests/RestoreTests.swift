@@ -23,7 +23,7 @@ struct RestoreTests {
 
     /// Another node with the same records.
     private func node(of cluster: String) async -> APIFixture {
-        let registry = await api.core.peer(NodeID(2)).registry
+        let registry = await api.core.peer(NodeID(cluster == "old" ? 2 : 3)).registry
         return APIFixture(api.core, registry: registry, streams: StreamSettings(), cluster: cluster)
     }
 
