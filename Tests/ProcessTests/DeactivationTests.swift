@@ -114,8 +114,22 @@ struct DeactivationTests {
         }
     }
 
-    /// Which of the numbers the OCN has, by quorum reads.
+    /// Which of the numbers the OCN has. Several readers share them, because the clients keep adding numbers meanwhile.
     private static func held(_ numbers: [String], at cluster: TestCluster) async throws -> Set<String> {
+        let readers = 12
+        return try await withThrowingTaskGroup(of: Set<String>.self) { group in
+            for first in 0..<readers {
+                let share = stride(from: first, to: numbers.count, by: readers).map { numbers[$0] }
+                group.addTask { try await assigned(among: share, at: cluster) }
+            }
+            var held: Set<String> = []
+            for try await found in group { held.formUnion(found) }
+            return held
+        }
+    }
+
+    /// Reads each number from a quorum.
+    private static func assigned(among numbers: [String], at cluster: TestCluster) async throws -> Set<String> {
         var held: Set<String> = []
         var node = 0
         for number in numbers {
