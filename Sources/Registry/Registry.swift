@@ -187,7 +187,7 @@ public final class Registry: Sendable {
         hooks = Hooks(records: records, orderBook: orderBook)
         cluster = Cluster(records: records, audit: audit, backup: backup)
         nodes = Nodes(records: records, scheduler: scheduler)
-        forks = Forks(records: records)
+        forks = Forks(records: records, logger: scheduler.logger)
         policies = Policies(records: records)
     }
 

@@ -72,6 +72,9 @@ struct ForkTests {
         try #require(ids.count == 2 && rows.count { $0.contains("ocn: 777B") } == 2, "\(rows)")
         let (status, text) = try await cluster.run(["cluster", "fork", "keep"] + ids, at: [4])
         #expect(status == 0, "\(text)")
+        let discarded = text.split(whereSeparator: \.isNewline).filter { $0.contains("ocn: ") }
+        #expect(discarded.map { $0.contains("key:") && $0.contains("ocn: 777B") } == [true, true], "\(text)")
+        #expect(cluster.log(4).contains("discarded a value of a forked record"))
         try await cluster.start([2])
         for line in [100, 101] {
             #expect(try await cluster.call(.GET, 2, Self.path(line)).json["ocn"] == "9104")
@@ -104,9 +107,12 @@ struct ForkTests {
         }
         try await cluster.waitUntilCaughtUp([1, 2, 3])
         for line in 100..<124 { try await allocate(line, to: "9104", at: 3, cluster) }
-        #expect(try await cluster.run(["doctor"], at: [1]).text.contains("a clone of node 3 is running at \(address)"))
+        #expect(try await cluster.run(["doctor"], at: [1]).text.contains("a clone of node 3 has run at \(address)"))
         #expect(try await cluster.call(.GET, 2, "/metrics").body.contains("e164_cloned_peers 1\n"))
         #expect(cluster.log(4).contains("The sender is a clone"))
+        #expect(try await cluster.call(.GET, 3, "/metrics").body.contains("e164_replica_cloned 0\n"))
+        let advice = try await cluster.run(["doctor"], at: [4]).text
+        #expect(advice.contains("is a clone") && !advice.contains("can't reach a majority"), "\(advice)")
     }
 }
 

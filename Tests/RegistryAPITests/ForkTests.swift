@@ -55,6 +55,23 @@ struct ForkTests {
         #expect(await api.core.registers.displaced(limit: 1).isEmpty)
     }
 
+    @Test("A forked request is listed by name, with the state of each value")
+    func request() async throws {
+        let body = #"{"areaCode": "212", "purpose": "A hospital"}"#
+        let asked = try await api.must(.post, "/v1/block-requests", as: api.core.verizonToken, body)
+        let id = try #require(asked["id"]?.string)
+        let open = try #require(
+            api.core.registers.store.registers.first { RegisterKeys.kind(of: $0.key) == .blockRequest }
+        )
+        try await api.must(.post, "/v1/block-requests/\(id)/withdraw", as: api.core.verizonToken)
+        api.core.registers.fork(open.key, to: open.value)
+        await api.core.registry.runDueWork()
+        let forks = try await api.must(.get, "/v1/cluster/forks", as: administrator)["items"]?.elements
+        let fork = try #require(forks?.first { $0["record"]?.string == "block request \(id)" })
+        let fields = fork["values"]?.elements?.map { $0["fields"]?.elements }
+        #expect(fields == [[["name": "state", "value": "open"]], [["name": "state", "value": "withdrawn"]]])
+    }
+
     @Test("The record refuses changes on every node and in bulk, but is read and routed")
     func frozen() async throws {
         let telnyx = api.core.telnyxToken

@@ -35,4 +35,9 @@ public struct PeerStatus: Hashable, Sendable {
     public let receivedMessages: UInt64
     public let receivedFrames: UInt64
     public let receivedBytes: UInt64
+
+    /// Whether the peer refuses this node because it is a clone.
+    package var refusesAsClone: Bool {
+        !isLinkUp && lastRefusal?.hasPrefix(PeerRefusal.clone(address).code + ":") == true
+    }
 }

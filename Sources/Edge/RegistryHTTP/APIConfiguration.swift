@@ -39,6 +39,8 @@ public struct APIConfiguration: Sendable {
     package var clusterID: String? { cluster.isEmpty ? nil : cluster }
     /// Returns the addresses of the processes that run a copy of a peer's store.
     package var clones: @Sendable () -> [NodeID: String] = { [:] }
+    /// Returns whether the peers refuse this process because another one runs its store.
+    package var isClone: @Sendable () -> Bool = { false }
     public var streams = StreamSettings()
     /// The limiter for concurrent streams and downloads, shared by the API and the console.
     package var streamSlots = StreamSlots()

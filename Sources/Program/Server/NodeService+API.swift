@@ -33,6 +33,7 @@ extension NodeService {
         api.streamSlots = connections.streams
         api.certificates = { certificates.terms }
         api.clones = { peers.status.reduce(into: [:]) { $0[$1.node] = $1.clone?.description } }
+        api.isClone = { peers.status.contains(where: \.refusesAsClone) && !peers.status.contains(where: \.isLinkUp) }
         api.isSignedByCA = { certificates.peers.isSignedByIssuer($0, signature: $1) }
         api.proxies = configuration.api.proxies.flatMap { TrustedProxies($0) } ?? .nobody
         let site = try RegistryWeb.responder(

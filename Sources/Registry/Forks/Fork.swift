@@ -23,12 +23,13 @@ package struct Fork: Sendable {
     init(_ key: RegisterKey, current: Version?, displaced: [Version], for caller: Caller, in records: Records) {
         let versions = [current].compactMap(\.self) + displaced.filter { $0.content != current?.content }
         let decoded = versions.map { Redaction.recordType(of: key)?.init(content: $0.content) }
-        let previewed = decoded.map { $0 as? any PreviewedRecord }
-        let facts = previewed.map { $0?.facts(for: caller, at: records.now) ?? [] }
+        let facts = decoded.map { record in
+            Self.progress(of: record) + ((record as? any PreviewedRecord)?.facts(for: caller, at: records.now) ?? [])
+        }
         func differs(_ fact: RecordFact) -> Bool {
             facts.joined().contains { $0.name == fact.name && $0.items != fact.items }
         }
-        record = previewed.compactMap { $0?.previewName }.first ?? key.text
+        record = decoded.compactMap { Self.name(of: $0) }.first ?? key.text
         values = versions.indices.map { index in
             Value(
                 id: versions[index] == current ? Self.currentID(in: key) : Self.id(of: versions[index], in: key),
@@ -42,6 +43,26 @@ package struct Fork: Sendable {
                     )
                 }
             )
+        }
+    }
+
+    private static func name(of record: (any RegistryRecord)?) -> String? {
+        switch record {
+        case let merger as MergerRecord: "merger \(merger.id.uuid)"
+        case let request as BlockRequestRecord: "block request \(request.id)"
+        default: (record as? any PreviewedRecord)?.previewName
+        }
+    }
+
+    /// How far a process has come, which a preview leaves out because it is no loss.
+    private static func progress(of record: (any RegistryRecord)?) -> [RecordFact] {
+        switch record {
+        case let order as PortOrderRecord: [RecordFact("state", order.state.rawValue)]
+        case let reversal as PortReversalRecord: [RecordFact("state", reversal.state.rawValue)]
+        case let merger as MergerRecord: [RecordFact("state", merger.state.rawValue)]
+        case let request as BlockRequestRecord:
+            [RecordFact("state", request.state.rawValue), RecordFact("block", request.block?.written)]
+        default: []
         }
     }
 

@@ -1,3 +1,4 @@
+import Logging
 import Numbering
 import Paxos
 import Replication
@@ -9,9 +10,11 @@ import Wire
 /// register, whose key then keeps a node that was offline from reporting the same value again.
 package final class Forks: Sendable {
     private let records: Records
+    private let logger: Logger?
 
-    init(records: Records) {
+    init(records: Records, logger: Logger?) {
         self.records = records
+        self.logger = logger
     }
 
     /// The number of records that wait for an administrator.
@@ -148,10 +151,25 @@ package final class Forks: Sendable {
             }
             let written = try await change(key, command.change(hasOlderMembers: false).next)
             guard let written, isOwn(written) else { throw .rejected(.versionMismatch(current: written?.number ?? 0)) }
+            for lost in [current] + displaced.map(\.version) where lost.content != kept.content {
+                logDiscarded(Record(content: lost.content)?.provenance, of: key)
+            }
             current = written
         }
         for value in displaced { try await change(value.entry) { $0?.number == 1 ? Redaction.erasedContent : nil } }
         return current.number
+    }
+
+    /// Leaves a trace of an acknowledged change that no history shows. The actor is left out, since it may be erased.
+    private func logDiscarded(_ provenance: Provenance?, of key: RegisterKey) {
+        guard let provenance else { return }
+        logger?.warning(
+            "discarded a value of a forked record",
+            metadata: [
+                "record": "\(key.text)", "operation": "\(provenance.operation)", "time": "\(provenance.time)",
+                "request.id": "\(provenance.requestID)",
+            ]
+        )
     }
 }
 

@@ -20,7 +20,7 @@ package final class Scheduler: Sendable {
     private let states = Mutex<[String: TaskState]>([:])
     /// The tasks that `run` is running.
     let tasks = Mutex<[BackgroundTask]>([])
-    private let logger: Logger?
+    let logger: Logger?
     private let uptime: @Sendable () -> Duration
 
     /// How often a task looks at its schedule at least, and how often while the node can't write.

@@ -46,6 +46,7 @@ struct OperationsController: Controller {
             records.readiness,
             forks: registry.forks.count,
             clones: configuration.clones().count,
+            isClone: configuration.isClone(),
             to: &text
         )
         text += CertificateTerm.metrics(configuration.certificates(), now: records.now)

@@ -5,7 +5,14 @@ import Replication
 
 /// The replica's state as gauges in Prometheus text format.
 enum ReplicaMetrics {
-    static func write(_ status: ReplicaStatus, _ readiness: Readiness, forks: Int, clones: Int, to text: inout String) {
+    static func write(
+        _ status: ReplicaStatus,
+        _ readiness: Readiness,
+        forks: Int,
+        clones: Int,
+        isClone: Bool,
+        to text: inout String
+    ) {
         gauge("e164_ready", "1 when the node can commit writes, as reported by /readyz.", readiness.changes ? 1 : 0)
         gauge(
             "e164_replica_quorum_reachable",
@@ -26,6 +33,11 @@ enum ReplicaMetrics {
         )
         gauge("e164_forked_records", "Records with conflicting values that wait for an administrator.", forks)
         gauge("e164_cloned_peers", "Peers whose store is also run by a second process.", clones)
+        gauge(
+            "e164_replica_cloned",
+            "1 when the peers refuse this process as a copy of a running node.",
+            isClone ? 1 : 0
+        )
         gauge("e164_replica_epoch", "Number of the membership configuration.", status.epoch)
         gauge("e164_replica_requests", "Requests in progress.", status.requests)
         gauge("e164_replica_unsettled_entries", "Accepted values not yet known to be chosen.", status.unsettled)

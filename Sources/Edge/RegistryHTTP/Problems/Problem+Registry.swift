@@ -147,7 +147,11 @@ extension Problem {
         case .clockOff:
             self.init(.clockOff)
         case .forked:
-            self.init(.forked, "Nothing was written. A system administrator must first pick one of the values.")
+            self.init(
+                .forked,
+                "Nothing was written. A system administrator must first pick one of the values that "
+                    + "`e164 cluster fork list` shows."
+            )
         case .poolLimit(let limit, let until):
             self.init(
                 .poolLimit,

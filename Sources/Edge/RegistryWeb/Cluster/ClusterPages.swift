@@ -92,7 +92,7 @@ struct ClusterPages: Sendable {
             "Node \($0) has lost data and no longer votes. Replace it."
         }
         let clones = request.site.configuration.api.clones().sorted { $0.key < $1.key }.map {
-            "A clone of node \($0.key) is running at \($0.value). Stop and delete it."
+            "A clone of node \($0.key) has run at \($0.value) in the last minute. Stop and delete it."
         }
         let count = forks.count
         let forked =

@@ -125,11 +125,11 @@ public struct NodeExamination: Sendable {
                     .wrong(
                         "store",
                         "disabled after a failed write: \(reason)",
-                        "Replace the node: e164 cluster replace"
+                        "Replace the node: e164 cluster replace --help"
                     )
                 )
             } else if let damage = Store.damage(at: data) {
-                findings.append(.wrong("store", "damaged: \(damage)", "Replace the node: e164 cluster replace"))
+                findings.append(.wrong("store", "damaged: \(damage)", "Replace the node: e164 cluster replace --help"))
             } else if identity?.clusterID != node.cluster || identity?.node != node.nodeID {
                 findings.append(.wrong("store", "\(data) does not contain this node's store", "Is the disk mounted?"))
             } else {

@@ -35,26 +35,11 @@ struct ClusterForkList: AsyncParsableCommand {
     func run() async throws {
         try await client.run { client in
             let forks = try await client.forks()
-            if output.quiet {
-                for value in forks.flatMap(\.values) { StandardOutput.write(line: value.id) }
-            } else if forks.isEmpty, output.format == .table {
+            if forks.isEmpty, output.format == .table, !output.quiet {
                 Terminal.say("No record has forked.")
             } else {
-                PrintedRows(columns: Self.columns, rows: forks.flatMap(Self.rows))
-                    .write(as: output.format, json: .array(forks.map(\.json)))
+                forks.write(output)
             }
-        }
-    }
-
-    private static let columns = ["record", "id", "current", "version", "time", "operation", "actor", "fields"]
-
-    private static func rows(_ fork: Model<API.Fork>) -> [[String]] {
-        fork.values.map { value in
-            [
-                fork.record, value.id, value.isCurrent ? "yes" : "no", "\(value.version)",
-                value.time?.description ?? "",
-                value[text: \.operation] ?? "", value.actor ?? "", value.differences,
-            ]
         }
     }
 }
@@ -65,8 +50,8 @@ struct ClusterForkKeep: AsyncParsableCommand {
         commandName: "keep",
         abstract: "Keep one value of each forked record, and discard its others.",
         discussion: """
-            The value becomes the record's next version, and the record accepts changes again. Tell the author of the \
-            other value, because their change is lost.
+            The value becomes the record's next version, and the record accepts changes again. The command prints \
+            the other values with their authors. Tell those authors, because their changes are lost.
 
             Example:
               e164 cluster fork keep 5c1f9e02-a7b34d18
@@ -77,6 +62,7 @@ struct ClusterForkKeep: AsyncParsableCommand {
     var ids: [String]
 
     @OptionGroup var review: ReviewOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
@@ -88,10 +74,18 @@ struct ClusterForkKeep: AsyncParsableCommand {
                 }
             }
             guard goesOn else { return }
-            for (fork, id) in choices {
+            var discarded: [Model<API.Fork>] = []
+            // No history has these values, so they are also printed if a later record fails.
+            defer {
+                if !discarded.isEmpty { Terminal.say("These values were discarded. Tell their authors.") }
+                if !discarded.isEmpty || output.format != .table { discarded.write(output) }
+            }
+            for (var fork, id) in choices {
                 do throws(ClientError) {
                     let resolution = try await client.v1.cluster.resolveFork { $0.keep = id }
                     Terminal.say("Kept \(id) as version \(resolution.version) of \(fork.record).")
+                    fork.values.removeAll { $0.id == id }
+                    discarded.append(fork)
                 } catch {
                     guard error.problem?.status == 404 else { throw error }
                     Terminal.say("\(fork.record) is already resolved. Its history shows which value was kept.")
@@ -132,13 +126,36 @@ extension Model<API.ForkValue> {
     }
 }
 
+extension [Model<API.Fork>] {
+    /// Prints one row for each value.
+    fileprivate func write(_ output: OutputOptions) {
+        if output.quiet {
+            for fork in self { for value in fork.values { StandardOutput.write(line: value.id) } }
+            return
+        }
+        let rows = flatMap { fork in
+            fork.values.map { value -> [String] in
+                [
+                    fork.record, value.id, value.isCurrent ? "yes" : "no", "\(value.version)",
+                    value.time?.description ?? "", value[text: \.operation] ?? "", value.actor ?? "", value.differences,
+                ]
+            }
+        }
+        PrintedRows(
+            columns: ["record", "id", "current", "version", "time", "operation", "actor", "fields"],
+            rows: rows
+        )
+        .write(as: output.format, json: .array(map(\.json)))
+    }
+}
+
 extension Model<API.Cluster> {
     /// What a node that lost data, or runs twice, has left for an administrator to do.
     var forkWarnings: [(text: String, advice: String)] {
         let clones = self.members.compactMap { member in
             member.clone.map {
                 (
-                    text: "a clone of node \(member.id) is running at \($0)",
+                    text: "a clone of node \(member.id) has run at \($0) in the last minute",
                     advice: "Stop that process now, and delete its data directory."
                 )
             }

@@ -10,7 +10,7 @@ struct ClusterRestore: ParsableCommand {
         commandName: "restore",
         abstract: "Create a new cluster from a backup.",
         discussion: """
-            Use this command when the whole cluster has been lost. Like `e164 cluster create`, this command creates a \
+            Use this command when a majority of the nodes is lost for good. Like `e164 cluster create`, this command creates a \
             cluster with its own ID and nodes, so nodes from the old cluster can't join. It also gets a new CA, whose \
             ca.pem every client needs, unless you pass --keep-ca. All changes made after \
             the backup are lost, so API keys and accounts that were revoked since then become active again. Make sure \

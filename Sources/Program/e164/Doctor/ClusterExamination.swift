@@ -22,11 +22,15 @@ enum ClusterExamination {
         ),
         (
             "e164_replica_quarantined", { $0 == 1 }, "has lost data and is permanently quarantined",
-            "Replace the node: e164 cluster replace"
+            "Replace the node: e164 cluster replace --help"
+        ),
+        (
+            "e164_replica_cloned", { $0 == 1 }, "is a clone: the real node runs the same store at another address",
+            "Stop this process now, and delete its data directory."
         ),
         (
             "e164_store_damaged", { $0 == 1 }, "has a damaged store, and may stop at any time",
-            "Replace the node while the others are intact: e164 cluster replace"
+            "Replace the node while the others are intact: e164 cluster replace --help"
         ),
         (
             "e164_audit_conflicts", { $0 > 0 }, "found records whose values differ from a peer's and can't be repaired",
@@ -41,7 +45,10 @@ enum ClusterExamination {
     /// With an API key, the cluster's status tells more about these.
     private static let signsWithoutKey: [Sign] = [
         ("e164_forked_records", { $0 > 0 }, "has forked records", "Pick the values to keep: e164 cluster fork list"),
-        ("e164_cloned_peers", { $0 > 0 }, "has a peer that runs twice", "See the node's log for the clone's address."),
+        (
+            "e164_cloned_peers", { $0 > 0 }, "has heard from a clone of a peer in the last minute",
+            "For the clone's address, run e164 login and then e164 doctor, or see the node's log."
+        ),
     ]
 
     static func findings(_ client: RegistryClient) async -> [Finding] {
@@ -84,8 +91,10 @@ enum ClusterExamination {
 
     private static func judged(_ metrics: [String: Double], by signs: [Sign], _ address: String) -> [Finding] {
         var wrong = signs.filter { sign in metrics[sign.metric].map(sign.isWrong) ?? false }
-        // A quarantined node is part of no majority, whatever the network does.
-        if metrics["e164_replica_quarantined"] == 1 { wrong.removeAll { $0.metric == "e164_replica_quorum_reachable" } }
+        // Such a node is part of no majority, whatever the network does.
+        if metrics["e164_replica_quarantined"] == 1 || metrics["e164_replica_cloned"] == 1 {
+            wrong.removeAll { $0.metric == "e164_replica_quorum_reachable" }
+        }
         guard wrong.isEmpty else { return wrong.map { .wrong("node", "\(address) \($0.text)", $0.advice) } }
         // Version 0.1.0 nodes don't report this metric.
         let isReady = metrics["e164_ready"] ?? 1
