@@ -81,7 +81,8 @@ struct FollowerTests {
                 ends.append("\(status["store"] ?? "")-\(status["settledThrough"] ?? "")")
             }
             cursor = try await cluster.call(.GET, node, "/v1/changes?after=latest").json["next"] ?? ""
-            return cursor == ends.sorted().joined(separator: ".")
+            // The first entry names the cluster.
+            return cursor.split(separator: ".").dropFirst().map(String.init) == ends.sorted()
         }
         return cursor
     }

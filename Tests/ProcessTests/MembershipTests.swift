@@ -79,7 +79,9 @@ struct MembershipTests {
         for node in 2...3 { try await cluster.waitUntilReady(node) }
         let path = "/v1/numbers/+12125560001"
         #expect(try await cluster.call(.POST, 3, path + "/allocate", body: #"{"ocn": "9104"}"#).status == 201)
-        #expect(try await cluster.call(.GET, 2, path + "/history").body.contains(#""node":65"#))
+        try await cluster.wait("node 64 to learn the allocation by node 65") {
+            try await cluster.call(.GET, 2, path + "/history").body.contains(#""node":65"#)
+        }
         #expect(try await cluster.call(.GET, 2, "/v1/cluster").body.contains("node IDs above 63"))
     }
 
