@@ -45,8 +45,15 @@ struct RestoreTests {
         let read = try await api.must(.get, path, as: token)
         let headers: HTTPFields = [.ifMatch: read.headers[.eTag] ?? "", .cluster: read.headers[.cluster] ?? ""]
         let body = #"{"cnam": "DORA"}"#
-        #expect(try await node(of: "new").ask(.patch, path, as: token, body, headers: headers).status == 412)
+        let restored = await node(of: "new")
+        let refused = try await restored.ask(.patch, path, as: token, body, headers: headers)
+        #expect(refused.status == 412 && refused.text.contains("before a restore"), "\(refused.text)")
+        let invalid = try await restored.ask(.patch, path, as: token, #"{"routingNumber": {}}"#, headers: headers)
+        #expect(invalid.status == 422, "\(invalid.text)")
         #expect(try await node(of: "old").ask(.patch, path, as: token, body, headers: headers).status == 200)
+        for malformed: HTTPFields in [[.ifMatch: "1", .cluster: "new"], [.cluster: "two words"]] {
+            #expect(try await api.ask(.patch, path, as: token, body, headers: malformed).code == "malformed-header")
+        }
     }
 
     @Test("Only the events after a restore get other IDs")

@@ -42,13 +42,8 @@ struct APIRequest: Sendable {
     }
 
     private func expectedVersion() throws(Problem) -> UInt64? {
+        let cluster = try expectedCluster()
         guard let header = request.headers.value(.ifMatch), header != "*" else { return nil }
-        if let cluster = request.headers.value(.cluster), cluster != configuration.cluster {
-            throw Problem(
-                .versionMismatch,
-                "The version is from another cluster, or from before a restore. Read the record again."
-            )
-        }
         var text = header[...]
         if text.hasPrefix("W/") { text = text.dropFirst(2) }
         // An entity tag is enclosed in quotes (RFC 9110, section 8.8.3). The version inside must not have a plus or
@@ -63,7 +58,20 @@ struct APIRequest: Sendable {
                 [.init("header", .string("If-Match"))]
             )
         }
-        return version
+        // Another cluster's version matches nothing. It fails where any other would, after the request is validated.
+        return cluster == nil || cluster == configuration.cluster ? version : .max
+    }
+
+    private func expectedCluster() throws(Problem) -> String? {
+        guard let cluster = request.headers.value(.cluster) else { return nil }
+        guard (1...64).contains(cluster.utf8.count), cluster.utf8.allSatisfy({ (0x21...0x7E).contains($0) }) else {
+            throw Problem(
+                .malformedHeader,
+                "E164-Cluster must be the cluster's ID, as a response had it in the same header.",
+                [.init("header", .string("E164-Cluster"))]
+            )
+        }
+        return cluster
     }
 
     // MARK: - Parameters

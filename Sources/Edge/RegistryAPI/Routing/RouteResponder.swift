@@ -65,7 +65,11 @@ struct RouteResponder: HTTPResponder {
             if let requestID { response.headers[.idempotencyKey] = requestID.text }
             return response
         } catch {
-            let error = error.code == .noQuorum && records.status.isRemoved ? Self.removal : error
+            var error = error.code == .noQuorum && records.status.isRemoved ? Self.removal : error
+            if error.code == .versionMismatch, let sent = request.headers.value(.cluster), sent != configuration.cluster
+            {
+                error.detail = "The version is from another cluster, or from before a restore. Read the record again."
+            }
             if route.endpoint.isRDAP { return RDAPErrors.response(error, now: records.now) }
             var response = error.response(now: records.now)
             // If the client sent no idempotency key, return the generated key so that the client can retry safely.
