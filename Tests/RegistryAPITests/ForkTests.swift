@@ -141,6 +141,20 @@ struct ForkTests {
         #expect(try await api.ask(.get, "/v1/numbers", as: token).status == 401)
     }
 
+    @Test("A forked account can be disabled, but is erased only once no displaced value has its data")
+    func erasure() async throws {
+        let (path, key) = ("/v1/accounts/ann@verizon.example", RegisterKey("uann@verizon.example"))
+        try await AccountTests.make(api, "ann@verizon.example", role: "carrier")
+        let first = try #require(api.core.registers.store.registers[key])
+        try await api.must(.post, path + "/disable", as: administrator)
+        api.core.registers.fork(key, to: first)
+        await api.core.registry.runDueWork()
+        try await api.must(.post, path + "/disable", as: administrator)
+        #expect(try await api.ask(.post, path + "/erase", as: administrator).code == "forked")
+        for value in try await values() where value["isCurrent"] == true { _ = try await keep(value["id"]) }
+        try await api.must(.post, path + "/erase", as: administrator)
+    }
+
     @Test("A resolution that is interrupted leaves the record frozen, and its retry completes it", arguments: [0, 1])
     func interrupted(choice: Int) async throws {
         let id = try await values()[choice]["id"]

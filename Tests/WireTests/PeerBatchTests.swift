@@ -238,7 +238,7 @@ struct PeerBatchTests {
             ("0a02 0a00", .missing("prepare.key")),
             ("0a05 0a03 0a016e", .missing("prepare.ballot")),
             ("0a09 0a07 0a016e 1202 1801", nil),
-            ("0a0b 0a09 0a016e 1204 18ffff03", .invalid("prepare.ballot.node")),
+            ("0a09 0a07 0a016e 1202 1840", nil),
             ("0a0b 0a09 0a016e 1204 18ffff03", .invalid("prepare.ballot.node")),
             ("0a07 0a05 0a016e 1200", .invalid("prepare.ballot.node")),
             ("0a14 0a12 0a016e 120d 10ffffffffffffffffff01 1801", .invalid("prepare.ballot.round")),

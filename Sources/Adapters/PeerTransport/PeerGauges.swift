@@ -12,6 +12,8 @@ final class PeerGauges: Sendable {
         var linkChangedAt = NIODeadline.now()
         var lastFailure: String?
         var lastRefusal: String?
+        /// Whether `lastRefusal` is why the link is down now.
+        var isRefused = false
         var isSessionUp = false
         var sessionChangedAt = NIODeadline.now()
         var store: StoreID?
@@ -44,6 +46,7 @@ final class PeerGauges: Sendable {
         values.withLock { values in
             values.clones.reached = process?.run
             values.isLinkUp = true
+            values.isRefused = false
             values.linkChangedAt = .now()
         }
     }
@@ -55,6 +58,7 @@ final class PeerGauges: Sendable {
             values.isLinkUp = false
             values.clones.reached = nil
             values.lastFailure = reason
+            values.isRefused = refusal != nil
             if let refusal { values.lastRefusal = refusal }
         }
     }
@@ -110,6 +114,7 @@ final class PeerGauges: Sendable {
             linkAge: .nanoseconds((now - values.linkChangedAt).nanoseconds),
             lastFailure: values.lastFailure,
             lastRefusal: values.lastRefusal,
+            isRefused: values.isRefused,
             isSessionUp: values.isSessionUp,
             sessionAge: .nanoseconds((now - values.sessionChangedAt).nanoseconds),
             store: values.store,

@@ -14,6 +14,8 @@ public struct PeerStatus: Hashable, Sendable {
     /// Why the peer last rejected this node's connection handshake, given as an explanation and a code such as
     /// `wrong-epoch`.
     public let lastRefusal: String?
+    /// Whether the latest attempt to connect was refused.
+    let isRefused: Bool
 
     public let isSessionUp: Bool
     public let sessionAge: Duration
@@ -38,6 +40,6 @@ public struct PeerStatus: Hashable, Sendable {
 
     /// Whether the peer refuses this node because it is a clone.
     package var refusesAsClone: Bool {
-        !isLinkUp && lastRefusal?.hasPrefix(PeerRefusal.clone(address).code + ":") == true
+        isRefused && lastRefusal?.hasPrefix(PeerRefusal.clone(address).code + ":") == true
     }
 }

@@ -76,7 +76,8 @@ extension Erasures {
                 rules: ErasureRule.merging(rules, into: earlier, orderedIn: current.number + 1)
             )
             guard content.count <= RecordCodec.byteLimit else { return .unreadable }
-            guard !records.forks.freezes(key) else { return .rejected(.forked) }
+            // Accounts too, which a fork doesn't freeze: the displaced value would keep the data.
+            guard records.forks.entries(of: key).isEmpty else { return .rejected(.forked) }
             let change = Change(remembered: nil) { $0 == current ? content : nil }
             switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
             case .chosen: return .done(report, isReplay: false)

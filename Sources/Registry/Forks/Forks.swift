@@ -151,16 +151,20 @@ package final class Forks: Sendable {
             }
             let written = try await change(key, command.change(hasOlderMembers: false).next)
             guard let written, isOwn(written) else { throw .rejected(.versionMismatch(current: written?.number ?? 0)) }
-            for lost in [current] + displaced.map(\.version) where lost.content != kept.content {
-                logDiscarded(Record(content: lost.content)?.provenance, of: key)
-            }
+            if current.content != kept.content { logDiscarded(Record(content: current.content)?.provenance, of: key) }
             current = written
         }
-        for value in displaced { try await change(value.entry) { $0?.number == 1 ? Redaction.erasedContent : nil } }
+        for value in displaced {
+            // Logged here, so that a retry after an unknown outcome logs it too.
+            if Fork.id(of: value.version, in: key) != id {
+                logDiscarded(Record(content: value.version.content)?.provenance, of: key)
+            }
+            try await change(value.entry) { $0?.number == 1 ? Redaction.erasedContent : nil }
+        }
         return current.number
     }
 
-    /// Leaves a trace of an acknowledged change that no history shows. The actor is left out, since it may be erased.
+    /// Leaves a trace of an acknowledged change that is undone. The actor is left out, since it may be erased.
     private func logDiscarded(_ provenance: Provenance?, of key: RegisterKey) {
         guard let provenance else { return }
         logger?.warning(

@@ -75,18 +75,22 @@ struct ClusterForkKeep: AsyncParsableCommand {
             }
             guard goesOn else { return }
             var discarded: [Model<API.Fork>] = []
-            // No history has these values, so they are also printed if a later record fails.
+            // No history has a displaced value, so these are also printed if a later record fails.
             defer {
                 if !discarded.isEmpty { Terminal.say("These values were discarded. Tell their authors.") }
                 if !discarded.isEmpty || output.format != .table { discarded.write(output) }
             }
             for (var fork, id) in choices {
+                fork.values.removeAll { $0.id == id }
                 do throws(ClientError) {
                     let resolution = try await client.v1.cluster.resolveFork { $0.keep = id }
                     Terminal.say("Kept \(id) as version \(resolution.version) of \(fork.record).")
-                    fork.values.removeAll { $0.id == id }
                     discarded.append(fork)
                 } catch {
+                    if case .unknownOutcome = error {
+                        Terminal.say("\(fork.record) may have been resolved, so its other values are listed too.")
+                        discarded.append(fork)
+                    }
                     guard error.problem?.status == 404 else { throw error }
                     Terminal.say("\(fork.record) is already resolved. Its history shows which value was kept.")
                 }

@@ -20,7 +20,8 @@ struct ClusterVerify: AsyncParsableCommand {
             Nodes also compare their records continuously in the background, at a slower \
             pace (anti-entropy).
 
-            The exit status is 0 if all nodes were compared and no damage, differences or forks remain, and 1 otherwise.
+            The exit status is 0 if all nodes were compared and no damage, differences, forks or clones remain, and \
+            1 otherwise.
 
             Examples:
               e164 cluster verify
