@@ -92,6 +92,9 @@ public struct ColumnMapping: Hashable, Sendable {
     /// Whether the user said which columns to use, and not only which to ignore.
     var choosesColumns: Bool { columns.values.contains { $0 != Self.ignore } }
 
+    /// Whether the user says anything about columns or their values.
+    var mapsAnything: Bool { !(columns.isEmpty && states.isEmpty && lineTypes.isEmpty) }
+
     /// A text that is equal for equal mappings, and empty if nothing is mapped.
     public var fingerprint: String {
         [columns, states, lineTypes].flatMap { $0.map { " \($0.key)=\($0.value)" }.sorted() }.joined()

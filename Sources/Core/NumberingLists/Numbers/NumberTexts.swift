@@ -147,7 +147,7 @@ public enum NumberTexts {
     ) throws(Problem) -> [String] {
         let grid = NumberGrid(text)
         if mapping.choosesColumns { return try grid.texts(mapping, limit: limit, onRow) }
-        guard grid.isTable || mapping != ColumnMapping() else { return try expand(try cells(of: text), limit: limit) }
+        guard grid.isTable || mapping.mapsAnything else { return try expand(try cells(of: text), limit: limit) }
         let column = try grid.onlyColumn(mapping)
         if column.heading != nil { doubt("the numbers are read from the column \(column)") }
         return try grid.texts(ColumnMapping(numbersAt: column.position), limit: limit, onRow)
