@@ -48,7 +48,6 @@ public final class Registry: Sendable {
 
     private let scheduler: Scheduler
     private let secrets: Secrets
-    private let blockHolders: BlockHolders
 
     /// Creates a registry on top of a node's `registers`.
     ///
@@ -84,7 +83,6 @@ public final class Registry: Sendable {
                 clock: clock
             ),
             scheduler: Scheduler(logger: logger),
-            blockHolders: BlockHolders(),
             audit: audit,
             backup: backup,
             certificates: certificates,
@@ -99,7 +97,6 @@ public final class Registry: Sendable {
     private init(
         records: Records,
         scheduler: Scheduler,
-        blockHolders: BlockHolders,
         original: Registry? = nil,
         audit: any ClusterAudit,
         backup: any ClusterBackup,
@@ -112,7 +109,6 @@ public final class Registry: Sendable {
     ) {
         self.records = records
         self.scheduler = scheduler
-        self.blockHolders = blockHolders
         self.places = places
         secrets = Secrets(records: records, hasher: hasher)
         let ended = EndedCertificates(records: records, checker: certificates)
@@ -151,7 +147,7 @@ public final class Registry: Sendable {
         blocks = Blocks(records: records, routes: routes, deactivations: deactivations)
         blockRequests = BlockRequests(records: records, blocks: blocks, messenger: messenger)
         directory = NumberDirectory(records: records, routes: routes)
-        freeNumbers = FreeNumbers(records: records, blockHolders: blockHolders, places: places)
+        freeNumbers = FreeNumbers(records: records, places: places)
         orders = Orders(records: records, numbers: numbers, freeNumbers: freeNumbers, scheduler: scheduler)
         let uses = UseRecorder(records: records)
         apiKeys = APIKeys(records: records, uses: uses)
@@ -181,7 +177,7 @@ public final class Registry: Sendable {
             secrets: secrets,
             messenger: messenger
         )
-        reports = Reports(records: records, blocks: blocks, blockHolders: blockHolders)
+        reports = Reports(records: records, blocks: blocks)
         changes = Changes(records: records, numbers: numbers)
         messages = Messages(records: records, messenger: messenger, noticeSources: noticeSources)
         hooks = Hooks(records: records, orderBook: orderBook)
@@ -196,7 +192,6 @@ public final class Registry: Sendable {
         Registry(
             records: Records(forDryRunsOf: records),
             scheduler: Scheduler(),
-            blockHolders: blockHolders,
             original: self,
             audit: NoAudit(),
             backup: NoBackup(),
@@ -223,12 +218,10 @@ public final class Registry: Sendable {
         registers.observe(kinds: NewerData.tableKinds) { [newerData = records.newerData] key, accepted in
             newerData.check(key, accepted.version)
         }
-        let blockHolders = blockHolders
         registers.observe(kinds: [RegisterKind.block.rawValue]) { [weak deactivations] key, accepted in
             guard let block = try? RecordCodec.decodeBlockListing(accepted.version.content) else { return }
-            tables.foreignBlocks.note(block, version: accepted.version.number)
+            tables.blocks.note(block, version: accepted.version.number)
             if block.isChanging { deactivations?.note(key) }
-            blockHolders.note(block, version: accepted.version.number)
         }
         await records.restores.load(from: registers)
         await forks.start()
@@ -239,7 +232,7 @@ public final class Registry: Sendable {
     }
 
     private func loadTables() async {
-        for prefix in ReferenceData.kinds.sorted().map(String.init) + ForeignBlocks.keyPrefixes {
+        for prefix in ReferenceData.kinds.sorted().map(String.init) + BlockDirectory.rangePrefixes {
             let start = prefix == RegisterKeys.prefix(.session) ? oldestSession : nil
             for await page in records.registers.pages(prefix: prefix, after: start) {
                 for entry in page {
@@ -273,7 +266,7 @@ public final class Registry: Sendable {
         await withTaskGroup { group in
             group.addTask { await self.scheduler.run(self.tasks + [self.nodes.announcement(file)]) }
             // These two run once after each start and have no items that become due, so they are not background tasks.
-            group.addTask { [blockHolders, records] in await blockHolders.loadAll(from: records.registers) }
+            group.addTask { [records] in await records.tables.blocks.coCodes.loadAll(from: records.registers) }
             group.addTask { [portOrders, records] in
                 while (try? await Task.sleep(for: .milliseconds(500))) != nil {
                     if records.isReady, await portOrders.copyOpenOrders() { return }

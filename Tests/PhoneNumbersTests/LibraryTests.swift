@@ -31,7 +31,7 @@ struct LibraryTests {
                 _ = try? PhoneNumberParser.parse(text)
             }
             if let number = TelephoneNumber(digits: "999123456789") {
-                _ = PhoneNumberFormatter.national(number)
+                _ = PhoneNumberFormatter.national(number, home: 1)
                 _ = PlaceNames.place(of: number)
             }
         }

@@ -19,7 +19,7 @@ struct NumberFactsTests {
     )
     func formats(digits: String, national: String, international: String) throws {
         let number = try number(digits)
-        #expect(PhoneNumberFormatter.national(number) == national)
+        #expect(PhoneNumberFormatter.national(number, home: 1) == national)
         #expect(PhoneNumberFormatter.international(number) == international)
     }
 

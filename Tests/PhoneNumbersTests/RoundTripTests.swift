@@ -8,7 +8,7 @@ struct RoundTripTests {
     /// Every format in which the registry outputs a number, plus the ways people retype those formats.
     private func forms(of number: TelephoneNumber) -> [String] {
         let international = PhoneNumberFormatter.international(number)
-        let national = PhoneNumberFormatter.national(number)
+        let national = PhoneNumberFormatter.national(number, home: 1)
         let spaced = [international, national].flatMap { text in
             [".", " ", "\u{A0}", "\u{2022}", "\u{2011}"].map { mark in
                 text.replacing("-", with: mark).replacing(" ", with: mark)

@@ -8,7 +8,7 @@ public import Numbering
 public enum PhoneNumberFormatter {
     /// Formats a number as dialed in the country with the code `home`: "(212) 555-0123" or "020 7946 0958". Other
     /// countries' numbers keep their country code, because their national format could be mistaken for a home number.
-    public static func national(_ number: TelephoneNumber, home: UInt16? = 1) -> String {
+    public static func national(_ number: TelephoneNumber, home: UInt16?) -> String {
         format(number, number.callingCode == home ? cphone_format_national : cphone_format_international)
     }
 

@@ -191,3 +191,34 @@ extension ReachabilityEntry {
     @available(*, deprecated, message: "Use 'SwitchURI.escape', which also escapes what switches interpret.")
     public static func encoded(_ uri: String) -> String { ReachabilityParser.encoded(uri) }
 }
+
+extension RoutePage {
+    @available(*, deprecated, renamed: "requiresCountryCode")
+    public var isHomeAbroad: Bool {
+        get { requiresCountryCode }
+        set { requiresCountryCode = newValue }
+    }
+}
+
+// These assume +1. They are still what a program for North America wants, so they are not deprecated.
+
+extension NumberChanges {
+    /// Validates values keyed by API field name. `isAbroad` says that the number is outside +1.
+    public init(_ values: [String: String], isAbroad: Bool = false) throws(FieldError) {
+        try self.init(values, plan: isAbroad ? nil : .northAmerica)
+    }
+}
+
+extension FieldEdit {
+    /// Validates a text as the field's value. `isAbroad` says that the number is outside +1.
+    public init(_ field: NumberField, text: String, isAbroad: Bool = false) throws(FieldError) {
+        try self.init(field, text: text, plan: isAbroad ? nil : .northAmerica)
+    }
+}
+
+extension BusinessCalendar {
+    /// Creates a calendar under +1.
+    public init(zone: CivilZone, holidays: [String] = []) {
+        self.init(zone: zone, holidays: holidays, plan: .northAmerica)
+    }
+}

@@ -91,7 +91,7 @@ struct ColumnGuess {
 
     private func suits(_ field: NumberField, _ place: Int) -> Bool {
         let name = names[place]
-        let isValid = { (cell: String) in (try? NumberChanges([field.name: cell], isAbroad: given.plan != nil)) != nil }
+        let isValid = { (cell: String) in (try? NumberChanges([field.name: cell], plan: given.plan)) != nil }
         switch field {
         case .state:
             return SuspectColumn(place, ColumnPlaces(header)) != nil && isMostly(place) { InventoryState($0) != nil }
@@ -107,7 +107,7 @@ struct ColumnGuess {
 
     /// Next to the name, exports have switches such as `cnam_enabled`.
     private func isCallerName(_ cell: String) -> Bool {
-        YesOrNo.read(cell) == nil && (try? NumberChanges([NumberField.cnam.name: cell])) != nil
+        YesOrNo.read(cell) == nil && (try? NumberChanges([NumberField.cnam.name: cell], plan: given.plan)) != nil
     }
 
     private func cells(_ place: Int) -> [String] {
@@ -121,7 +121,7 @@ struct ColumnGuess {
 
     /// Whether a cell has a whole number, as opposed to an extension or an ID of eight digits or more.
     private func isTelephoneNumber(_ cell: String) -> Bool {
-        if given.plan != nil, NumberTexts.hasTrunkPrefix(cell) { return true }
+        if !given.plan.has(.fixedNotation), NumberTexts.hasTrunkPrefix(cell) { return true }
         guard NumberTexts.isNumber(cell), case .plain(let text) = DialPlanText(cell),
             let number = try? NumberText((try? NumberRange(text))?.first ?? text)
         else { return false }

@@ -20,10 +20,10 @@ public struct ColumnMapping: Hashable, Sendable {
     /// Whether the column of the numbers was guessed, and not chosen by the user.
     private(set) var isNumberGuessed = false
 
-    /// The plan of the country that the file is from, if that is not under +1.
-    public var plan: NumberingPlan?
-    /// The plans of the other country codes that a regulator's list can cover.
-    public var otherPlans: [NumberingPlan] = []
+    /// The plan of the country that the file is from.
+    public var plan = NumberingPlan.northAmerica
+    /// The plans of the other country codes that the file can have.
+    public var otherPlans = NumberingPlan.builtIn
 
     public init() {}
 
@@ -95,10 +95,19 @@ public struct ColumnMapping: Hashable, Sendable {
     /// Whether the user says anything about columns or their values.
     var mapsAnything: Bool { !(columns.isEmpty && states.isEmpty && lineTypes.isEmpty) }
 
+    /// Returns the plan of a number in the file, or `nil` if its country has none.
+    func plan(of text: String) -> NumberingPlan? {
+        guard let number = try? NumberText(text, isNorthAmerican: plan.code == 1), number.hasCountryCode else {
+            return plan
+        }
+        let code = TelephoneNumber(digits: number.digits.prefix(3))?.callingCode
+        return code == plan.code ? plan : otherPlans.first { $0.code == code }
+    }
+
     /// A text that is equal for equal mappings, and empty if nothing is mapped.
     public var fingerprint: String {
         [columns, states, lineTypes].flatMap { $0.map { " \($0.key)=\($0.value)" }.sorted() }.joined()
-            + (plan.map { " +\($0.code)" } ?? "")
+            + (plan.has(.builtIn) ? "" : " +\(plan.code)")
     }
 
     private static func sides(_ pair: String) -> (String, String)? {

@@ -47,11 +47,10 @@ public final class BlockRequests: Sendable {
             return .rejected(.field(FieldError(field: "areaCode", value: draft.areaCode.written, rule: rule)))
         }
         let areaCode = draft.areaCode
-        let isForeign = areaCode.countryCode != 1
-        guard await records.plan(code: areaCode.countryCode) != nil else {
+        guard let plan = await records.plan(code: areaCode.countryCode) else {
             return .rejected(.rule(.noPlan(areaCode.countryCode)))
         }
-        if isForeign, draft.isWholeCode {
+        if !plan.has(.coCodes), draft.isWholeCode {
             return .rejected(
                 .field(
                     FieldError(
@@ -68,13 +67,13 @@ public final class BlockRequests: Sendable {
             id: id,
             ocn: ocn,
             ocnRecord: await records.ocn(ocn)?.record,
-            areaCode: areaCode.nanp ?? 0,
-            areaStatus: area?.record.status ?? (isForeign ? .open : nil),
+            areaCode: 0,
+            areaStatus: area?.record.status ?? (plan.has(.listedAreaCodes) ? nil : .open),
             place: draft.place,
             isWholeCode: draft.isWholeCode,
             purpose: draft.purpose
         )
-        if isForeign { ask.foreignArea = areaCode }
+        ask.area = areaCode
         let answer = await records.run(RegisterKeys.key(id), ask.decide)
         if case .done(let entry, false) = answer { tellAdministrators(entry.record) }
         return answer

@@ -170,8 +170,8 @@ public final class Blocks: Sendable {
             }
         }
         // A lagging node can miss an overlap. `BlockMap` then still gives each number one block.
-        put.overlapped = records.tables.foreignBlocks.overlapping(prefix)
-        put.keptAfter = records.tables.foreignBlocks.keptLRNs(in: prefix.numbers).map(\.since).max() ?? .epoch
+        put.overlapped = records.tables.blocks.overlapping(prefix)
+        put.keptAfter = records.tables.blocks.keptLRNs(in: prefix.numbers).map(\.since).max() ?? .epoch
         return put
     }
 
@@ -237,7 +237,7 @@ public final class Blocks: Sendable {
     func reaching(into query: BlockQuery) -> [BlockPrefix] {
         guard query.areaCode != nil else { return [] }
         let digits = query.digits
-        return records.tables.foreignBlocks.occupying(startingWith: digits).map(\.block.prefix).filter {
+        return records.tables.blocks.ranges(startingWith: digits).map(\.block.prefix).filter {
             !$0.description.hasPrefix(digits)
         }
     }

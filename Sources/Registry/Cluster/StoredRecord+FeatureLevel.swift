@@ -15,7 +15,7 @@ extension StoredRecord {
         case let account as AccountRecord: account.role.featureLevel
         case let order as PortOrderRecord: order.needsRouting ? .fourth : max(.second, order.details.featureLevel)
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
-        case let block as BlockRecord: block.prefix.isNorthAmerican ? .first : .fourth
+        case let block as BlockRecord: block.prefix.isRange ? .fourth : .first
         case is CountryRecord: .fourth
         case is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second

@@ -5,10 +5,10 @@ public struct AvailableQuery: Hashable, Sendable {
     /// Where to search. The `.everywhere` case covers all open geographic area codes in ascending order.
     public enum Place: Hashable, Sendable {
         case everywhere
-        /// An area code under +1, 0...999.
+        /// An area code of the place directory, 200...999.
         case areaCode(UInt16)
-        /// The numbers outside +1 that start with a country code, or with a country code and an area code.
-        case abroad(TelephoneNumber)
+        /// The numbers that start with a country code, and perhaps an area code, in a country without places.
+        case prefix(TelephoneNumber)
         case block(BlockPrefix)
         /// Area codes in order of their distance from a point.
         case near(GeographicPosition)
@@ -52,47 +52,4 @@ public struct AvailableQuery: Hashable, Sendable {
         self.ocn = ocn
         self.limit = limit
     }
-}
-
-/// The position of a search: an area code, a phase and a number.
-public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
-    /// The NPA, or 0 outside +1.
-    var areaCode: UInt16
-    var phase: Phase
-    var position: TelephoneNumber
-
-    /// A carrier's own blocks are searched first, then the open pool in the requested town, and then the rest of
-    /// the open pool.
-    enum Phase: String, Hashable, Sendable {
-        case own = "o"
-        case town = "t"
-        case pool = "p"
-    }
-
-    init(areaCode: UInt16, phase: Phase, position: TelephoneNumber) {
-        self.areaCode = areaCode
-        self.phase = phase
-        self.position = position
-    }
-
-    /// Creates a cursor at the start of an area code.
-    init(start areaCode: UInt16, phase: Phase) {
-        guard let position = TelephoneNumber(value: 10_002_000_000 + UInt64(areaCode) * 10_000_000) else {
-            preconditionFailure("eleven digits make a number")
-        }
-        self.init(areaCode: areaCode, phase: phase, position: position)
-    }
-
-    /// Parses the format that `description` produces.
-    public init?(_ text: some StringProtocol) {
-        let parts = text.split(separator: "-", omittingEmptySubsequences: false)
-        guard parts.count == 3, parts[0].utf8.count <= 3, let areaCode = UInt16(parts[0]),
-            let phase = Phase(rawValue: String(parts[1])), let position = TelephoneNumber(digits: parts[2]),
-            position.nanp == nil ? areaCode == 0 : areaCode >= 200
-        else { return nil }
-        self.init(areaCode: areaCode, phase: phase, position: position)
-    }
-
-    /// The cursor as text, such as `"212-p-12125550123"`.
-    public var description: String { "\(areaCode)-\(phase.rawValue)-\(position.digits)" }
 }

@@ -6,13 +6,13 @@ import Wire
 /// One search for available numbers, which examines area codes, blocks and candidate numbers until its work budget runs
 /// out.
 ///
-/// `NumberSearch` yields candidate numbers in batches called slices. A slice of closely spaced numbers is checked with
+/// `RangeSearch` yields candidate numbers in batches called slices. A slice of closely spaced numbers is checked with
 /// one scan, and a sparse slice is checked with individual lookups. The search reads only the local replica and
 /// reserves nothing, so another caller can allocate a returned number at any moment.
 struct AvailableSearch {
     private let freeNumbers: FreeNumbers
     private let records: Records
-    private let blockHolders: BlockHolders
+    private var blocks: BlockView
     private let policy: NumberingPolicy
     let query: AvailableQuery
     let now: Timestamp
@@ -24,20 +24,20 @@ struct AvailableSearch {
     /// The remaining search budget, in steps that each take about a third of a microsecond.
     private var costLeft: Int
     private let limit: Int
-    /// The blocks of the area code that is being searched.
-    private var blocks = BlockHolders.Area()
 
-    /// The number of candidates and blocks in one slice. `NumberSearch` finds the candidates without reading the store.
-    private static let sliceSteps = 1_000
+    /// The most candidates in one slice.
+    private static let sliceSize = 1_000
     /// The search budget, in steps, that a bulk order gets for each requested number.
     private static let costPerResult = 16
     private static let costPerScannedRecord = 3
     private static let costPerLookUp = 10
+    /// Just after a start, an area code's blocks must be loaded from the store.
+    private static let costPerArea = 500
 
     init(_ numbers: FreeNumbers, query: AvailableQuery, now: Timestamp, limit: Int) {
         freeNumbers = numbers
         records = numbers.records
-        blockHolders = numbers.blockHolders
+        blocks = BlockView(numbers.records)
         policy = numbers.policy
         self.query = query
         self.now = now
@@ -63,156 +63,84 @@ struct AvailableSearch {
     }
 
     private mutating func searchScope() async {
-        let scope = SearchScope(query.place, freeNumbers)
-        if let (start, block) = scope.foreign { return await searchAbroad(startingWith: start, in: block) }
-        if let blocks = await scope.blocks() { return await search(blocks) }
-        var areas = scope.areaCodes[...]
-        if let cursor = query.cursor { areas = areas.drop { $0 != cursor.areaCode } }
-        for area in areas where isOpen {
-            let town = scope.townExchanges(in: area)
-            let phases: [AvailableCursor.Phase] =
-                (query.ocn == nil ? [] : [.own]) + (town.isEmpty ? [] : [.town]) + [.pool]
-            guard costLeft > 0 else {
-                next = AvailableCursor(start: area, phase: phases[0])
-                return
-            }
-            let cursor = query.cursor?.areaCode == area ? query.cursor : nil
-            blocks = await blockHolders.area(area, from: records.registers)
+        let areas = await SearchScope(query.place, freeNumbers).areas()
+        var cursor = query.cursor
+        for area in areas.drop(while: { area in query.cursor.map { !area.contains($0) } ?? false }) where isOpen {
+            let phases: [AvailableCursor.Phase] = area.isOnePass ? [.pool] : [.own, .town, .pool]
             for phase in phases[(cursor.flatMap { phases.firstIndex(of: $0.phase) } ?? 0)...] where isOpen {
-                let start = cursor?.phase == phase ? cursor?.position : nil
-                if phase == .own, let ocn = query.ocn {
-                    await searchBlocks(of: ocn, in: area, from: start)
-                    continue
+                for range in await ranges(of: area, in: phase) where isOpen {
+                    let bounds = area.block?.numbers ?? range
+                    let resumed = cursor?.phase == phase ? cursor?.position : nil
+                    let first = max(range.lowerBound, bounds.lowerBound, resumed ?? range.lowerBound)
+                    let last = min(range.upperBound, bounds.upperBound)
+                    if first <= last { await search(first...last, of: area, in: phase) }
                 }
-                await search(
-                    NumberSearch(areaCode: area, pattern: query.pattern, from: start),
-                    in: area,
-                    phase,
-                    covers: { town.contains($0) == (phase == .town) },
-                    admits: { $0 == nil }
-                )
             }
+            cursor = nil
+            if !area.isOnePass { costLeft -= Self.costPerArea }
         }
     }
 
-    /// Searches CO codes or thousands-blocks, which must be in ascending order.
-    private mutating func search(_ prefixes: [BlockPrefix]) async {
-        let ocn = query.ocn
-        let start = query.cursor?.position
-        for prefix in prefixes where isOpen && start.map({ $0 <= prefix.numbers.upperBound }) ?? true {
-            let first = max(start ?? prefix.numbers.lowerBound, prefix.numbers.lowerBound)
-            blocks = await blockHolders.area(prefix.areaCode, from: records.registers)
-            let search = NumberSearch(block: prefix, pattern: query.pattern, from: first)
-            await self.search(search, in: prefix.areaCode, .pool, admits: { $0 == nil || $0 == ocn })
-        }
-    }
-
-    /// Uses the index to search the blocks that a carrier holds in an area code.
-    private mutating func searchBlocks(of ocn: OCN, in area: UInt16, from start: TelephoneNumber?) async {
-        let prefix = RegistryIndex.blocks(of: ocn, prefix: "1\(area)")
-        // "~" sorts after all rows of a CO code, so the scan resumes at the first row of the cursor's CO code.
-        var last = start.map { RegistryIndex.blocks(of: ocn, prefix: "\($0.value / 10_000 - 1)~") }
-        var searchedCode: UInt32?
-        while isOpen {
-            let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 256)
-            for row in rows {
-                guard let block = RegistryIndex.prefix(of: row), block.code != searchedCode else { continue }
-                if let start, block.numbers.upperBound < start { continue }
-                // Searching a CO code covers all of its blocks that belong to the carrier.
-                if block.thousandsDigit == nil { searchedCode = block.code }
-                // Start inside this block, so that a cursor created here never points back to earlier blocks.
-                let first = max(start ?? block.numbers.lowerBound, block.numbers.lowerBound)
-                let search = NumberSearch(block: block, pattern: query.pattern, from: first)
-                await self.search(search, in: area, .own, admits: { $0 == ocn })
-                guard isOpen else { return }
-            }
-            guard rows.count == 256, let end = rows.last else { return }
-            last = end
-        }
-    }
-
-    /// Searches outside +1: first the carrier's blocks, and then the open pool if the country has one.
-    private mutating func searchAbroad(startingWith start: TelephoneNumber, in block: BlockPrefix?) async {
-        guard let plan = policy.plan(of: start) else { return }
-        var own: [ClosedRange<TelephoneNumber>] = []
-        if let ocn = query.ocn, query.cursor?.phase != .pool {
-            own = records.tables.foreignBlocks.occupying(startingWith: start.digits, within: block)
-                .filter { $0.block.holder == ocn && $0.block.availability == .open }.map(\.numbers)
-        }
-        // Where lengths vary, the shorter numbers are the old ones, so only the longest are offered.
-        let length =
-            block?.numbers.lowerBound.digitCount ?? start.countryCode.count
-            + (plan.lengths(like: start).max() ?? plan.usualLength)
-        let pool = plan.hasOpenPool ? ClosedRange(startingWith: start.digits, length: length).map { [$0] } ?? [] : []
-        for (phase, ranges) in [(AvailableCursor.Phase.own, own), (.pool, pool)] {
-            let resumed = query.cursor?.phase == phase ? query.cursor?.position : nil
-            for range in ranges where isOpen {
-                let bounds = block?.numbers ?? range
-                let first = max(range.lowerBound, bounds.lowerBound, resumed ?? range.lowerBound)
-                let last = min(range.upperBound, bounds.upperBound)
-                if first <= last {
-                    await search(RangeSearch(first...last, pattern: query.pattern, areaLength: start.digitCount), phase)
-                }
+    private mutating func ranges(of area: SearchScope.Area, in phase: AvailableCursor.Phase) async
+        -> [ClosedRange<TelephoneNumber>]
+    {
+        guard let start = TelephoneNumber(digits: area.digits), let plan = policy.plan(of: start) else { return [] }
+        switch phase {
+        case .own: return query.ocn == nil ? [] : await blocks.held(startingWith: area.digits, within: area.block, by: query.ocn)
+        case .town: return area.town
+        case .pool:
+            // Where lengths vary, the shorter numbers are the old ones, so only the longest are offered.
+            let length =
+                area.block?.numbers.lowerBound.digitCount ?? start.countryCode.count
+                + (plan.lengths(like: start).max() ?? plan.usualLength)
+            guard plan.hasOpenPool, let pool = ClosedRange(startingWith: area.digits, length: length) else { return [] }
+            let firsts = [pool.lowerBound] + area.town.map { $0.upperBound.advanced(by: 1) }
+            let lasts = area.town.map { $0.lowerBound.advanced(by: -1) } + [pool.upperBound]
+            return zip(firsts, lasts).compactMap { first, last in
+                guard let first, let last, first <= last else { return nil }
+                return first...last
             }
         }
     }
 
     // MARK: - Availability
 
-    private mutating func search(_ search: RangeSearch, _ phase: AvailableCursor.Phase) async {
-        var search = search
-        let (tables, policy, holder) = (records.tables, policy, phase == .own ? query.ocn : nil)
+    private mutating func search(
+        _ range: ClosedRange<TelephoneNumber>,
+        of area: SearchScope.Area,
+        in phase: AvailableCursor.Phase
+    ) async {
+        var search = RangeSearch(range, pattern: query.pattern, areaLength: area.digits.utf8.count)
+        let (facts, policy) = (await blocks.facts(near: range.lowerBound), policy)
+        let holders = phase == .own ? [query.ocn] : area.isOnePass ? [query.ocn, nil] : [nil]
+        var allowedThrough: TelephoneNumber?
         while isOpen, let position = search.position {
             guard costLeft > 0, found.count < limit else {
-                next = AvailableCursor(areaCode: 0, phase: phase, position: position)
+                next = AvailableCursor(areaCode: area.code, phase: phase, position: position)
                 return
             }
-            let want = min(Self.sliceSteps, max(64, (limit - found.count) * 2))
+            // Each candidate may cost a lookup, which the budget must leave room for.
+            let want = min(Self.sliceSize, max(64, (limit - found.count) * 2), max(1, costLeft / 4))
             let candidates = search.next(limit: want, steps: &costLeft) { number in
-                let facts = tables.foreignFacts(about: number)
-                guard facts.blockHolder == holder, facts.availability == .open, !facts.isBlockChanging else {
-                    return tables.block(of: number)?.numbers.upperBound ?? number
+                if let allowedThrough, number <= allowedThrough { return nil }
+                let (facts, blockEnd) = facts(number)
+                guard holders.contains(facts.blockHolder), facts.availability == .open, !facts.isBlockChanging else {
+                    return blockEnd
                 }
                 let (violation, last) = policy.verdict(on: number, facts: facts)
-                guard violation != nil || facts.areaCode?.status == .closed else { return nil }
-                guard violation == nil || violation?.rule == .areaCodeInService else { return last }
-                // Another area code, of up to six digits, can start inside this range.
-                return min(
-                    last,
-                    number.range(varying: max(0, number.digitCount - number.countryCode.count - 6)).upperBound
-                )
+                // Another area code, of up to six digits, can start before `last`.
+                let areaEnd = number.range(varying: max(0, number.digitCount - number.countryCode.count - 6)).upperBound
+                switch violation?.rule {
+                case nil where facts.areaCode?.status != .closed:
+                    allowedThrough = min(last, blockEnd, areaEnd)
+                    return nil
+                case nil, .areaCodeInService: return min(last, areaEnd)
+                // This rule exempts held blocks, and the next one may be the carrier's.
+                case .serviceExchange where area.isOnePass: return min(last, blockEnd)
+                default: return last
+                }
             }
-            await collect(candidates, in: 0, phase)
-        }
-    }
-
-    /// Collects available numbers from the CO codes that the search `covers`, in the blocks whose holder it `admits`.
-    private mutating func search(
-        _ search: NumberSearch,
-        in area: UInt16,
-        _ phase: AvailableCursor.Phase,
-        covers: (_ exchange: UInt16) -> Bool = { _ in true },
-        admits: (OCN?) -> Bool
-    ) async {
-        var search = search
-        while isOpen, search.position != nil {
-            guard costLeft > 0, found.count < limit else {
-                next = search.position.map { AvailableCursor(areaCode: area, phase: phase, position: $0) }
-                return
-            }
-            let steps = min(costLeft, Self.sliceSteps)
-            let want = min(steps, max(64, (limit - found.count) * 2), max(1, costLeft / 4))
-            let before = search.position
-            let candidates = search.next(
-                limit: want,
-                maximumSteps: steps,
-                verdict: { covers($0.exchange) ? verdict($0, admits: admits) : .skipCode },
-                firstTaken: { _ in nil }
-            )
-            // The search does not report how many steps a slice took, so deduct an upper bound from the search budget.
-            costLeft -= candidates.count == want ? want : steps
-            precondition(search.position != before, "a search must make progress")
-            await collect(candidates, in: area, phase)
+            await collect(candidates, in: area.code, phase)
         }
     }
 
@@ -226,24 +154,6 @@ struct AvailableSearch {
             }
             if query.isConsecutive, !continuesRun(number) { found.removeAll(keepingCapacity: true) }
             found.append(number)
-        }
-    }
-
-    private func verdict(_ block: BlockPrefix, admits: (OCN?) -> Bool) -> NumberSearch.Verdict {
-        guard !blocks.isChanging(block) else { return .skipBlock }
-        let area = records.tables.areaCode(of: block.numbers.lowerBound)
-        let facts = CodeFacts(
-            areaCode: area.map { AreaCodeStanding(status: $0.status, kind: $0.kind) },
-            blockHolder: blocks.holder(of: block)
-        )
-        do throws(RuleViolation) {
-            let range = try policy.checkBlock(block, facts: facts)
-            return admits(facts.blockHolder) ? .search(range) : .skipBlock
-        } catch {
-            // Skip a CO code entirely if it is not assignable. The CO code could become assignable only if one of its
-            // blocks were granted to a carrier.
-            return facts.blockHolder == nil && block.thousandsDigit == 0 && error.rule != .fictionalExchange
-                && error.rule != .serviceExchange ? .skipCode : .skipBlock
         }
     }
 

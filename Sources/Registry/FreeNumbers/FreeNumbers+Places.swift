@@ -15,10 +15,20 @@ extension FreeNumbers {
         records.tables.areaCodes.first { $0.record.isSearched && $0.record.isIn(text) }?.record.place
     }
 
+    /// The area codes that a search by place covers, in ascending order.
+    var searchedAreas: [(code: UInt16, record: AreaCodeRecord)] {
+        records.tables.areaCodes.map(\.record).filter(\.isSearched).compactMap { record in
+            record.areaCode.nanp.map { ($0, record) }
+        }
+    }
+
+    /// Returns the area code that the place directory calls by its three digits.
+    static func area(_ code: UInt16) -> AreaCode { AreaCode(nanp: code) }
+
     /// Returns a town's area codes: first those of its postal codes, then their overlays.
     public func areaCodes(of town: Place) -> [UInt16] {
         let overlays = town.areaCodes.flatMap { code in
-            records.tables.areaCode(AreaCode(nanp: code))?.record.overlay?.split { !$0.isNumber } ?? []
+            records.tables.areaCode(Self.area(code))?.record.overlay?.split { !$0.isNumber } ?? []
         }
         var seen: Set<UInt16> = []
         return (town.areaCodes + overlays.compactMap { UInt16($0) }).filter { seen.insert($0).inserted }
@@ -32,10 +42,10 @@ extension FreeNumbers {
         let center = blocks.lazy.compactMap {
             self.records.local(RegisterKeys.key($0), as: BlockRecord.self)?.record.rateCenter
         }
-        // Outside +1, area codes need no record.
+        let plan = policy.plan(of: number)
         let isGeographic =
             area.map { $0.kind == .geographic }
-            ?? (number.nanp == nil && policy.plan(of: number)?.kind(of: number) == .geographic)
+            ?? (!plan.has(.listedAreaCodes) && plan?.kind(of: number) == .geographic)
         return NumberOrigin(
             place: isGeographic ? places.placeName(of: number) ?? region : region,
             rateCenter: center.first
@@ -58,5 +68,18 @@ extension FreeNumbers {
             found.append(next)
         }
         return found
+    }
+}
+
+extension AreaCodeRecord {
+    /// Whether searches that do not specify an area code include this area code.
+    fileprivate var isSearched: Bool {
+        status == .open && kind == .geographic && (areaCode.nanp ?? 0) >= 200
+    }
+
+    /// Whether the area code is in a region, which is given by its name or abbreviation in any case.
+    func isIn(_ region: String) -> Bool {
+        guard let place else { return false }
+        return place.uppercased() == region.uppercased() || Region(place).map { $0 == Region(region) } ?? false
     }
 }

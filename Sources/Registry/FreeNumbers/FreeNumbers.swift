@@ -3,14 +3,12 @@ import Numbering
 /// Searches for numbers that are available for allocation.
 public final class FreeNumbers: Sendable {
     let records: Records
-    let blockHolders: BlockHolders
     public var policy: NumberingPolicy { records.tables.policy.numbering }
     /// The locations of postal codes and towns, used for proximity searches.
     public let places: any PlaceDirectory
 
-    init(records: Records, blockHolders: BlockHolders, places: any PlaceDirectory) {
+    init(records: Records, places: any PlaceDirectory) {
         self.records = records
-        self.blockHolders = blockHolders
         self.places = places
     }
 
@@ -29,18 +27,5 @@ public final class FreeNumbers: Sendable {
         var search = AvailableSearch(self, query: query, now: now, limit: limit)
         await search.run()
         return .done(Page(items: search.found, next: search.next, asOf: now), isReplay: false)
-    }
-}
-
-extension AreaCodeRecord {
-    /// Whether searches that do not specify an area code include this area code.
-    var isSearched: Bool {
-        status == .open && kind == .geographic && (areaCode.nanp ?? 0) >= 200
-    }
-
-    /// Whether the area code is in a region, which is given by its name or abbreviation in any case.
-    func isIn(_ region: String) -> Bool {
-        guard let place else { return false }
-        return place.uppercased() == region.uppercased() || Region(place).map { $0 == Region(region) } ?? false
     }
 }

@@ -2,9 +2,28 @@ import Numbering
 
 /// Works out which area codes and blocks satisfy all location filters of a search, and in which order to search them.
 struct SearchScope {
+    /// Numbers that are searched together.
+    struct Area {
+        /// What a cursor calls the area.
+        var code: UInt16 = 0
+        /// The digits that the numbers start with. A pattern applies to the rest.
+        let digits: String
+        /// The block that the numbers must be in.
+        var block: BlockPrefix?
+        /// Whether the carrier's numbers and the open pool are searched in one pass, instead of one after the other.
+        var isOnePass = false
+        /// The CO codes of the requested town, in ascending order.
+        var town: [ClosedRange<TelephoneNumber>] = []
+
+        func contains(_ cursor: AvailableCursor) -> Bool {
+            guard isOnePass, let block else { return code == cursor.areaCode }
+            return cursor.position <= block.numbers.upperBound
+        }
+    }
+
     private let freeNumbers: FreeNumbers
     private var areaCode: UInt16?
-    private var abroad: TelephoneNumber?
+    private var prefix: TelephoneNumber?
     private var block: BlockPrefix?
     private var rateCenter: RateCenter?
     private var region: String?
@@ -24,8 +43,8 @@ struct SearchScope {
             switch filter {
             case .everywhere, .all: break
             case .areaCode(let code): areaCode = code
-            case .abroad(let start): abroad = start
-            case .block(let prefix): block = prefix
+            case .prefix(let start): prefix = start
+            case .block(let wanted): block = wanted
             case .rateCenter(let center): rateCenter = center
             case .region(let name): region = name
             case .near(let position): point = position
@@ -37,11 +56,23 @@ struct SearchScope {
         }
     }
 
-    /// If the search is outside +1, the digits that its numbers start with and the block that they must be in.
-    var foreign: (start: TelephoneNumber, block: BlockPrefix?)? { abroad.map { ($0, block) } }
+    /// The areas to search, in order.
+    func areas() async -> [Area] {
+        if let prefix { return [Area(digits: prefix.digits, block: block)] }
+        if let blocks = await blocks() {
+            return blocks.map {
+                Area(code: $0.areaCode, digits: FreeNumbers.area($0.areaCode).prefix, block: $0, isOnePass: true)
+            }
+        }
+        return areaCodes.map { code in
+            let digits = FreeNumbers.area(code).prefix
+            let town = townExchanges(in: code).sorted().compactMap { BlockPrefix("\(digits)\($0)")?.numbers }
+            return Area(code: code, digits: digits, town: town)
+        }
+    }
 
     /// The blocks to search in ascending order, or `nil` if the search covers whole area codes.
-    func blocks() async -> [BlockPrefix]? {
+    private func blocks() async -> [BlockPrefix]? {
         guard let rateCenter else { return block.map { admits($0.areaCode) ? [$0] : [] } }
         // All blocks of a CO code are in the same rate center.
         let codes = await freeNumbers.rateCenterCodes(rateCenter).filter { admits($0.areaCode) }
@@ -49,14 +80,13 @@ struct SearchScope {
     }
 
     /// The area codes to search, in order.
-    var areaCodes: [UInt16] {
+    private var areaCodes: [UInt16] {
         if let areaCode { return admits(areaCode) ? [areaCode] : [] }
         let center = point ?? town?.position
         var found: [(rank: Int, distance: Double, code: UInt16)] = []
-        for entry in freeNumbers.records.tables.areaCodes {
-            guard let code = entry.record.areaCode.nanp, entry.record.isSearched, admits(code) else { continue }
+        for (code, record) in freeNumbers.searchedAreas where admits(code) {
             let rank = point == nil ? townCodes?.firstIndex(of: code) : nil
-            let distance = center.flatMap { entry.record.position?.squaredChord(to: $0) }
+            let distance = center.flatMap { record.position?.squaredChord(to: $0) }
             guard center == nil || distance != nil || rank != nil else { continue }
             found.append((rank ?? .max, distance ?? 0, code))
         }
@@ -64,7 +94,7 @@ struct SearchScope {
     }
 
     /// The town's CO codes (NXX) in an area code.
-    func townExchanges(in code: UInt16) -> Set<UInt16> {
+    private func townExchanges(in code: UInt16) -> Set<UInt16> {
         guard let town, townCodes?.contains(code) ?? false else { return [] }
         return freeNumbers.places.exchanges(of: town, in: code)
     }
@@ -72,6 +102,6 @@ struct SearchScope {
     private func admits(_ code: UInt16) -> Bool {
         guard (areaCode ?? code) == code, looksBeyondTown || townCodes?.contains(code) ?? true else { return false }
         guard let region else { return true }
-        return freeNumbers.records.tables.areaCode(AreaCode(nanp: code))?.record.isIn(region) ?? false
+        return freeNumbers.records.tables.areaCode(FreeNumbers.area(code))?.record.isIn(region) ?? false
     }
 }

@@ -138,7 +138,7 @@ struct MergerInventory {
             let prefix = records.tables.block(of: number)
             var routing = known[prefix] ?? routing(prefix, step)
             known[prefix] = routing
-            routing.kept += records.tables.foreignBlocks.keptLRNs(in: number...number)
+            routing.kept += records.tables.blocks.keptLRNs(in: number...number)
             routing.pinsPorts = pinsPorts
             return routing
         }

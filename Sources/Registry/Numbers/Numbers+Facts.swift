@@ -5,7 +5,7 @@ extension Numbers {
     /// Returns the reference data for a number's area code and block.
     func facts(about number: TelephoneNumber) -> CodeFacts {
         guard let block = BlockPrefix.thousandsBlock(of: number) else {
-            return records.tables.foreignFacts(about: number)
+            return records.tables.rangeFacts(about: number)
         }
         return facts(about: block)
     }

@@ -23,7 +23,7 @@ extension Numbers {
             let facts = self.facts(about: number, knowing: &facts)
             let isRefused = policy.refusal(of: number, facts: facts) != nil
             // A node that lacks the plan lacks its blocks too.
-            if isRefused, !number.hasCountryCodeOne {
+            if isRefused, !policy.plan(of: number).has(.builtIn) {
                 grounds.formUnion(number.planKeys.union(records.tables.blockKeys(of: number)))
             }
             if isRefused, facts.areaCode?.status != .open { grounds.formUnion(number.areaCodeKeys) }

@@ -19,6 +19,6 @@ extension Numbers {
 
     /// The directory has only North American postal codes, so it would put 75001 in Texas instead of Paris.
     private func hasPlaces(_ number: TelephoneNumber) -> Bool {
-        number.nanp != nil || records.tables.policy.plan(of: number) == nil
+        records.tables.policy.numbering.customs(of: number.callingCode).has(.places)
     }
 }

@@ -43,7 +43,7 @@ extension Numbers {
                 end = next.range(varying: next.digitCount - next.countryCode.count).upperBound
             } else if case let block = routes.route(of: next, record: nil, at: records.now),
                 block.blockHolder == ocn && (!block.isPooled || block.lrn != nil)
-                    || next.nanp != nil && defaults?.routingNumber(for: next) != nil
+                    || policy.plan(of: next).has(.coCodes) && defaults?.routingNumber(for: next) != nil
             {
                 end = records.tables.block(of: next)?.numbers.upperBound
             }

@@ -230,9 +230,9 @@ public final class Numbers: Sendable {
     /// Returns `nil` if the record must be consulted, for example if this node knows that an earlier attempt of the
     /// request succeeded before there was a reason to refuse it.
     func earlyRefusal(_ allocate: AllocateNumber) -> Refusal? {
-        // Only outside +1 do the rules differ for a reserved number. The command checks the latest record again.
+        // Only under a plan file do the rules differ for a reserved number. The command checks the latest record again.
         let isNew =
-            allocate.number.nanp != nil
+            allocate.policy.plan(of: allocate.number).has(.builtIn)
             || records.local(RegisterKeys.key(allocate.number), as: NumberRecord.self)?.record.state != .reserved
         guard let refusal = allocate.refusal(isNew: isNew) ?? refusal(of: allocate.changes) else { return nil }
         return earlyRefusal(refusal, of: Self.command(allocate))

@@ -129,16 +129,21 @@ public enum OrderError: Error, Hashable, Sendable {
 }
 
 extension Order.Selection {
-    /// Whether the order's fields are read as outside +1. If the numbers can be on both sides, the home country decides.
-    public func isAbroad(under policy: NumberingPolicy) -> Bool {
-        let isHomeAbroad = policy.homePlan?.code != 1
-        return switch self {
+    /// Returns the plan by which the order's fields are read. Among several countries, the home country decides.
+    package func plan(under policy: NumberingPolicy) -> NumberingPlan? {
+        let home = policy.homePlan
+        switch self {
         case .numbers(let numbers):
-            isHomeAbroad ? !numbers.allSatisfy(\.hasCountryCodeOne) : !numbers.contains(where: \.hasCountryCodeOne)
-        case .range(let first, _): !first.hasCountryCodeOne
-        case .block(let block): !block.isNorthAmerican
-        case .matching(let query, _): query.place.filters.contains { if case .abroad = $0 { true } else { false } }
-        case .holdings(let query): query.digits?.first.map { $0 != "1" } ?? isHomeAbroad
+            return numbers.contains { $0.callingCode == home?.code }
+                ? home : numbers.map(\.callingCode).max().flatMap(policy.plan(code:))
+        case .range(let first, _): return policy.plan(of: first)
+        case .block(let block): return policy.plan(of: block.numbers.lowerBound)
+        case .matching(let query, _):
+            for case .prefix(let start) in query.place.filters { return policy.plan(of: start) }
+            return policy.plans.first { $0.has(.places) }
+        case .holdings(let query):
+            guard let digits = query.digits, !digits.isEmpty else { return home }
+            return TelephoneNumber(digits: digits).flatMap(policy.plan(of:))
         }
     }
 }

@@ -118,8 +118,7 @@ extension OrderJob {
         var values: [String: String] = [:]
         for field in lines.all("field") where field.count == 2 { values[field[0]] = field[1] }
         // The values were checked for their country when the job was placed.
-        return values.isEmpty
-            ? NumberChanges.none : (try? NumberChanges(values)) ?? (try? NumberChanges(values, isAbroad: true))
+        return try? NumberChanges(anywhere: values)
     }
 
     // MARK: - Selections
@@ -142,7 +141,7 @@ extension OrderJob {
         switch place {
         case .everywhere: "everywhere"
         case .areaCode(let code): "area:\(code)"
-        case .abroad(let start): "abroad:\(start.digits)"
+        case .prefix(let start): "abroad:\(start.digits)"
         case .block(let block): "block:\(block)"
         case .near(let point): "near:\(point.latitudeMicrodegrees):\(point.longitudeMicrodegrees)"
         case .region(let name): "region:\(name)"
@@ -165,7 +164,7 @@ extension OrderJob {
         switch kind {
         case "everywhere": return .everywhere
         case "area": return UInt16(rest).map { .areaCode($0) }
-        case "abroad": return TelephoneNumber(digits: rest).map { .abroad($0) }
+        case "abroad": return TelephoneNumber(digits: rest).map { .prefix($0) }
         case "block": return BlockPrefix(rest).map { .block($0) }
         case "region": return .region(rest)
         case "centre": return RateCenter(rest).map { .rateCenter($0) }

@@ -36,7 +36,7 @@ public final class Orders: Sendable {
             }
             return try await carryOut(order, numbers, request)
         case .block(let block):
-            if !block.isNorthAmerican { try check(block.size) }
+            if block.isRange { try check(block.size) }
             let range = block.numbers
             let numbers = (range.lowerBound.value...range.upperBound.value).compactMap { TelephoneNumber(value: $0) }
             return try await carryOut(order, numbers, request)

@@ -107,7 +107,7 @@ final class PortOrderExit: Sendable {
             step: .cancel,
             numbers: numbers,
             policy: PortingPolicy(),
-            calendar: BusinessCalendar(zone: .utc)
+            calendar: BusinessCalendar(zone: .utc, plan: records.tables.policy.numbering.customs(of: nil))
         )
         return Command(key: RegisterKeys.key(portOrder: id)) { [customer = caller.customer] current, version in
             guard let current else { return .refuse(.notFound) }

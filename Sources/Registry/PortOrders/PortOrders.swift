@@ -297,7 +297,6 @@ public final class PortOrders: Sendable {
     public func calendar(of numbers: [TelephoneNumber]) -> BusinessCalendar {
         // Most port orders cover one geographic area. If an order covers several areas, use the time zone of its first
         // number.
-        guard let first = numbers.first else { return BusinessCalendar(zone: .utc) }
-        return ports.calendar(of: first)
+        ports.calendar(of: numbers.first)
     }
 }

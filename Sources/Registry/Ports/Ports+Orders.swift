@@ -107,9 +107,4 @@ extension Ports {
             }
         }
     }
-
-    /// Returns the business calendar for a number's location, or for UTC if `number` is `nil`.
-    func calendar(of number: TelephoneNumber?) -> BusinessCalendar {
-        number.map { calendar(of: $0) } ?? BusinessCalendar(zone: .utc, holidays: policy.holidays)
-    }
 }

@@ -264,12 +264,13 @@ public final class Ports: Sendable {
     }
 
     /// Returns the business calendar for a number's location, which governs the deadlines of the number's port.
-    public func calendar(of number: TelephoneNumber) -> BusinessCalendar {
-        let plan = records.tables.policy.plan(of: number) ?? .northAmerica
-        // Other countries list their extra holidays in their own plans.
+    /// Without a number, the zone is UTC.
+    public func calendar(of number: TelephoneNumber?) -> BusinessCalendar {
+        let plan = records.tables.policy.numbering.customs(of: number?.callingCode)
+        // A plan file lists its own extra holidays.
         return BusinessCalendar(
-            zone: TimeZones.zone(of: number, in: records),
-            holidays: plan.code == 1 ? policy.holidays : [],
+            zone: number.map { TimeZones.zone(of: $0, in: records) } ?? .utc,
+            holidays: plan.has(.builtIn) ? policy.holidays : [],
             plan: plan
         )
     }

@@ -116,14 +116,16 @@ extension Refusal {
 extension TelephoneNumber {
     var areaCodeKeys: Set<RegisterKey> { Set(possibleAreaCodes.map { RegisterKeys.key($0) }) }
 
-    var planKeys: Set<RegisterKey> { hasCountryCodeOne ? [] : [RegisterKeys.key(country: callingCode)] }
+    var planKeys: Set<RegisterKey> {
+        NumberingPlan.builtIn.contains { $0.code == callingCode } ? [] : [RegisterKeys.key(country: callingCode)]
+    }
 }
 
 extension ReferenceData {
     /// Returns the keys of the blocks that a number may be in. Outside +1, the key of a block that this node has not
     /// heard of can be guessed only if the block is a prefix. Until gossip brings any other, the node refuses its numbers.
     func blockKeys(of number: TelephoneNumber) -> Set<RegisterKey> {
-        let known = blocks(enclosing: number)
+        let known = blocks.enclosing(number)
         let guesses = (2...7).filter { known.isEmpty && $0 < number.digitCount }.map(number.range).compactMap {
             BlockPrefix(from: $0.lowerBound, through: $0.upperBound)
         }

@@ -8,8 +8,7 @@ import Wire
 /// webhooks and identity providers.
 ///
 /// Every command needs these tables, so the tables are not read from the store each time. The tables track what this
-/// node knows to be chosen and can be briefly stale, like any local read. There are too many +1 blocks to keep in
-/// these tables.
+/// node knows to be chosen and can be briefly stale, like any local read.
 public final class ReferenceData: Sendable {
     /// The first letters of the record keys for the kinds of records in these tables.
     static let kinds: Set<Character> = [
@@ -20,7 +19,7 @@ public final class ReferenceData: Sendable {
     ]
 
     public let policy: PolicyInForce
-    let foreignBlocks = ForeignBlocks()
+    let blocks = BlockDirectory()
     let defaultLRNUsers = LRNUsers()
     private let tables: Mutex<Tables>
 
@@ -231,7 +230,7 @@ public final class ReferenceData: Sendable {
         case .country: policy.note(CountryRecord(content: version.content), version.number)
         case .block:
             (try? RecordCodec.decodeBlockListing(version.content)).map {
-                foreignBlocks.note($0, version: version.number)
+                blocks.note($0, version: version.number)
             }
         case .policy: policy.note(PolicyRecord(content: version.content), version.number)
         default: break

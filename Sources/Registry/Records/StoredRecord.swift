@@ -53,7 +53,7 @@ extension BlockRecord: StoredRecord {
     func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
 
     func enter(_ tables: ReferenceData, version: UInt64) {
-        tables.foreignBlocks.note(BlockListing(self), version: version)
+        tables.blocks.note(BlockListing(self), version: version)
     }
 }
 

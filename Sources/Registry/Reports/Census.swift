@@ -6,20 +6,17 @@ import Wire
 /// Counts numbers by category, reading each number once.
 struct Census {
     let records: Records
-    let blockHolders: BlockHolders
+    var blocks: BlockView
     let now: Timestamp
     private let growthSince: Timestamp
-    /// The blocks of the area codes encountered so far.
-    private var areas: [UInt16: BlockHolders.Area] = [:]
-    private var foreignCapacities: [OCN: Int]?
 
     /// Numbers allocated within this many days (six months) count as growth.
     private static let growthDays = 182
     private static let pageSize = 2_000
 
-    init(records: Records, blockHolders: BlockHolders) {
+    init(records: Records) {
         self.records = records
-        self.blockHolders = blockHolders
+        blocks = BlockView(records)
         now = records.now
         growthSince = now.adding(days: -Self.growthDays)
     }
@@ -28,20 +25,6 @@ struct Census {
     struct Count {
         var utilization = Utilization()
         var added = 0
-    }
-
-    mutating func area(_ code: UInt16) async -> BlockHolders.Area {
-        if let known = areas[code] { return known }
-        let area = await blockHolders.area(code, from: records.registers)
-        areas[code] = area
-        return area
-    }
-
-    private mutating func blockHolder(of number: TelephoneNumber) async -> OCN? {
-        guard let block = BlockPrefix.thousandsBlock(of: number) else {
-            return records.tables.foreignBlocks[number]?.holder
-        }
-        return await area(block.areaCode).holder(of: block)
     }
 
     // MARK: - Numbers
@@ -62,7 +45,7 @@ struct Census {
             for entry in page {
                 guard let record = NumberRecord(content: entry.accepted.version.content) else { continue }
                 if includes(record.number) {
-                    add(record, isInBlock: await blockHolder(of: record.number) != nil, to: &count)
+                    add(record, isInBlock: await blocks.holder(of: record.number) != nil, to: &count)
                 }
             }
         }
@@ -79,7 +62,7 @@ struct Census {
                     let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record,
                     record.ocn == ocn
                 else { continue }
-                add(record, isInBlock: await blockHolder(of: number) == ocn, to: &count)
+                add(record, isInBlock: await blocks.holder(of: number) == ocn, to: &count)
             }
         }
         return count
@@ -96,43 +79,8 @@ struct Census {
 
     /// Returns the capacity of an area code's blocks that are held by `ocn`, or by any carrier if `ocn` is
     /// `nil`.
-    mutating func capacity(of wanted: AreaCode, ocn: OCN?) async -> Int {
-        guard let areaCode = wanted.nanp else {
-            return records.tables.foreignBlocks.occupying(startingWith: wanted.prefix)
-                .filter { $0.block.holder != nil && $0.block.holder == ocn ?? $0.block.holder }.reduce(0) {
-                    $0 + $1.numbers.size
-                }
-        }
-        if let ocn {
-            // Most carriers operate in only a few area codes, so avoid loading the blocks of area codes in which this
-            // carrier holds nothing.
-            let prefix = RegistryIndex.blocks(of: ocn, prefix: "1\(areaCode)")
-            guard !(await records.registers.scanIndex(prefix: prefix, after: nil, limit: 1)).isEmpty else { return 0 }
-        }
-        return await area(areaCode).thousandsHeld(by: ocn) * 1_000
-    }
-
-    /// Returns the capacity of all of a carrier's blocks.
-    mutating func capacity(of ocn: OCN) async -> Int {
-        var total = 0
-        for code in await areaCodes(of: ocn) { total += await area(code).thousandsHeld(by: ocn) * 1_000 }
-        let abroad = foreignCapacities ?? records.tables.foreignBlocks.capacities
-        foreignCapacities = abroad
-        return total + abroad[ocn, default: 0]
-    }
-
-    /// Returns the +1 area codes in which a carrier holds blocks, in ascending order.
-    private func areaCodes(of ocn: OCN) async -> [UInt16] {
-        var codes: Set<UInt16> = []
-        var last: [UInt8]?
-        while true {
-            let prefix = RegistryIndex.blocks(of: ocn, prefix: "1")
-            let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 1)
-            guard let row = rows.first, let block = RegistryIndex.prefix(of: row) else { return codes.sorted() }
-            codes.insert(block.areaCode)
-            // Skip to the next area code.
-            last = RegistryIndex.blocks(of: ocn, prefix: "1\(block.areaCode)~")
-        }
+    mutating func capacity(of area: AreaCode, ocn: OCN?) async -> Int {
+        await blocks.held(startingWith: area.prefix, by: ocn).reduce(0) { $0 + $1.size }
     }
 
     static func monthly(_ added: Int) -> Double { Double(added) / 6 }

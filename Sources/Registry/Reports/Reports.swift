@@ -5,12 +5,10 @@ import Wire
 public final class Reports: Sendable {
     let records: Records
     let blocks: Blocks
-    let blockHolders: BlockHolders
 
-    init(records: Records, blocks: Blocks, blockHolders: BlockHolders) {
+    init(records: Records, blocks: Blocks) {
         self.records = records
         self.blocks = blocks
-        self.blockHolders = blockHolders
     }
 
     /// Reports utilization by carrier, area code or block. The report examines every relevant number in the local
@@ -37,13 +35,13 @@ public final class Reports: Sendable {
     private func utilizationByOCN(_ query: ReportQuery) async -> Page<UtilizationRow, String> {
         let all = query.ocn.map { [$0] } ?? records.tables.ocns.map(\.record.ocn)
         let rest = all.filter { ocn in query.after.map { $0 < ocn.description } ?? true }
-        var census = Census(records: records, blockHolders: blockHolders)
+        var census = Census(records: records)
         var rows: [UtilizationRow] = []
         for ocn in rest.prefix(query.limit) {
             var count = await census.numbers(of: ocn, digits: query.areaCode?.prefix ?? "")
             let capacity =
                 if let code = query.areaCode { await census.capacity(of: code, ocn: ocn) } else {
-                    await census.capacity(of: ocn)
+                    await census.blocks.capacity(of: ocn)
                 }
             count.utilization.close(capacity: capacity)
             rows.append(row("\(ocn)", ocn, count))
@@ -57,7 +55,7 @@ public final class Reports: Sendable {
             ?? reportedAreas
         let rest = all.sorted { $0.written < $1.written }.filter { code in query.after.map { $0 < code.written } ?? true
         }
-        var census = Census(records: records, blockHolders: blockHolders)
+        var census = Census(records: records)
         var rows: [UtilizationRow] = []
         for code in rest.prefix(query.limit) {
             var count: Census.Count
@@ -72,15 +70,16 @@ public final class Reports: Sendable {
         return page(rows, isLast: rest.count <= query.limit, census)
     }
 
-    /// The recorded area codes of the countries with a plan. Elsewhere outside +1, held blocks and an open pool are
-    /// reported by first digit.
+    /// The recorded area codes of the countries with a plan. Where an area code can have one digit, other held blocks
+    /// and an open pool are reported by first digit.
     private var reportedAreas: [AreaCode] {
         let recorded = Dictionary(grouping: records.tables.areaCodes.map(\.record.areaCode), by: \.countryCode)
         return records.tables.policy.numbering.plans.flatMap { plan in
-            let digits = plan.code == 1 ? [] : Array((plan.trunkPrefix == "0" ? 1 : 0)...9)
-            let others = digits.compactMap { AreaCode(countryCode: plan.code, digits: "\($0)") }.filter { area in
+            let digits = (plan.trunkPrefix == "0" ? 1 : 0)...9
+            let areas = digits.compactMap { AreaCode(countryCode: plan.code, digits: "\($0)") }.filter(\.isWellFormed)
+            let others = areas.filter { area in
                 plan.hasOpenPool
-                    || records.tables.foreignBlocks.occupying(startingWith: area.prefix).contains {
+                    || records.tables.blocks.ranges(startingWith: area.prefix).contains {
                         $0.block.holder != nil && records.tables.areaCode(of: $0.numbers.lowerBound) == nil
                     }
             }
@@ -98,14 +97,12 @@ public final class Reports: Sendable {
                 limit: query.limit
             )
         )
-        var census = Census(records: records, blockHolders: blockHolders)
+        var census = Census(records: records)
         var rows: [UtilizationRow] = []
         for entry in blocks.items {
             guard let holder = entry.record.holder else { continue }
             let prefix = entry.record.prefix
-            // A thousands-block with its own record does not count as part of its CO code.
-            let others =
-                prefix.parts.isEmpty ? [] : prefix.parts.filter(await census.area(prefix.areaCode).hasOwnRecord)
+            let others = await census.blocks.separateParts(of: prefix)
             var count = await census.numbers(digits: prefix.numbers.commonDigits, in: prefix) { number in
                 prefix.contains(number) && !others.contains { $0.contains(number) }
             }

@@ -17,9 +17,8 @@ struct LRNRule: Sendable {
     init(declaring lrn: TelephoneNumber, _ policy: PolicyInForce) {
         self.lrn = lrn
         isWellFormed =
-            lrn.hasCountryCodeOne
-            || policy.plan(of: lrn).map { RoutingPrefix(lrn, forms: $0.routingForms) != nil || $0.kind(of: lrn) != nil }
-                ?? !lrn.isShortLRN
+            policy.plan(of: lrn).map { RoutingPrefix(lrn, forms: $0.routingForms) != nil || $0.kind(of: lrn) != nil }
+            ?? !lrn.isShortLRN
     }
 
     /// Returns why a carrier can't send the calls of a country code's numbers to the LRN.
@@ -64,7 +63,7 @@ extension Routes {
         let isKept = home.contains { $0.keptLRNs.contains { $0.lrn == lrn } }
         let near = (home + (number.map(blocks) ?? [])).flatMap { BlockListing($0).lrnUses }.filter { $0.lrn == lrn }
             .map(\.carrier)
-        let declared = tables.defaultLRNUsers[lrn] + tables.foreignBlocks.lrnUsers[lrn] + near
+        let declared = tables.defaultLRNUsers[lrn] + tables.blocks.lrnUsers[lrn] + near
         var rule = LRNRule(declaring: lrn, tables.policy)
         rule.blockHolder = isKept ? nil : route.blockHolder
         rule.operators =

@@ -25,7 +25,7 @@ extension Routes {
         page.cursor = reader.cursor.description
         page.asOf = records.now
         page.routesByBlock = routesByBlock
-        page.isHomeAbroad = records.tables.policy.numbering.homePlan?.code != 1
+        page.requiresCountryCode = !records.tables.policy.numbering.homePlan.has(.builtIn)
         page.isCurrent = records.readiness.isCurrent
         return .done(page, isReplay: false)
     }

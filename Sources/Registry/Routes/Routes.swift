@@ -69,11 +69,8 @@ public final class Routes: Sendable {
 
     /// Returns the records that say who holds a number, followed by those of former blocks that keep an LRN.
     func blocks(around number: TelephoneNumber) -> [BlockRecord] {
-        var prefixes = records.tables.blocks(enclosing: number)
-        if number.nanp == nil {
-            for kept in records.tables.foreignBlocks.keptLRNs(in: number...number) where !prefixes.contains(kept.block)
-            { prefixes.append(kept.block) }
+        records.tables.blocks.routing(number).compactMap {
+            records.localForRouting(RegisterKeys.key($0), as: BlockRecord.self)
         }
-        return prefixes.compactMap { records.localForRouting(RegisterKeys.key($0), as: BlockRecord.self) }
     }
 }

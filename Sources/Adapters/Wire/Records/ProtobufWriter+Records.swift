@@ -72,7 +72,7 @@ extension ProtobufWriter {
         if let deactivation = record.deactivation { message(7) { $0.write(deactivation) } }
         varint(8, record.routingNumber?.value ?? 0)
         optionalString(9, record.rateCenter?.text)
-        if !record.prefix.isNorthAmerican { string(10, record.prefix.description) }
+        if record.prefix.isRange { string(10, record.prefix.description) }
         code(11, record.availability)
         for kept in record.keptLRNs {
             message(12) {

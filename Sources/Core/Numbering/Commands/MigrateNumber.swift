@@ -140,7 +140,7 @@ public struct MigrateNumber: Sendable {
     /// The maximum number of days that can remain in the number's reservation or aging period.
     private var maximumDays: Int {
         entry.state == .reserved
-            ? ReserveNumber.maximumDays(of: claim.number) : agingPolicy.maximumDays(for: entry.changes.businessClass)
+            ? ReserveNumber.maximumDays(of: claim) : agingPolicy.maximumDays(for: entry.changes.businessClass)
     }
 
     // MARK: - Refusals

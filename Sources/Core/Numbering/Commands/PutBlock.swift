@@ -123,8 +123,10 @@ public struct PutBlock: Sendable {
         guard let holder else {
             return nil
         }
+        // A plan that changed after a block was granted doesn't keep it from changing hands.
+        let isPlanFixed = policy.plan(of: prefix.numbers.lowerBound).has(.builtIn)
         return holderRecord.refusalAsHolder(holder)
-            ?? (prefix.isNorthAmerican || current?.holder == nil ? refusalToAnyHolder : nil)
+            ?? (isPlanFixed || current?.holder == nil ? refusalToAnyHolder : nil)
     }
 
     /// The refusal if the numbering plan lets no carrier hold the block.

@@ -42,7 +42,7 @@ public struct PutCountry: Sendable {
     }
 
     private var refusal: Refusal? {
-        guard plan.code != 1 else {
+        guard !plan.has(.builtIn) else {
             return .field(
                 FieldError(field: "code", value: "1", rule: "must not be 1, because the plan of +1 is built in")
             )

@@ -8,6 +8,11 @@ public struct RequestBlock: Sendable {
     public var areaCode: UInt16
     /// The area outside +1, which takes the place of `areaCode`.
     public var foreignArea: AreaCode?
+    /// The area in any country.
+    package var area: AreaCode {
+        get { foreignArea ?? AreaCode(nanp: areaCode) }
+        set { (areaCode, foreignArea) = (newValue.nanp ?? 0, newValue.nanp == nil ? newValue : nil) }
+    }
     /// The area code's status, or `nil` if it has no record.
     public var areaStatus: AreaCodeStatus?
     public var place: String?
@@ -60,7 +65,7 @@ public struct RequestBlock: Sendable {
             createdAt: provenance.time,
             provenance: provenance
         )
-        record.area = foreignArea ?? record.area
+        record.area = area
         context.sign(&record, operation: .requestBlock, digest: digest, version: version, previous: nil)
         return .write(record)
     }

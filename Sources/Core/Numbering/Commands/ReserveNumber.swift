@@ -72,14 +72,14 @@ public struct ReserveNumber: Sendable {
         context.refusalWithoutRecord(of: .reserveNumber, claim: claim) ?? refusalOfDays
     }
 
-    /// Returns the maximum length of a reservation of `number`, in days.
-    static func maximumDays(of number: TelephoneNumber) -> Int {
-        let isTollFree = number.nanp.map { AreaCodePool(areaCode: $0.areaCode) == .tollFree } ?? false
-        return isTollFree ? maximumTollFreeDays : maximumDays
+    /// Returns the maximum length of a reservation of the claimed number, in days.
+    static func maximumDays(of claim: NumberClaim) -> Int {
+        let plan = claim.policy.plan(of: claim.number)
+        return plan.has(.fccRules) && plan?.kind(of: claim.number) == .tollFree ? maximumTollFreeDays : maximumDays
     }
 
     private var refusalOfDays: Refusal? {
-        let most = Self.maximumDays(of: claim.number)
+        let most = Self.maximumDays(of: claim)
         guard (1...most).contains(days) else {
             return .field(FieldError(field: "days", value: "\(days)", rule: "must be 1 to \(most)"))
         }

@@ -2,6 +2,13 @@ extension NumberingPlan {
     /// The North American Numbering Plan. It is built in, because earlier releases apply it without a record.
     public static let northAmerica = northAmerica(reserving: NumberingPolicy.standardReservedExchanges)
 
+    /// The plans that are part of the program.
+    package static let builtIn = [northAmerica]
+
+    static func features(of code: UInt16) -> [PlanFeature] { code == 1 ? northAmericanFeatures : [] }
+
+    private static let northAmericanFeatures = PlanFeature.allCases
+
     static func northAmerica(reserving exchanges: [UInt16]) -> NumberingPlan {
         let document: PlanValue = [
             "country": "US", "name": "North America", "code": "1", "trunkPrefix": "1", "timeZone": "America/New_York",

@@ -34,10 +34,10 @@ public struct FieldEdit: Hashable, Sendable {
     /// Validates a text as the field's value. An empty text clears the field.
     ///
     /// - Throws: `FieldError` if the text breaks the field's rule or the field cannot be updated.
-    public init(_ field: NumberField, text: String, isAbroad: Bool = false) throws(FieldError) {
+    init(_ field: NumberField, text: String, plan: NumberingPlan?) throws(FieldError) {
         self.field = field
         self.text = text
-        value = try FieldParser(field: field, text: text).parse(isAbroad: isAbroad)
+        value = try FieldParser(field: field, text: text).parse(plan: plan)
         isDerived = false
     }
 
@@ -71,7 +71,8 @@ public struct FieldEdit: Hashable, Sendable {
         field = .location
         isDerived = true
         // A geocoder result that is not valid for the `location` field is treated as unknown.
-        if let place, case .location(let text?)? = try? FieldParser(field: .location, text: place.text).parse() {
+        if let place, case .location(let text?)? = try? FieldParser(field: .location, text: place.text).parse(plan: nil)
+        {
             self.text = text
             value = .location(text)
         } else {

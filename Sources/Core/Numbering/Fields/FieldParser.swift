@@ -8,11 +8,14 @@ struct FieldParser {
         self.text = FieldText.withPlainSpaces(text)
     }
 
-    func parse(isAbroad: Bool = false) throws(FieldError) -> FieldEdit.Value {
-        switch field {
+    func parse(plan: NumberingPlan?) throws(FieldError) -> FieldEdit.Value {
+        if field == .routingNumber {
+            try TelephoneNumber.requireCountryCode(inLRN: text, for: plan?.code, field: field.name)
+        }
+        return switch field {
         case .cnam: .cnam(try cnam())
         case .certificate: .certificate(try noCertificate())
-        case .locationZIP: .locationZIP(try isAbroad ? postalCode() : locationZIP())
+        case .locationZIP: .locationZIP(try plan.has(.places) ? locationZIP() : postalCode())
         case .location: .location(try plainText(upTo: 100))
         case .otc: .otc(try code("must be 6 digits") { FieldText.isDigits($0, count: 6) })
         case .rao:
@@ -27,8 +30,6 @@ struct FieldParser {
         case .notes: .notes(try notes())
         case .tags: .tags(try tags())
         case .reference: .reference(try plainText(upTo: 64))
-        case .routingNumber where isAbroad && TelephoneNumber.assumesNorthAmerica(routing: text):
-            throw FieldError(field: field.name, value: text, rule: TelephoneNumber.routingRuleAbroad)
         case .routingNumber:
             .routingNumber(try optional(TelephoneNumber.routingRule) { TelephoneNumber(routing: $0) })
         case .customer: .customer(try plainText(upTo: 64).map { CustomerName($0) })

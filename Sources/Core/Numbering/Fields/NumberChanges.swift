@@ -11,19 +11,25 @@ public struct NumberChanges: Hashable, Sendable {
     }
 
     /// Validates values keyed by API field name, or by the name of a `TagEdit`. An empty value clears its field.
-    /// `isAbroad` says that the number is outside +1, where postal codes have other forms.
+    /// `plan` is that of the number's country, if it has one, and decides the forms of postal codes and LRNs.
     ///
     /// - Throws: `FieldError` for the first invalid value or unknown field, in order of field name.
-    public init(_ values: [String: String], isAbroad: Bool = false) throws(FieldError) {
+    package init(_ values: [String: String], plan: NumberingPlan?) throws(FieldError) {
         var edits: [FieldEdit] = []
         edits.reserveCapacity(values.count)
         for (name, text) in values.sorted(by: { $0.key < $1.key }) where TagEdit(rawValue: name) == nil {
             guard let field = NumberField(rawValue: name) else {
                 throw FieldError(unknownField: name)
             }
-            Self.set(try FieldEdit(field, text: text, isAbroad: isAbroad), in: &edits)
+            Self.set(try FieldEdit(field, text: text, plan: plan), in: &edits)
         }
         self.edits = edits + (try Self.tagEdits(values))
+    }
+
+    /// Validates values whose country is checked elsewhere.
+    package init(anywhere values: [String: String]) throws(FieldError) {
+        let builtIn = NumberingPlan.builtIn.compactMap { try? NumberChanges(values, plan: $0) }.first
+        if let builtIn { self = builtIn } else { try self.init(values, plan: nil) }
     }
 
     private static func tagEdits(_ values: [String: String]) throws(FieldError) -> [FieldEdit] {

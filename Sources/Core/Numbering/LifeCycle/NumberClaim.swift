@@ -28,12 +28,12 @@ public struct NumberClaim: Sendable {
     /// The refusal if the carrier cannot receive numbers or this number cannot be allocated at all.
     var refusal: Refusal? { refusal(isNew: true) }
 
-    /// A plan outside +1 can be newer than a number that the carrier already has, so it judges only new numbers.
+    /// A plan file can be newer than a number that the carrier already has, so it judges only new numbers.
     func refusal(isNew: Bool) -> Refusal? {
         if let ocn, let refusal = ocnRecord.refusalAsHolder(ocn) {
             return refusal
         }
-        guard isNew || number.hasCountryCodeOne || policy.plan(of: number) == nil else {
+        guard isNew || policy.plan(of: number)?.has(.builtIn) ?? true else {
             return facts.areaCode?.status == .closed ? .areaCodeClosed : nil
         }
         return policy.refusal(of: number, facts: facts)
@@ -61,12 +61,11 @@ extension NumberingPolicy {
         }
         guard let areaCode = facts.areaCode else {
             guard plan(of: number) == nil else { return nil }
-            let isAmbiguous = DialedDigits.isNorthAmerican(Array(number.digits.utf8))
             return .rule(
                 RuleViolation(
                     .areaCodeInService,
                     "no area code for \(number) is open under +\(number.countryCode), so it cannot be allocated"
-                        + (isAmbiguous ? "; a number in North America begins with +1" : "")
+                        + number.adviceOnCountryCode
                 )
             )
         }

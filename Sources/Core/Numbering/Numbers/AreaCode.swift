@@ -44,6 +44,12 @@ public struct AreaCode: Hashable, Sendable {
         countryCode == 1 && digits.utf8.count == 3 ? UInt16(digits) : nil
     }
 
+    /// Whether the country can have an area code of this length.
+    package var isWellFormed: Bool { countryCode != 1 || nanp != nil }
+
+    /// Whether the area code is well formed, and starts with a digit that its country allows.
+    package var isDialable: Bool { countryCode != 1 || nanp ?? 0 >= 200 }
+
     /// The digits that the area's numbers start with, including the country code.
     public var prefix: String { "\(countryCode)\(digits)" }
 

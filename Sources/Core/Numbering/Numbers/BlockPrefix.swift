@@ -64,6 +64,9 @@ public struct BlockPrefix: Hashable, Sendable {
     /// Whether the block contains `number`.
     public func contains(_ number: TelephoneNumber) -> Bool { numbers.contains(number) }
 
+    /// Whether the block is named by its first and last number, so that no number's digits lead to it.
+    package var isRange: Bool { !isNorthAmerican }
+
     // MARK: - Under +1
 
     public var isNorthAmerican: Bool { numbers.lowerBound.nanp != nil }

@@ -28,6 +28,11 @@ extension TelephoneNumber {
         return first == 1
     }
 
+    /// What to add to an error about a number that may have been meant to start with +1.
+    var adviceOnCountryCode: String {
+        DialedDigits.isNorthAmerican(Array(digits.utf8)) ? "; a number in North America begins with +1" : ""
+    }
+
     /// The number's parts if it is `1` followed by ten digits, and `nil` otherwise.
     public var nanp: NANPNumber? {
         guard (10_000_000_000...19_999_999_999).contains(value) else {

@@ -54,6 +54,10 @@ public struct NumberingPolicy: Hashable, Sendable {
     /// The plan of the home country, or `nil` if it has not reached this node yet.
     public var homePlan: NumberingPlan? { plans.first { $0.country == homeCountry } }
 
+    /// Returns the plan whose calendar and words apply to a country code. Earlier releases allocated numbers in countries
+    /// without a plan, and gave them those of +1.
+    package func customs(of code: UInt16?) -> NumberingPlan { code.flatMap(plan(code:)) ?? .northAmerica }
+
     // MARK: - Rules
 
     /// Checks one number.
@@ -117,7 +121,7 @@ public struct NumberingPolicy: Hashable, Sendable {
     ///
     /// - Throws: A violation of rule N1, N2 or N3.
     public func checkAreaCode(_ areaCode: AreaCode) throws(RuleViolation) {
-        guard areaCode.countryCode != 1 || areaCode.nanp != nil else {
+        guard areaCode.isWellFormed else {
             throw RuleViolation(.form, "area code \(areaCode.digits) does not have 3 digits")
         }
         guard let plan = plan(code: areaCode.countryCode), let start = TelephoneNumber(digits: areaCode.prefix) else {

@@ -6,7 +6,7 @@ public struct BusinessCalendar: Hashable, Sendable {
     private let holidays: [Int]
 
     /// `holidays` has the same format as in `PortingPolicy`.
-    public init(zone: CivilZone, holidays: [String] = [], plan: NumberingPlan = .northAmerica) {
+    public init(zone: CivilZone, holidays: [String] = [], plan: NumberingPlan) {
         self.plan = plan
         self.zone = zone
         self.holidays = holidays.compactMap { CivilDate($0)?.daysSinceEpoch }.sorted()

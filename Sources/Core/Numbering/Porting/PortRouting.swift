@@ -76,7 +76,7 @@ extension PortRouting {
             for (field, text) in zip(Self.fields, [routingNumber, reachability, cnam, customer]) {
                 values[field.name] = text
             }
-            try self.init(try NumberChanges(values))
+            try self.init(try NumberChanges(anywhere: values))
         }
 
         public var isEmpty: Bool { changes.edits.isEmpty }

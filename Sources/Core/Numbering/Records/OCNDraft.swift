@@ -39,8 +39,10 @@ public struct OCNDraft: Hashable, Sendable {
         guard let areaCodes = CarrierRouting.areas(written: area) else {
             throw wrong("must be an area code, such as 212, or a country code, such as +44", value: "")
         }
-        if areaCodes[0].countryCode != 1, TelephoneNumber.assumesNorthAmerica(routing: text) {
-            throw wrong(TelephoneNumber.routingRuleAbroad, value: text)
+        do {
+            try TelephoneNumber.requireCountryCode(inLRN: text, for: areaCodes[0].countryCode)
+        } catch {
+            throw wrong(error.rule, value: text)
         }
         let lrn = TelephoneNumber(routing: text)
         guard lrn != nil || text.isEmpty else { throw wrong(TelephoneNumber.routingRule, value: text) }

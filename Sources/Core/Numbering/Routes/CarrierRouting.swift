@@ -32,10 +32,11 @@ public struct CarrierRouting: Hashable, Sendable {
 
     /// Parses an area code, or a country code such as `+44`, which stands for each first digit of its numbers.
     package static func areas(written text: String) -> [AreaCode]? {
-        guard text.hasPrefix("+"), let code = UInt16(text), code != 1,
+        guard text.hasPrefix("+"), let code = UInt16(text),
             TelephoneNumber(digits: "\(code)000")?.callingCode == code
         else { return AreaCode(text).map { [$0] } }
-        return (0...9).compactMap { AreaCode(countryCode: code, digits: "\($0)") }
+        let areas = (0...9).compactMap { AreaCode(countryCode: code, digits: "\($0)") }
+        return areas.allSatisfy(\.isWellFormed) ? areas : nil
     }
 
     /// Sets the LRN for an area code. `nil` removes the override.

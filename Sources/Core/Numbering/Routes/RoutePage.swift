@@ -86,8 +86,8 @@ public struct RoutePage: Hashable, Sendable {
     public var asOf = Timestamp.epoch
     /// See `NumberingPolicy.routesByBlock`.
     public var routesByBlock = true
-    /// Whether the cluster's home country is outside +1.
-    public var isHomeAbroad = false
+    /// Whether a lookup needs a country code, because a route server doesn't have the home country's plan.
+    public var requiresCountryCode = false
     /// Whether the node already has more changes to send after this page.
     public var hasMore = false
     /// Whether the node can reach a majority of the cluster and store changes, which indicates that its data is not

@@ -29,13 +29,19 @@ extension TelephoneNumber {
     /// Whether this LRN is too short to be anything but a routing prefix.
     package var isShortLRN: Bool { value < 1_000_000 }
 
-    /// Whether the text is an LRN only because digits without a country code are taken to be under +1.
-    package static func assumesNorthAmerica(routing text: String) -> Bool {
-        TelephoneNumber(routing: text) != nil && (try? NumberText(text))?.digits.utf8.count == 10 && !text.contains("+")
+    /// Refuses an LRN for a country's numbers that has no country code, and would be read as another country's.
+    package static func requireCountryCode(inLRN text: String?, for code: UInt16?, field: String = "routingNumber")
+        throws(FieldError)
+    {
+        guard code != 1, let text, !text.contains("+"), TelephoneNumber(routing: text) != nil,
+            (try? NumberText(text))?.digits.utf8.count == 10
+        else { return }
+        throw FieldError(
+            field: field,
+            value: text,
+            rule: "must begin with + and its country code, or it would be read as a +1 number"
+        )
     }
-
-    /// The requirement for an LRN where +1 can't be assumed.
-    package static let routingRuleAbroad = "must begin with + and its country code, or it would be read as a +1 number"
 
     /// The format requirement, for error messages.
     public static let routingRule =

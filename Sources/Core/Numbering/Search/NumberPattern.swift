@@ -86,12 +86,11 @@ public struct NumberPattern: Hashable, Sendable {
         }
     }
 
-    /// Returns one template for each position at which `contains` can match, in numbers of `length` digits that start
-    /// with `prefix`. The pattern applies to the digits from index `start` on.
-    func templates(length: Int, prefix: [UInt8] = [], from start: Int) -> [DigitTemplate] {
+    /// Returns one template for each position at which `contains` can match, in numbers of `length` digits. The
+    /// pattern applies to the digits from index `start` on.
+    func templates(length: Int, from start: Int) -> [DigitTemplate] {
         guard start + max(startsWith.count, endsWith.count, contains.count) <= length,
             let fixed = DigitTemplate(places: Array(repeating: .any, count: length))
-                .setting(prefix.map { DigitPlace($0) }, at: 0)?
                 .setting(startsWith, at: start)?
                 .setting(endsWith, at: length - endsWith.count)
         else { return [] }

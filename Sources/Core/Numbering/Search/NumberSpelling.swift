@@ -52,10 +52,10 @@ public struct NumberSpelling: Sendable {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// Locates the parts of the pattern in a +1 number that matches it.
+    /// Locates the parts of the pattern in a number that matches it, if its area code has a fixed length.
     private func parts(in number: TelephoneNumber) -> [(start: Int, places: [DigitPlace], letters: [UInt8?])] {
         let digits = number.digits.utf8.suffix(NumberPattern.digitCount).map { $0 - 0x30 }
-        guard number.nanp != nil, let match = pattern.firstMatch(in: digits) else { return [] }
+        guard number.areaCode != nil, let match = pattern.firstMatch(in: digits) else { return [] }
         return [
             (0, pattern.startsWith, startsWith), (digits.count - pattern.endsWith.count, pattern.endsWith, endsWith),
             (match.lowerBound, pattern.contains, contains),

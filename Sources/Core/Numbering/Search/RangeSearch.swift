@@ -1,5 +1,5 @@
-/// Finds the numbers of any range that match a pattern, in ascending order. `NumberSearch` does the same under +1,
-/// where it can rely on the fixed size of blocks.
+/// Finds the numbers of a range that match a pattern, in ascending order. Each step has the same cost, however sparse
+/// the pattern is.
 package struct RangeSearch: Sendable {
     /// The first number that has not been examined, or `nil` if the search is finished.
     package private(set) var position: TelephoneNumber?

@@ -11,14 +11,15 @@ package struct CountryAreaCodeList: NumberingList {
     private let columns: [String?: Int]
 
     package static func vocabulary(_ mapping: ColumnMapping) -> TableVocabulary {
-        TableVocabulary((mapping.plan?.areaCodeLists ?? []).map { ($0.shape, $0.headings) })
+        TableVocabulary(mapping.plan.areaCodeLists.map { ($0.shape, $0.headings) })
     }
 
     package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
 
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = ColumnPlaces(header)
-        guard let plan = mapping.plan, let layout = places.closest(of: plan.areaCodeLists, headings: \.headings) else {
+        let plan = mapping.plan
+        guard let layout = places.closest(of: plan.areaCodeLists, headings: \.headings) else {
             throw FieldError(field: "country", value: "", rule: "must have a plan with areaCodeLists")
         }
         columns = try places.take(headings: layout.headings)

@@ -18,13 +18,14 @@ package struct CountryBlockList: NumberingList {
     private let columns: [String?: Int]
 
     package static func vocabulary(_ mapping: ColumnMapping) -> TableVocabulary {
-        TableVocabulary((mapping.plan?.blockLists ?? []).map { ($0.shape, $0.headings) }, others: ownColumns)
+        TableVocabulary(mapping.plan.blockLists.map { ($0.shape, $0.headings) }, others: ownColumns)
     }
 
     package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
 
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
-        guard let plan = mapping.plan else { throw FieldError(field: "country", value: "", rule: "is required") }
+        let plan = mapping.plan
+        guard !plan.has(.builtIn) else { throw FieldError(field: "country", value: "", rule: "is required") }
         var places = ColumnPlaces(header)
         let own = Self.ownColumns.filter { !places.find([$0.listKey]).isEmpty }
         let closest = places.closest(of: plan.blockLists, headings: \.headings)
@@ -63,7 +64,7 @@ package struct CountryBlockList: NumberingList {
 
     private func ownEntry(_ record: CSVRecord) throws(FieldError) -> ListedBlock {
         let cell = { (heading: String) in places.text(columns[heading], record) }
-        guard let prefix = BlockPrefix(written: places.word(columns["block"], record)), !prefix.isNorthAmerican else {
+        guard let prefix = BlockPrefix(written: places.word(columns["block"], record)), prefix.isRange else {
             throw problem("block", record, "must be a block with its country code, such as +44 20 7946 0xxx")
         }
         var block = ListedBlock(prefix)
@@ -76,8 +77,10 @@ package struct CountryBlockList: NumberingList {
             availability == .open || block.isHeld == (availability == .closed)
         else { throw problem("availability", record, "must be open, closed (with a holder) or withheld (without one)") }
         block.availability = availability
-        if TelephoneNumber.assumesNorthAmerica(routing: cell("routingNumber")) {
-            throw problem("routingNumber", record, TelephoneNumber.routingRuleAbroad)
+        do {
+            try TelephoneNumber.requireCountryCode(inLRN: cell("routingNumber"), for: plan.code)
+        } catch {
+            throw problem("routingNumber", record, error.rule)
         }
         block.routingNumber = try places.routingNumber(columns["routingNumber"], record)
         return block

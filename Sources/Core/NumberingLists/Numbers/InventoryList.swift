@@ -118,8 +118,7 @@ public struct InventoryList: MappableList {
         NumberColumns.targets + ["ocn", StatusColumn.ownName] + Column.allCases.map(\.rawValue) + ["reference"]
         + otherFields.map(\.name)
 
-    /// Whether numbers without a country code are outside +1.
-    private let isFromAbroad: Bool
+    private let mapping: ColumnMapping
 
     public var targets: [Int: String] {
         let named = [(ocn, "ocn"), (status.place, StatusColumn.ownName), (reference, "reference")]
@@ -137,7 +136,7 @@ public struct InventoryList: MappableList {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         guard let numbers = try NumberColumns(&places) else { throw NumberColumnList.noColumn }
         self.numbers = numbers
-        isFromAbroad = mapping.plan != nil
+        self.mapping = mapping
         status = try StatusColumn(&places, otherNames: StatusColumn.otherNames, mapping: mapping)
         var ocn: Int?
         for names in Self.ocnNames where ocn == nil { ocn = try places.take(names) }
@@ -187,7 +186,7 @@ public struct InventoryList: MappableList {
                 portedFrom: try carrier(columns[.portedFrom], record),
                 originalOCN: try carrier(columns[.originalOCN], record),
                 locks: try value(.locks, record, InventoryLocks.rule, InventoryLocks.read),
-                changes: try changes(record, isAbroad: isAbroad(number))
+                changes: try changes(record, plan: mapping.plan(of: number))
             )
         )
     }
@@ -214,7 +213,7 @@ public struct InventoryList: MappableList {
                 state: reason == .deleted ? .available : .assigned,
                 since: since,
                 isPorted: true,
-                changes: reason == .deleted ? .none : try changes(record, isAbroad: false),
+                changes: reason == .deleted ? .none : try changes(record, plan: NumberingPlan.builtIn.first),
                 npac: NPACChange(reason, versionID: places.word(versionID, record))
             )
         )
@@ -272,7 +271,7 @@ public struct InventoryList: MappableList {
         return isSaid || word(.portingType, record) != nil
     }
 
-    private func changes(_ record: CSVRecord, isAbroad: Bool) throws(FieldError) -> NumberChanges {
+    private func changes(_ record: CSVRecord, plan: NumberingPlan?) throws(FieldError) -> NumberChanges {
         var texts: [String: String] = [:]
         if let reference {
             texts[NumberField.reference.name] = Self.said(try places.text(of: .reference, reference, record)) ?? ""
@@ -280,14 +279,7 @@ public struct InventoryList: MappableList {
         for (field, column) in fields {
             texts[field.name] = Self.said(try places.text(of: field, column, record)) ?? ""
         }
-        return try NumberChanges(texts, isAbroad: isAbroad)
-    }
-
-    private func isAbroad(_ text: String) -> Bool {
-        guard let number = try? NumberText(text, isNorthAmerican: !isFromAbroad), number.hasCountryCode else {
-            return isFromAbroad
-        }
-        return !number.digits.hasPrefix("1")
+        return try NumberChanges(texts, plan: plan)
     }
 }
 

@@ -38,7 +38,7 @@ private struct PageReader {
         for _ in 0..<(try count()) {
             page.blocks.append(try block(present(BlockPrefix(from: present(number()), through: present(number())))))
         }
-        page.isHomeAbroad = try flag()
+        page.requiresCountryCode = try flag()
         page.omitsKeptLRNs = place == bytes.count
         for _ in 0..<(page.omitsKeptLRNs ? 0 : try count()) {
             let (index, carrier, lrn) = try (Int(clamping: integer()), present(ocn()), present(number()))

@@ -71,10 +71,8 @@ private struct PageWriter {
         }
         put(UInt64(page.carriers.count))
         for carrier in page.carriers { put(carrier) }
-        let (american, foreign) = (
-            page.blocks.filter(\.prefix.isNorthAmerican), page.blocks.filter { !$0.prefix.isNorthAmerican }
-        )
-        put(american)
+        let (codes, ranges) = (page.blocks.filter { !$0.prefix.isRange }, page.blocks.filter(\.prefix.isRange))
+        put(codes)
         put(UInt64(page.profiles.count))
         for profile in page.profiles { put(profile) }
         put(page.numbers)
@@ -85,11 +83,11 @@ private struct PageWriter {
             put(UInt64(country.routingForms.count))
             for form in country.routingForms { put(form.description) }
         }
-        put(foreign)
-        put(page.isHomeAbroad)
+        put(ranges)
+        put(page.requiresCountryCode)
         guard !page.omitsKeptLRNs else { return }
         put(UInt64(page.blocks.reduce(0) { $0 + $1.keptLRNs.count }))
-        for (index, block) in (american + foreign).enumerated() {
+        for (index, block) in (codes + ranges).enumerated() {
             for kept in block.keptLRNs {
                 put(UInt64(index))
                 put(kept.carrier)
@@ -102,7 +100,7 @@ private struct PageWriter {
     private mutating func put(_ blocks: [RoutePage.Block]) {
         put(UInt64(blocks.count))
         for block in blocks {
-            if block.prefix.isNorthAmerican {
+            if !block.prefix.isRange {
                 put(UInt64(block.prefix.code))
                 put(block.prefix.thousandsDigit.map { UInt64($0) + 1 } ?? 0)
             } else {

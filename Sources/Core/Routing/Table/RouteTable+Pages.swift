@@ -9,13 +9,13 @@ extension RouteTable {
         var blank = RoutePage()
         blank.cluster = cluster
         blank.routesByBlock = routesByBlock
-        blank.isHomeAbroad = isHomeAbroad
+        blank.requiresCountryCode = requiresCountryCode
         blank.hasMore = true
         try writeBlocks(on: blank, write)
         try writeNumbers(on: blank, write)
         var last = blank
         last.countries = countries.values.sorted { $0.code < $1.code }
-        last.blocks = foreignBlocks.entries.sorted { $0.key < $1.key }.map {
+        last.blocks = ranges.entries.sorted { $0.key < $1.key }.map {
             RoutePage.Block($0, version: $1.version, route: $1.value, keptLRNs: keptLRNs.entries[$0]?.value ?? [])
         }
         last.areas = areas.values.sorted { $0.code < $1.code }

@@ -44,7 +44,7 @@ public final class RouteTable {
     /// The last time at which the table was known to be up to date, or `nil` if it never was.
     public private(set) var currentAt: Timestamp?
     public private(set) var routesByBlock = true
-    public private(set) var isHomeAbroad = false
+    public private(set) var requiresCountryCode = false
     /// The count of numbers that have a record, in use or not.
     public private(set) var numberCount = 0
 
@@ -53,7 +53,7 @@ public final class RouteTable {
     private(set) var profiles = ProfileStore()
     /// Keyed by `blockKey`.
     private(set) var blocks = IntegerMap<StoredBlock>()
-    private(set) var foreignBlocks = BlockMap<BlockRoute>()
+    private(set) var ranges = BlockMap<BlockRoute>()
     private(set) var keptLRNs = BlockMap<[KeptLRN]>()
     private(set) var countries: [UInt16: RoutePage.Country] = [:]
     /// Keyed by the packed OCN.
@@ -69,7 +69,7 @@ public final class RouteTable {
         carriers.forEach { _, carrier in carrier.deinitialize(count: 1).deallocate() }
     }
 
-    public var blockCount: Int { blocks.count + foreignBlocks.entries.count }
+    public var blockCount: Int { blocks.count + ranges.entries.count }
 
     /// The count of distinct profiles that numbers use.
     public var profileCount: Int { profiles.count }
@@ -91,7 +91,7 @@ public final class RouteTable {
             of: number,
             own: destination?.route,
             thousandsBlock: prefix.flatMap { blocks[Self.blockKey($0)]?.route },
-            coCode: code.block.version != 0 ? code.block.route : number.nanp == nil ? foreignBlocks[number] : nil,
+            coCode: code.block.version != 0 ? code.block.route : number.nanp == nil ? ranges[number] : nil,
             kept: code.hasKeptLRNs || number.nanp == nil ? keptLRN(of: number, destination?.route) : nil,
             routesByBlock: routesByBlock
         ) { carriers[UInt64($0.packed)]?.pointee.routing.routingNumber(for: number) }
@@ -142,7 +142,7 @@ public final class RouteTable {
         cursor = omitsKeptLRNs && !page.omitsKeptLRNs ? "" : page.cursor
         omitsKeptLRNs = page.omitsKeptLRNs
         routesByBlock = page.routesByBlock
-        isHomeAbroad = page.isHomeAbroad
+        requiresCountryCode = page.requiresCountryCode
         guard !page.hasMore else { return }
         isComplete = true
         if page.isCurrent { currentAt = page.asOf }
@@ -159,13 +159,12 @@ public final class RouteTable {
     }
 
     private func version(of block: BlockPrefix) -> UInt64 {
-        block.isNorthAmerican
-            ? UInt64(blocks[Self.blockKey(block)]?.version ?? 0) : foreignBlocks.entries[block]?.version ?? 0
+        block.isRange ? ranges.entries[block]?.version ?? 0 : UInt64(blocks[Self.blockKey(block)]?.version ?? 0)
     }
 
     private func apply(_ block: RoutePage.Block) {
-        guard block.prefix.isNorthAmerican else {
-            return foreignBlocks.note(
+        if block.prefix.isRange {
+            return ranges.note(
                 block.prefix,
                 block.route,
                 version: block.version,

@@ -64,7 +64,7 @@ public struct PortOrderWorld {
     static let losing = PortOrderWorld.ocn("9104")
     static let third = PortOrderWorld.ocn("6529")
     static let policy = PortingPolicy()
-    static let calendar = BusinessCalendar(zone: .utc)
+    static let calendar = BusinessCalendar(zone: .utc, plan: NumberingPlan.builtIn[0])
     /// The maximum clock error in either direction, in milliseconds.
     static let skew = 20_000
     /// Monday, 2026-02-02.

@@ -66,7 +66,7 @@ struct BlockRequestController: Controller {
         _ body: Model<API.BlockRequestDraft>
     ) async throws(Problem) -> Reply<API.BlockRequest> {
         let areaCode = body.areaCode
-        guard areaCode.countryCode != 1 || areaCode.nanp ?? 0 >= 200 else {
+        guard areaCode.isDialable else {
             throw .field("areaCode", "must be an area code, such as 212 or 44-20", value: body.areaCode.description)
         }
         if await records.plan(code: areaCode.countryCode) != nil { _ = try registry.countries.policy.planned(areaCode) }

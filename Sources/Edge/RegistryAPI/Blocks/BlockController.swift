@@ -54,7 +54,7 @@ struct BlockController: Controller {
         switch (body.ocn, body.lrn) {
         case (let holder?, nil): return try await change(call, .correct(holder.value), of: block, mustExist: true)
         case (nil, let lrn?):
-            if !block.isNorthAmerican { try Problem.requireCountryCode(inLRN: body[text: \.lrn]) }
+            try Problem.requireCountryCode(inLRN: body[text: \.lrn], for: block.numbers.lowerBound.callingCode)
             return try Reply(await blocks.setRouting(of: block, to: lrn.value, try call.command()), to: call, model)
         case (.some, .some): throw .field("routingNumber", "cannot be changed in the same request as ocn")
         case (nil, nil):
@@ -104,7 +104,7 @@ extension Model<API.Block> {
             $0.deactivation = .init(record.deactivation, voters: voters)
             $0.version = entry.version
             $0.updatedAt = record.updatedAt
-            if !record.prefix.isNorthAmerican { $0.availability = record.availability.rawValue }
+            if record.prefix.isRange { $0.availability = record.availability.rawValue }
         }
     }
 }

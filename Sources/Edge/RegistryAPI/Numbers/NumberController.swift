@@ -141,7 +141,7 @@ struct NumberController: Controller {
         if let index = fields.firstIndex(where: { $0.name == NumberField.ocn.name }) {
             ocn = try Model<API.ForCarrier>(requested: .object([fields.remove(at: index)])).ocn
         }
-        let changes = try NumberFieldValues.changes(fields, isAbroad: !number.hasCountryCodeOne)
+        let changes = try NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number))
         return try reply(await numbers.allocate(number, to: ocn, changes: changes, command), command)
     }
 
@@ -157,7 +157,7 @@ struct NumberController: Controller {
             certificate = chain
             fields.remove(at: index)
         }
-        let changes = try NumberFieldValues.changes(fields, isAbroad: !number.hasCountryCodeOne)
+        let changes = try NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number))
         return try reply(await numbers.update(number, changes: changes, certificate: certificate, command), command)
     }
 

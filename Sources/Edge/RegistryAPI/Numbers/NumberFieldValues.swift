@@ -7,8 +7,17 @@ import RegistryHTTP
 enum NumberFieldValues {
     /// Accepts strings, null (which clears the field), a list of strings for tags and a list of objects for
     /// `reachability`. Names can have either spelling.
-    static func changes(_ members: [JSONValue.Member], isAbroad: Bool = false) throws(Problem) -> NumberChanges {
+    static func changes(_ members: [JSONValue.Member], plan: NumberingPlan?) throws(Problem) -> NumberChanges {
         guard !members.isEmpty else { return .none }
+        let values = try texts(members)
+        do throws(FieldError) {
+            return try NumberChanges(values, plan: plan)
+        } catch {
+            throw Problem(error)
+        }
+    }
+
+    static func texts(_ members: [JSONValue.Member]) throws(Problem) -> [String: String] {
         var values: [String: String] = [:]
         values.reserveCapacity(members.count)
         for member in members {
@@ -24,11 +33,7 @@ enum NumberFieldValues {
                 throw .field(name, "must be given only once, in one spelling")
             }
         }
-        do throws(FieldError) {
-            return try NumberChanges(values, isAbroad: isAbroad)
-        } catch {
-            throw Problem(error)
-        }
+        return values
     }
 
     private static func text(_ member: JSONValue.Member, _ field: NumberField) throws(Problem) -> String {

@@ -69,7 +69,7 @@ struct OCNController: Controller {
         draft.isActive = body.status.map { $0 == .active }
         draft.contacts = try body.contacts?.map(contact)
         draft.routingNumber = body.lrn.map(\.value)
-        if registry.countries.policy.homePlan?.code != 1 { try Problem.requireCountryCode(inLRN: body[text: \.lrn]) }
+        try Problem.requireCountryCode(inLRN: body[text: \.lrn], for: registry.countries.policy.homePlan?.code)
         do throws(FieldError) {
             for (area, text) in body.areaLRNs ?? [] { try draft.route(area, to: text ?? "") }
         } catch {

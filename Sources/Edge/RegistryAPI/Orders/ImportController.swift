@@ -59,7 +59,7 @@ struct ImportController: Controller {
                 unusedColumns: table.list.unusedColumns
             ).setting(.dryRun, isDryRun ? "true" : nil)
         }
-        if let plan, plan.code != 1 {
+        if let plan, !plan.has(.builtIn) {
             return try await load(CountryBlockList.self) {
                 await blocks.importRows($0, country: plan.country, addsOCNs: addsOCNs, command)
             }

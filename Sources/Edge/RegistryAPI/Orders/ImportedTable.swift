@@ -25,7 +25,7 @@ enum ImportedTable {
         } catch {
             throw Problem(error)
         }
-        if plan?.code != 1 { (mapping.plan, mapping.otherPlans) = (plan, call.records.tables.policy.numbering.plans) }
+        (mapping.plan, mapping.otherPlans) = (plan ?? mapping.plan, call.records.tables.policy.numbering.plans)
         let body = try await call.csv()
         do {
             let limit = call.configuration.bulkBodyLimit

@@ -7,9 +7,9 @@ extension PortRouting.Changes {
     /// Validates the routing in a request.
     init(_ body: Model<API.PortRoutingDraft>?) throws(Problem) {
         // The model of an included shape also has the members of the shape around it.
-        let changes = try NumberFieldValues.changes((body?.json.members ?? []).filter { $0.name != "numbers" })
+        let values = try NumberFieldValues.texts((body?.json.members ?? []).filter { $0.name != "numbers" })
         do throws(FieldError) {
-            try self.init(changes)
+            try self.init(NumberChanges(anywhere: values))
         } catch {
             throw Problem(error)
         }

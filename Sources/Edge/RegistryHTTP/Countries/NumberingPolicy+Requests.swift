@@ -25,7 +25,7 @@ extension NumberingPolicy {
     /// Checks that an area code in a request is in a country that has blocks.
     package func planned(_ areaCode: AreaCode?, field: String = "areaCode") throws(Problem) -> AreaCode? {
         try requireNoTrunkPrefix(in: areaCode, field: field)
-        guard let areaCode, areaCode.nanp == nil, areaCode.countryCode == 1 || plan(code: areaCode.countryCode) == nil
+        guard let areaCode, !areaCode.isWellFormed || plan(code: areaCode.countryCode) == nil
         else { return areaCode }
         throw .field(
             field,
@@ -44,10 +44,12 @@ extension Countries {
 }
 
 extension Problem {
-    /// Refuses an LRN that would silently be read as a +1 number.
-    package static func requireCountryCode(inLRN text: String?) throws(Problem) {
-        if let text, TelephoneNumber.assumesNorthAmerica(routing: text) {
-            throw .field("routingNumber", TelephoneNumber.routingRuleAbroad, value: text)
+    /// Refuses an LRN that would silently be read as another country's.
+    package static func requireCountryCode(inLRN text: String?, for code: UInt16?) throws(Problem) {
+        do throws(FieldError) {
+            try TelephoneNumber.requireCountryCode(inLRN: text, for: code)
+        } catch {
+            throw Problem(error)
         }
     }
 }

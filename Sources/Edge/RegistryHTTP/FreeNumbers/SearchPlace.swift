@@ -38,10 +38,10 @@ package struct SearchPlace {
 
     /// Resolves the filters to a place, or to `.everywhere` if no field is set.
     package func resolved(_ freeNumbers: FreeNumbers) throws(Problem) -> AvailableQuery.Place {
-        if let place = try abroad(freeNumbers.policy) { return place }
+        if let place = try prefix(freeNumbers.policy) { return place }
         var filters: [AvailableQuery.Place] = []
         if let areaCode {
-            guard let code = areaCode.nanp, code >= 200 else {
+            guard areaCode.isDialable, let code = UInt16(areaCode.digits) else {
                 throw .field(
                     path + "areaCode",
                     "must be a +1 area code from 200 to 999, or have a country code, as in 44-20",
@@ -75,8 +75,8 @@ package struct SearchPlace {
         return filters.count > 1 ? .all(filters) : filters.first ?? .everywhere
     }
 
-    /// Returns the place if it is outside +1. A search without any filter is in the home country.
-    private func abroad(_ policy: NumberingPolicy) throws(Problem) -> AvailableQuery.Place? {
+    /// Returns the place if its country has no places. A search without any filter is in the home country.
+    private func prefix(_ policy: NumberingPolicy) throws(Problem) -> AvailableQuery.Place? {
         let named = [
             try policy.plan(named: country, field: path + "country")?.code, areaCode?.countryCode,
             block?.numbers.lowerBound.callingCode,
@@ -87,13 +87,14 @@ package struct SearchPlace {
         let local = [
             ("near", near != nil), ("zip", zip != nil), ("place", place != nil), ("rateCentre", rateCenter != nil),
         ].first(where: \.1)?.0
-        guard let code = named.first ?? (local == nil ? policy.homePlan?.code : nil), code != 1,
+        guard let code = named.first ?? (local == nil ? policy.homePlan?.code : nil),
+            !policy.plan(code: code).has(.places),
             let start = TelephoneNumber(
                 digits: try policy.planned(areaCode, field: path + "areaCode")?.prefix ?? "\(code)"
             )
         else { return nil }
         if let local { throw .field(path + local, "applies only under +1; search by area code instead, such as 44-20") }
-        return block.map { .all([.abroad(start), .block($0)]) } ?? .abroad(start)
+        return block.map { .all([.prefix(start), .block($0)]) } ?? .prefix(start)
     }
 
     /// Returns the place of a postal code, if its position is known.

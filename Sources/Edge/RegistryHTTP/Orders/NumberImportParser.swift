@@ -42,7 +42,7 @@ package struct NumberImportParser {
 
     private func row(_ entry: NumberList.Entry, line: Int) throws(FieldError) -> NumberImportRow {
         let number = try configuration.listedNumber(entry.number)
-        let isAbroad = !number.hasCountryCodeOne
+        let plan = configuration.numbering().plan(of: number)
         var ocn: OCN?
         var changes: [String: String] = [:]
         var padded: [NumberField: FieldError] = [:]
@@ -59,7 +59,8 @@ package struct NumberImportParser {
                 throw NumberList.problem(state: text)
             case let field where field.editors != .registry:
                 if keepsBlank, text.allSatisfy(\.isWhitespace) { break }
-                let whole = isAbroad && field == .locationZIP ? nil : SpreadsheetDigits.padded(text, as: field)
+                let whole =
+                    !plan.has(.places) && field == .locationZIP ? nil : SpreadsheetDigits.padded(text, as: field)
                 changes[field.name] = whole ?? text
                 guard let whole else { break }
                 let rule = "is too short: a spreadsheet may have dropped the leading zero of \(whole)"
@@ -73,7 +74,7 @@ package struct NumberImportParser {
             line: line,
             number: number,
             ocn: ocn,
-            changes: try NumberChanges(changes, isAbroad: isAbroad)
+            changes: try NumberChanges(changes, plan: plan)
         )
         row.padded = padded
         return row

@@ -57,7 +57,10 @@ struct SubscriptionPages: Sendable {
         let password: String
         do {
             password = try PasswordPages.newPassword(request)
-            let changes = try NumberChanges.reading(request.form["cnam"].map { ["cnam": $0] } ?? [:])
+            let changes = try NumberChanges.reading(
+                request.form["cnam"].map { ["cnam": $0] } ?? [:],
+                plan: request.country.plan
+            )
             entry = try await accounts.subscribe(
                 subscription,
                 code: request.form["code"] ?? "",

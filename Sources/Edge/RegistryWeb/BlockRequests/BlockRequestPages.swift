@@ -78,7 +78,9 @@ struct BlockRequestPages: Sendable {
         let record = entry.record
         var model: Model = [
             "id": record.id.text, "path": "/block-requests/\(record.id)", "areaCode": record.area.written,
-            "purpose": record.purpose, "size": record.area.nanp == nil ? "" : record.isWholeCode ? "10,000" : "1,000",
+            "purpose": record.purpose,
+            "size": !site.records.tables.policy.plan(code: record.area.countryCode).has(.coCodes)
+                ? "" : record.isWholeCode ? "10,000" : "1,000",
             "state": record.state.rawValue, "isOpen": record.state == .open,
             "class": record.state == .granted ? "tag-ok" : record.state == .refused ? "tag-bad" : "tag-warn",
             "carrier": site.carrierModel(record.ocn) ?? [:], "created": site.timeModel(record.createdAt),

@@ -180,7 +180,7 @@ struct BlockPages: Sendable {
         guard request.country.policy.plan(of: first) != nil else { throw Explanation.notFound }
         request.country.follow(first.callingCode)
         // Any range can be written as a block, but its numbers belong to the block that is recorded.
-        if !prefix.isNorthAmerican, problem == nil, let other = request.records.tables.block(of: first),
+        if prefix.isRange, problem == nil, let other = request.records.tables.block(of: first),
             other != prefix, blocks.show(prefix) == nil
         {
             return request.redirect("/blocks/\(other)")
@@ -233,7 +233,7 @@ struct BlockPages: Sendable {
         let first = prefix.numbers.lowerBound.value
         var counts: [NumberState: Int] = [:]
         // Formatting a thousand numbers with libphonenumber would be too slow.
-        let isAtHome = prefix.isNorthAmerican && request.country.home.code == 1
+        let isAtHome = request.country.hasFixedNotation(prefix.numbers.lowerBound)
         var barred = 0
         var foreign = 0
         // In the open pool, a carrier sees other carriers' numbers apart from its own.
@@ -283,7 +283,10 @@ struct BlockPages: Sendable {
             for name in ["cnam", "type"] { values[name] = request.form[name] }
             var order = Order(operation: .allocate, selection: .numbers(numbers))
             order.ocn = try request.ocn("ocn")
-            order.changes = try NumberChanges.reading(values)
+            order.changes = try NumberChanges.reading(
+                values,
+                plan: request.country.policy.plan(of: prefix.numbers.lowerBound)
+            )
             let report = try await orderPages.run(order, request)
             return request.redirect("/blocks/\(prefix)", notice: OrderPages.summary(report))
         } catch let explanation as Explanation where !explanation.isUnknown {

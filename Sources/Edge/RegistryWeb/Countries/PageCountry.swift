@@ -15,16 +15,20 @@ final class PageCountry: Sendable {
 
     static var pin: String { current.plan.pinWord }
 
-    var home: NumberingPlan { policy.homePlan ?? .northAmerica }
+    var home: NumberingPlan { policy.customs(of: policy.homePlan?.code) }
     private var code: UInt16 { state.withLock { $0.code } ?? home.code }
-    /// A country without a plan has the defaults of +1, as it does in the registry.
-    var plan: NumberingPlan { policy.plan(code: code) ?? .northAmerica }
+    var plan: NumberingPlan { policy.customs(of: code) }
     var hasSeveral: Bool { policy.plans.count > 1 }
 
     /// How the form's numbers without a country code were read, if it had any.
     var reading: NationalReading? {
         get { state.withLock { $0.reading } }
         set { state.withLock { $0.reading = newValue } }
+    }
+
+    /// Whether a number is written in the home country's one notation, which needs no library.
+    func hasFixedNotation(_ number: TelephoneNumber) -> Bool {
+        home.has(.fixedNotation) && number.callingCode == home.code
     }
 
     /// Makes the page one about a country.
@@ -36,9 +40,8 @@ final class PageCountry: Sendable {
     /// Rewords one of the console's own texts. It must not contain anything that a user entered.
     func reworded(_ text: String) -> String {
         let plan = plan
-        guard plan.code != 1 else { return text }
-        return text.replacing("PIN", with: plan.pinWord).replacing("ZIP code", with: plan.postalCodeWord)
-            .capitalizedFirst
+        let reworded = text.replacing("PIN", with: plan.pinWord).replacing("ZIP code", with: plan.postalCodeWord)
+        return text.first?.isUppercase == true ? reworded.capitalizedFirst : reworded
     }
 
     /// The values that templates have under `local`.
@@ -50,9 +53,10 @@ final class PageCountry: Sendable {
         let countries = policy.plans.map { ($0.country, $0.title) }
         return [
             "pin": plan.pinWord, "postalCode": plan.postalCodeWord, "code": "\(code)",
-            "postalLabel": plan.code == 1 ? "ZIP" : plan.postalCodeWord.capitalizedFirst,
-            "isNANP": plan.code == 1, "hasPool": plan.hasOpenPool, "hasSeveral": hasSeveral,
-            "isHomeNANP": home.code == 1, "reading": reading?.sentence ?? "",
+            "hint": PageHints.hints(code: code, plan: plan), "hasPlaces": plan.has(.places),
+            "hasCOCodes": plan.has(.coCodes), "hasFCCRules": plan.has(.fccRules), "hasPool": plan.hasOpenPool,
+            "hasSeveral": hasSeveral, "homeHasPlaces": home.has(.places), "hasMask": home.has(.fixedNotation),
+            "reading": reading?.sentence ?? "",
             "countries": Choices.model(countries, chosen: plan.country),
             "filter": Choices.model([("", "All countries")] + countries, chosen: chosen),
             "responsePeriod": period(porting.responseDays), "otherPeriod": period(porting.otherDays),
@@ -72,14 +76,16 @@ extension PageRequest {
         return plan
     }
 
-    /// Reads an area code. Where +1 is not the page's country, three digits alone would be a misread, but `020` is clear.
+    /// Reads an area code. Digits alone must be one of the page's country, such as `212` or `020`.
     func areaCode(_ values: FormValues, _ name: String = "areaCode") throws(Explanation) -> AreaCode? {
         let rule =
             country.hasSeveral
             ? "must have a country code and a hyphen, such as 44-20 or 1-212" : "must be three digits, such as 212"
         let plan = country.plan
         let areaCode = try values.read(name, rule) { text -> AreaCode? in
-            if plan.code == 1 || text.contains("-") { return AreaCode(text.dropping(prefix: "+")) }
+            if let area = AreaCode(text.dropping(prefix: "+")), text.contains("-") || area.countryCode == plan.code {
+                return area
+            }
             guard plan.trunkPrefix == "0", text.hasPrefix("0") else { return nil }
             return AreaCode(countryCode: plan.code, digits: String(text.dropFirst()))
         }

@@ -56,7 +56,7 @@ struct DemoModel {
                 "action": isOpen || step == .route && isDone ? action(of: step) : "",
             ]
         }
-        let changedPlan = story.plan.flatMap { $0.code != 1 && $0.hasOpenPool ? $0.title : nil }
+        let changedPlan = story.plan.flatMap { !$0.has(.builtIn) && $0.hasOpenPool ? $0.title : nil }
         return ["steps": steps, "canStartOver": story.record != nil, "changedPlan": changedPlan ?? ""]
     }
 

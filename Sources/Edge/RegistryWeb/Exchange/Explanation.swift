@@ -122,9 +122,9 @@ extension String {
 
 extension NumberChanges {
     /// Validates a form's values.
-    static func reading(_ values: [String: String], isAbroad: Bool = false) throws(Explanation) -> NumberChanges {
+    static func reading(_ values: [String: String], plan: NumberingPlan?) throws(Explanation) -> NumberChanges {
         do throws(FieldError) {
-            return try NumberChanges(values, isAbroad: isAbroad)
+            return try NumberChanges(values, plan: plan)
         } catch {
             throw Explanation(Problem(error))
         }

@@ -80,7 +80,7 @@ struct FindPages: Sendable {
         let origin = freeNumbers.origin(of: number)
         var model = request.site.numberModel(number)
         model["parts"] =
-            number.nanp != nil && request.country.home.code == 1
+            request.country.hasFixedNotation(number)
             ? Self.parts(number, marking: spelling.matchedPositions(in: number))
             : [["text": request.site.configuration.national(number), "mark": false] as Model]
         model["word"] = spelling.text(of: number) ?? ""

@@ -78,10 +78,10 @@ struct MergerPages: Sendable {
     private static func scope(_ request: PageRequest) throws -> MergerScope {
         guard let source = try request.ocn("from") else { throw Explanation.field("from", "is required") }
         guard let target = try request.ocn("to") else { throw Explanation.field("to", "is required") }
-        // A block outside +1 can have spaces.
+        // A range can have spaces.
         let entries = (request.form["blocks"] ?? "").split { $0.isNewline || $0 == "," || $0 == ";" }
         let texts = entries.flatMap {
-            BlockPrefix(written: $0)?.isNorthAmerican == false ? [$0] : $0.split(whereSeparator: \.isWhitespace)
+            BlockPrefix(written: $0)?.isRange == true ? [$0] : $0.split(whereSeparator: \.isWhitespace)
         }
         let blocks = try texts.map { text in
             guard let block = BlockPrefix(written: text) else {
@@ -115,7 +115,7 @@ struct MergerPages: Sendable {
             "\($0.words.lowercased()): \(CountWords.grouped(merger.remaining[$0]))"
         }
         let blocks = scope.blocks.map(\.written).joined(
-            separator: scope.blocks.allSatisfy(\.isNorthAmerican) ? " " : ", "
+            separator: scope.blocks.contains(where: \.isRange) ? ", " : " "
         )
         return [
             "path": "/mergers/\(merger.id.uuid)", "from": site.carrierModel(scope.source) ?? [:],

@@ -31,7 +31,7 @@ enum FieldWords {
 
     static func help(_ name: String) -> String {
         let country = PageCountry.current
-        if name == NumberField.locationZIP.name, country.plan.code != 1 {
+        if name == NumberField.locationZIP.name, !country.plan.has(.places) {
             return "The \(country.plan.postalCodeWord) where the number is used."
         }
         return country.reworded(byName[name]?.help ?? "")

@@ -67,7 +67,7 @@ struct HoldingsActionPages: Sendable {
         if operation == .update {
             order.changes = try await request.numberChanges(
                 [form["field"] ?? "": form["value"] ?? ""],
-                isAbroad: selection.isAbroad(under: request.country.policy)
+                plan: selection.plan(under: request.country.policy)
             )
         }
         return order

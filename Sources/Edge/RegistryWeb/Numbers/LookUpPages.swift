@@ -48,10 +48,8 @@ struct LookUpPages: Sendable {
             } else {
                 (explanation.title, explanation.detail) = ("Nothing matches your search.", "")
             }
-            explanation.advice =
-                request.country.home.code != 1
-                ? "Try a number, a block or a carrier."
-                : "Try a number such as (212) 555-0123, a carrier, a city, a ZIP code or an area code."
+            let home = request.country.home
+            explanation.advice = PageHints.hints(code: home.code, plan: home)["searchAdvice"] ?? ""
             return request.errorPage(explanation)
         }
     }
@@ -64,10 +62,10 @@ struct LookUpPages: Sendable {
         return digits >= 10 || digits >= 7 && text.contains(where: \.isLetter)
     }
 
-    /// Parses a block outside +1, or a thousands-block such as `212-555-1`. Seven digits without that last hyphen are
+    /// Parses a range, or a thousands-block such as `212-555-1`. Seven digits without that last hyphen are
     /// more likely a local number.
     private func block(_ text: String) -> BlockPrefix? {
-        if let block = BlockPrefix(written: text), !block.isNorthAmerican { return block }
+        if let block = BlockPrefix(written: text), block.isRange { return block }
         guard text.dropLast().last == "-" || text.lowercased().hasSuffix("xxx") else { return nil }
         return BlockPrefix(written: text).flatMap { $0.thousandsDigit == nil ? nil : $0 }
     }

@@ -86,7 +86,7 @@ struct NumberActionPages: Sendable {
     > {
         var values: [String: String] = [:]
         for name in ["cnam", "type", "location_zip"] { values[name] = request.form[name] }
-        let changes = try NumberChanges.reading(values, isAbroad: !number.hasCountryCodeOne)
+        let changes = try NumberChanges.reading(values, plan: request.country.policy.plan(of: number))
         return await numbers.allocate(number, to: try request.ocn("ocn"), changes: changes, try request.command())
     }
 

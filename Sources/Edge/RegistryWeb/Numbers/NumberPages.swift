@@ -105,7 +105,7 @@ struct NumberPages: Sendable {
             guard !values.isEmpty || certificate != nil else {
                 return request.redirect("/numbers/\(number)", notice: "No changes to save.")
             }
-            let changes = try await request.numberChanges(values, isAbroad: !number.hasCountryCodeOne)
+            let changes = try await request.numberChanges(values, plan: request.country.policy.plan(of: number))
             let entry = try await numbers.update(
                 number,
                 changes: changes,

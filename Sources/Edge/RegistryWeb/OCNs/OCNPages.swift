@@ -86,7 +86,7 @@ struct OCNPages: Sendable {
     /// Returns the OCN that an import would give a carrier that has none, or the one that it already has.
     private func generatedOCN(for draft: OCNDraft, _ request: PageRequest) throws -> OCN {
         let (tables, home) = (request.records.tables, request.country.home)
-        let implied = home.code == 1 ? nil : draft.company.map { "\(home.country):\($0)" }
+        let implied = home.has(.issuedOCNs) ? nil : draft.company.map { "\(home.country):\($0)" }
         guard let listing = draft.listedAs?.first ?? implied else { throw Explanation.field("ocn", "is required") }
         let known = tables.ocns.first { $0.record.listedAs.includes(listing: listing) }
         let candidate = CarrierNames.candidates(for: listing).first {

@@ -77,7 +77,7 @@ struct OrderPages: Sendable {
         if operation == .allocate || operation == .update {
             var values: [String: String] = [:]
             for name in ["cnam", "type"] { values[name] = form[name] }
-            order.changes = try NumberChanges.reading(values)
+            order.changes = try NumberChanges.reading(values, plan: order.selection.plan(under: request.country.policy))
         }
         order.isDryRun = form["run"] != "real"
         order.isAllOrNothing = form.flag("allOrNothing")

@@ -24,7 +24,7 @@ enum TableForm {
         do {
             let columns = guesses + pairs("column")
             var mapping = try ColumnMapping(columns: columns, states: pairs("status"), lineTypes: pairs("lineType"))
-            if request.country.plan.code != 1 { mapping.plan = request.country.plan }
+            mapping.plan = request.country.plan
             return mapping
         } catch {
             let advice = "Nothing was changed. Choose from the menus."

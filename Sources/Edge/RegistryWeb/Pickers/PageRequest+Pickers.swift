@@ -41,7 +41,12 @@ extension PageRequest {
     }
 
     /// Validates the number fields of a form, in which the customer and the alternative provider may be names.
-    func numberChanges(_ values: [String: String], isAbroad: Bool = false) async throws(Explanation) -> NumberChanges {
+    func numberChanges(_ values: [String: String], plan: NumberingPlan?) async throws(Explanation) -> NumberChanges {
+        try NumberChanges.reading(await resolvingNames(in: values), plan: plan)
+    }
+
+    /// Replaces the names of a customer and an alternative provider with their IDs.
+    func resolvingNames(in values: [String: String]) async throws(Explanation) -> [String: String] {
         var values = values
         let (customerField, providerField) = (NumberField.customer.name, NumberField.altSPID.name)
         if let text = values[customerField].map(FormValues.trimmed), !text.isEmpty {
@@ -50,7 +55,7 @@ extension PageRequest {
         if let text = values[providerField].map(FormValues.trimmed), !text.isEmpty, OCN(written: text) == nil {
             values[providerField] = try carrier(named: text, field: providerField).description
         }
-        return try NumberChanges.reading(values, isAbroad: isAbroad)
+        return values
     }
 }
 

@@ -104,9 +104,9 @@ struct PortRoutingForm {
             let original = request.form["old." + field.name] ?? ""
             if text != original { edited[field.name] = text }
         }
-        let validated = try await request.numberChanges(edited)
+        let values = try await request.resolvingNames(in: edited)
         do throws(FieldError) {
-            return try PortRouting.Changes(validated)
+            return try PortRouting.Changes(NumberChanges(anywhere: values))
         } catch {
             throw Explanation(Problem(error))
         }

@@ -30,7 +30,7 @@ struct ReportPages: Sendable {
         let grouping =
             query["by"].flatMap { ReportGrouping(rawValue: $0) }
             ?? (request.caller?.role.isForAllCarriers ?? false
-                ? .ocn : request.country.home.code == 1 ? .areaCode : .block)
+                ? .ocn : request.country.home.has(.listedAreaCodes) ? .areaCode : .block)
         var report = ReportQuery(grouping: grouping, limit: 60)
         report.ocn = try request.ocn("ocn")
         report.areaCode = try request.areaCode(query)
@@ -167,12 +167,14 @@ struct ReportPages: Sendable {
             case .areaCode: "/numbers?areaCode=\(AreaCode(row.key)?.linked ?? row.key)"
             case .block: "/blocks/\(row.key)"
             }
-        let isUnderFCCRules =
+        let country = PageCountry.current
+        let code =
             switch grouping {
-            case .ocn: PageCountry.current.plan.code == 1
-            case .areaCode: AreaCode(row.key)?.countryCode == 1
-            case .block: BlockPrefix(row.key)?.isNorthAmerican == true
+            case .ocn: country.plan.code
+            case .areaCode: AreaCode(row.key)?.countryCode ?? 0
+            case .block: BlockPrefix(row.key)?.numbers.lowerBound.callingCode ?? 0
             }
+        let isUnderFCCRules = country.policy.plan(code: code).has(.fccRules)
         return [
             "key": label(row, grouping), "link": link, "name": name(row, grouping, site),
             "assigned": CountWords.grouped(use.assigned), "intermediate": CountWords.grouped(use.intermediate),

@@ -22,8 +22,8 @@ enum RoutingForm {
             let parts = line.split(maxSplits: 1, whereSeparator: \.isWhitespace)
             guard let first = parts.first else { continue }
             let code = request.country.plan.code
-            // Where +1 is not the page's country, three digits alone would be a misread.
-            guard parts.count == 2, code == 1 || first.contains("-") || first.hasPrefix("+"),
+            // Digits alone must not be read as an area code of another country than the page's.
+            guard parts.count == 2, AreaCode(first)?.countryCode == code || first.contains("-") || first.hasPrefix("+"),
                 (try? draft.route(String(first), to: String(parts[1]))) != nil
             else {
                 let example = request.country.hasSeveral ? "44-20 +447612 or 1-917 +19175550000" : "917 +19175550000"
@@ -36,8 +36,10 @@ enum RoutingForm {
     /// The LRN entered in the form, or `nil` if the field is empty.
     static func routingNumber(_ request: PageRequest) throws -> TelephoneNumber? {
         guard let text = request.form["routingNumber"] else { return nil }
-        if request.country.plan.code != 1, TelephoneNumber.assumesNorthAmerica(routing: text) {
-            throw Explanation.field("routingNumber", TelephoneNumber.routingRuleAbroad)
+        do throws(FieldError) {
+            try TelephoneNumber.requireCountryCode(inLRN: text, for: request.country.plan.code)
+        } catch {
+            throw Explanation.field(error.field, error.rule)
         }
         guard let number = TelephoneNumber(routing: text) else {
             throw Explanation.field("routingNumber", TelephoneNumber.routingRule)

@@ -34,7 +34,7 @@ struct SiteSearch: Sendable {
         let carriers = carriers(text, request)
         var groups = [
             Group(title: "Customers", results: await customers(text, request), all: "/customers" + query),
-            Group(title: "Places", results: request.country.home.code == 1 ? await places(text) : []),
+            Group(title: "Places", results: request.country.home.has(.places) ? await places(text) : []),
             Group(title: "Carriers", results: carriers, all: "/ocns" + query),
             Group(title: "Blocks", results: blocks(text, request)),
             Group(title: "Ports", results: await ports(text, request), all: "/ports" + query + "&view=all"),

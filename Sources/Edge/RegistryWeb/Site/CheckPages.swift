@@ -49,16 +49,15 @@ struct CheckPages: Sendable {
                 return (error.rule.capitalizedFirst + ".", nil)
             }
         default:
-            let isAbroad = request.query["country"] ?? "1" != "1"
+            let plan = request.query["country"].map(request.country.policy.plans.named) ?? request.country.home
             do throws(FieldError) {
-                if let problem = try NumberChanges([name: value], isAbroad: isAbroad).problemForSwitches(replacing: nil)
-                {
+                if let problem = try NumberChanges([name: value], plan: plan).problemForSwitches(replacing: nil) {
                     throw problem
                 }
             } catch {
                 return (error.rule.capitalizedFirst + ".", nil)
             }
-            guard name == "location_zip", !isAbroad else { return (nil, nil) }
+            guard name == "location_zip", plan.has(.places) else { return (nil, nil) }
             return (nil, places.place(postalCode: value)?.text ?? "No location found for this postal code.")
         }
     }

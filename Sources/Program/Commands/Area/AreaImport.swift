@@ -1,6 +1,7 @@
 import NumberingLists
 import ArgumentParser
 import Foundation
+import Numbering
 import RegistryClient
 
 /// `e164 area import`.
@@ -89,7 +90,7 @@ struct AreaImport: AsyncParsableCommand {
             if self.path != nil, country != nil {
                 run.mapping = try await ClusterPlans(client).mapping(country: country)
             }
-            if run.mapping.plan == nil {
+            if run.mapping.plan.has(.builtIn) {
                 try await run.run(
                     RecordImport<AreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),
                     nodes: nodes

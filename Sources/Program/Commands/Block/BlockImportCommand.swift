@@ -55,7 +55,7 @@ struct BlockImportCommand: AsyncParsableCommand {
         try await client.run(change: { ($0.rounds, $0.isDryRun) = (40, dryRun.isOn) }) { client in
             let plans = try await ClusterPlans(client)
             let mapping = try plans.mapping(country: origin.country)
-            if let plan = mapping.plan { return try await load(plan, mapping, plans, client) }
+            if !mapping.plan.has(.builtIn) { return try await load(mapping.plan, mapping, plans, client) }
             let (plan, survey) = try await look(client)
             let left = survey.unopened.values.reduce(0, +)
             if left > 0 {

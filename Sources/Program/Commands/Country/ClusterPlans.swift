@@ -8,7 +8,7 @@ import Synchronization
 /// The numbering plans and the home country of a cluster.
 struct ClusterPlans {
     private var plans: [NumberingPlan] = []
-    private(set) var home = NumberingPlan.northAmerica
+    private(set) var home = NumberingPlan.builtIn[0]
 
     init(_ client: RegistryClient) async throws {
         do {
@@ -22,7 +22,7 @@ struct ClusterPlans {
         } catch {
             // An earlier release has only +1.
             guard (error as? ClientError)?.problem?.status == 404 else { throw error }
-            plans = [.northAmerica]
+            plans = NumberingPlan.builtIn
         }
     }
 
@@ -35,7 +35,7 @@ struct ClusterPlans {
             )
         }
         var mapping = given
-        if plan.code != 1 { (mapping.plan, mapping.otherPlans) = (plan, plans) }
+        (mapping.plan, mapping.otherPlans) = (plan, plans)
         return mapping
     }
 

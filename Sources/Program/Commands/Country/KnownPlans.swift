@@ -21,7 +21,7 @@ package enum KnownPlans {
                 "'\(country)' is not a known country. Use its two-letter ISO code, such as GB for the United Kingdom."
             )
         }
-        guard facts.code != 1 else {
+        guard NumberingPlan.builtIn.named("\(facts.code)") == nil else {
             throw UsageProblem(
                 "The plan of +1 is built in. To open its area codes, run `e164 area import --country \(region)`."
             )

@@ -38,7 +38,7 @@ struct PortRoutingOptions: ParsableArguments {
     func validate() throws {
         let values = Dictionary(uniqueKeysWithValues: try values().map { ($0.key.name, $0.value) })
         do throws(FieldError) {
-            _ = try PortRouting.Changes(try NumberChanges(values))
+            _ = try PortRouting.Changes(try NumberChanges(anywhere: values))
         } catch {
             throw ValidationError(error.sentence + ".")
         }

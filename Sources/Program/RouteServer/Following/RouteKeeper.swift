@@ -44,7 +44,8 @@ final class RouteKeeper {
         if let live, live.cluster == page.cluster {
             draft = nil
             let isNews =
-                !page.isEmpty || page.routesByBlock != live.routesByBlock || page.isHomeAbroad != live.isHomeAbroad
+                !page.isEmpty || page.routesByBlock != live.routesByBlock
+                || page.requiresCountryCode != live.requiresCountryCode
             shared.write { _ in live.apply(page) }
             // An empty page is stored now and then, so that the staleness is known after a restart.
             if isNews || storedAt.duration(to: .now) > .seconds(5) { store(page, of: live) }

@@ -131,7 +131,7 @@ struct RouteCalls: Sendable {
     /// Parses a number in any common format. A trailing extension is ignored, as on a node.
     private func number(_ text: String) throws(Response) -> TelephoneNumber {
         // Without the home country's plan, the route server would answer for another number than a node does.
-        guard text.utf8.contains(UInt8(ascii: "+")) || table.read({ $0?.isHomeAbroad != true }) else {
+        guard text.utf8.contains(UInt8(ascii: "+")) || table.read({ $0?.requiresCountryCode != true }) else {
             throw .problem(.number, "Begin with + and the country code, because the home country is not under +1.")
         }
         do throws(PhoneNumberError) {

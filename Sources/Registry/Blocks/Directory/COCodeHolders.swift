@@ -4,13 +4,14 @@ import Replication
 import Synchronization
 import Wire
 
-/// An in-memory table of block holders for searches. Checking an area code's 8,800 blocks in the table takes about as
+/// An in-memory table of who holds the CO codes and thousands-blocks, for searches and reports.
+/// Checking an area code's 8,800 blocks in the table takes about as
 /// long as a few store lookups.
 ///
 /// The table is loaded after startup and kept current. The table uses 88 kB per area code that has blocks. A search
 /// that starts before the table is loaded loads the area code that it needs, which takes on the order of ten
 /// milliseconds. Commands do not use this table; each command looks up the one block that it needs.
-final class BlockHolders: Sendable {
+final class COCodeHolders: Sendable {
     /// A snapshot of one area code's blocks.
     struct Area: Sendable {
         /// The holder at each position: 0 for no record, 1 for the open pool, and otherwise the OCN. The `changing` bit
@@ -18,6 +19,7 @@ final class BlockHolders: Sendable {
         fileprivate var holders = Area.zeros
         fileprivate var versions = Area.zeros
         fileprivate var isLoaded = false
+        private var hasRecords = false
 
         /// The flag that marks a block whose holder is changing. This bit is never set in an encoded OCN.
         private static let changing: UInt32 = 0x8000_0000
@@ -49,32 +51,42 @@ final class BlockHolders: Sendable {
         /// Whether a block has its own record, even one without a holder.
         func hasOwnRecord(_ block: BlockPrefix) -> Bool { holders[Area.place(block)] != 0 }
 
-        /// Counts the thousands-blocks held by one carrier, or by any carrier that can allocate.
-        func thousandsHeld(by ocn: OCN?) -> Int {
+        /// Returns the numbers in the blocks of one carrier, or of any carrier that can allocate, in ascending order.
+        func held(in code: UInt16, by ocn: OCN?) -> [ClosedRange<TelephoneNumber>] {
+            guard hasRecords else { return [] }
             let wanted = ocn.map(\.packed)
-            var count = 0
+            // The runs of adjacent blocks, each by the four digits after the area code.
+            var runs: [(first: UInt64, last: UInt64)] = []
             // A CO code's ten thousands-blocks usually have the same holder.
             var last: (entry: UInt32, counts: Bool) = (0, false)
             for exchange in 200..<1_000 {
                 let whole = holders[exchange * 11]
                 for digit in 1...10 {
                     let own = holders[exchange * 11 + digit]
-                    let entry = (own == 0 ? whole : own) & ~Area.changing
+                    let (entry, continues) = ((own == 0 ? whole : own) & ~Area.changing, last.counts)
                     if entry != last.entry {
                         let holder = OCN(packed: entry)
                         last = (entry, holder.map { $0.isAllocatable && (wanted ?? entry) == entry } ?? false)
                     }
-                    if last.counts { count += 1 }
+                    guard last.counts else { continue }
+                    let block = UInt64(exchange * 10 + digit - 1)
+                    if continues { runs[runs.count - 1].last = block } else { runs.append((block, block)) }
                 }
             }
-            return count
+            let start = (1_000 + UInt64(code)) * 10_000_000
+            return runs.compactMap { run in
+                guard let first = TelephoneNumber(value: start + run.first * 1_000),
+                    let last = TelephoneNumber(value: start + run.last * 1_000 + 999)
+                else { return nil }
+                return first...last
+            }
         }
 
         fileprivate mutating func note(_ block: BlockListing, version: UInt64) {
             let place = Area.place(block.prefix)
             let version = UInt32(clamping: version)
             guard versions[place] < version else { return }
-            versions[place] = version
+            (versions[place], hasRecords) = (version, true)
             holders[place] = (block.holder?.packed ?? 1) | (block.isChanging ? Area.changing : 0)
         }
     }

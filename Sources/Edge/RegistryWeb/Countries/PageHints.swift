@@ -1,0 +1,27 @@
+import Numbering
+
+/// The examples and short labels that forms show for a country. Templates have them under `local.hint`.
+enum PageHints {
+    static func hints(code: UInt16, plan: NumberingPlan) -> [String: String] {
+        if plan.code == 1 { return northAmerica }
+        let number = "+\(code) …"
+        return [
+            "number": number, "typedNumber": number, "numberList": number, "lrn": number, "areaCode": "\(code)-…",
+            "block": "+\(code) …xxx", "blockForm": "Block", "areaRouting": "\(code)-… +\(code)…",
+            "postalLabel": plan.postalCodeWord.capitalizedFirst, "search": "A number, a block or a carrier",
+            "searchAdvice": "Try a number, a block or a carrier.", "blockList": "list its blocks.",
+            "state": "", "importRow": "", "routingRow": "", "migrationRow": "",
+        ]
+    }
+
+    private static let northAmerica = [
+        "number": "+12125550123", "typedNumber": "(212) 555-0123",
+        "numberList": "212-555-0123\n212-555-0130 to 212-555-0139", "lrn": "+12125550000", "areaCode": "212",
+        "block": "212-555-1", "blockForm": "NPA-NXX-X", "areaRouting": "917 +19175550000", "postalLabel": "ZIP",
+        "search": "(212) 555-0123, or a word such as PIZZA",
+        "searchAdvice": "Try a number such as (212) 555-0123, a carrier, a city, a ZIP code or an area code.",
+        "blockList": "list CO codes such as 212-736 and thousands-blocks such as 212-736-1.", "state": "NY",
+        "importRow": "+12125550123,JANE DOE,mobile,10025", "routingRow": "212-555-0123,212-555-0000,FRONT DESK",
+        "migrationRow": "+12125550123,9104,assigned,,2019-03-05,073H",
+    ]
+}

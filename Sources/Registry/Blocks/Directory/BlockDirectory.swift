@@ -1,0 +1,115 @@
+import Numbering
+import Paxos
+import Synchronization
+import Wire
+
+/// Finds the blocks of numbers in any country, in this node's replica.
+///
+/// Under +1, a number's digits give the keys of its CO code and thousands-block, so their records stay in the store.
+/// Any other block is a range that no key leads to. The ranges are loaded before the node serves requests.
+final class BlockDirectory: Sendable {
+    /// The key prefixes of the ranges' records.
+    static let rangePrefixes = (2...9).map { RegisterKeys.blockPrefix("\($0)") }
+
+    let coCodes = COCodeHolders()
+    private let map = Mutex(BlockMap<BlockListing>())
+    private let kept = Mutex(BlockMap<[KeptLRN]>())
+    /// The carriers whose ranges have each LRN.
+    let lrnUsers = LRNUsers()
+
+    /// Applies a chosen version, unless a newer one is present.
+    func note(_ block: BlockListing, version: UInt64) {
+        guard block.prefix.isRange else { return coCodes.note(block, version: version) }
+        map.withLock { map in
+            let former = map.entries[block.prefix]
+            guard version > former?.version ?? 0 else { return }
+            kept.withLock { $0.note(block.prefix, keeping: block.keptLRNs, version: version) }
+            lrnUsers.replace(former?.value.lrnUses ?? [], with: block.lrnUses)
+            map.note(block.prefix, block, version: version, occupies: !block.isFree)
+        }
+    }
+
+    // MARK: - Any block
+
+    /// Returns a number's thousands-block, or its range unless that is free.
+    func block(of number: TelephoneNumber) -> BlockPrefix? {
+        BlockPrefix.thousandsBlock(of: number) ?? range(of: number)?.prefix
+    }
+
+    /// Returns the blocks whose records can decide who holds a number, narrowest first.
+    func enclosing(_ number: TelephoneNumber) -> [BlockPrefix] {
+        number.nanp == nil ? range(of: number).map { [$0.prefix] } ?? [] : BlockPrefix.enclosing(number)
+    }
+
+    /// Returns the enclosing blocks, followed by former ranges that keep an LRN.
+    func routing(_ number: TelephoneNumber) -> [BlockPrefix] {
+        var blocks = enclosing(number)
+        guard number.nanp == nil else { return blocks }
+        for kept in keptLRNs(in: number...number) where !blocks.contains(kept.block) { blocks.append(kept.block) }
+        return blocks
+    }
+
+    // MARK: - Ranges
+
+    /// Returns the LRNs that the ranges with any of these numbers keep, even if those ranges are free.
+    func keptLRNs(in range: ClosedRange<TelephoneNumber>) -> [KeptLRN] {
+        kept.withLock { $0.values(in: range).flatMap(\.self) }
+    }
+
+    /// Returns the range that a number is in, unless that range is free.
+    func range(of number: TelephoneNumber) -> BlockListing? { map.withLock { $0[number] } }
+
+    /// Returns the blocks that have any of these numbers and are not free, in ascending order.
+    private func occupying(_ range: ClosedRange<TelephoneNumber>) -> [BlockListing] {
+        map.withLock { $0.values(in: range) }
+    }
+
+    /// Returns another block that is not free and shares numbers with this one.
+    func overlapping(_ block: BlockPrefix) -> BlockPrefix? {
+        occupying(block.numbers).first { $0.prefix != block }?.prefix
+    }
+
+    /// Returns the ranges that are not free and have numbers that start with `digits`, each with those numbers.
+    func ranges(startingWith digits: String, within bounds: BlockPrefix? = nil) -> [(block: BlockListing, numbers: ClosedRange<TelephoneNumber>)] {
+        (1...TelephoneNumber.maximumDigitCount).compactMap { ClosedRange(startingWith: digits, length: $0) }
+            .filter { bounds?.numbers.overlaps($0) ?? true }.map { $0.clamped(to: bounds?.numbers ?? $0) }
+            .flatMap { range in occupying(range).map { ($0, $0.prefix.numbers.clamped(to: range)) } }
+    }
+
+    /// The count of numbers in each carrier's ranges.
+    var rangeCapacities: [OCN: Int] {
+        map.withLock { map in
+            map.entries.values.reduce(into: [:]) { sizes, entry in
+                if let holder = entry.value.holder { sizes[holder, default: 0] += entry.value.prefix.size }
+            }
+        }
+    }
+
+    /// Returns recorded ranges that can be granted and have numbers that start with `digits`, in ascending order.
+    func freeRanges(startingWith digits: String, limit: Int) -> [BlockPrefix] {
+        let free = map.withLock { $0.entries.values.compactMap { $0.value.isFree ? $0.value.prefix : nil } }.filter {
+            ClosedRange(startingWith: digits, length: $0.numbers.lowerBound.digitCount)?.overlaps($0.numbers) == true
+        }
+        return Array(free.sorted().lazy.filter { self.overlapping($0) == nil }.prefix(limit))
+    }
+}
+
+extension BlockListing {
+    fileprivate var isFree: Bool { holder == nil && availability == .open && !isChanging }
+}
+
+extension ReferenceData {
+    /// Returns a number's thousands-block, or its range unless that is free.
+    public func block(of number: TelephoneNumber) -> BlockPrefix? { blocks.block(of: number) }
+
+    /// Returns the reference data about a number in a country whose blocks are ranges.
+    func rangeFacts(about number: TelephoneNumber) -> CodeFacts {
+        var facts = CodeFacts(areaCode: areaCode(of: number), thousandsBlock: nil, wholeCode: nil)
+        if let block = blocks.range(of: number) {
+            (facts.blockHolder, facts.isBlockChanging, facts.availability) = (
+                block.holder, block.isChanging, block.availability
+            )
+        }
+        return facts
+    }
+}

@@ -1,0 +1,65 @@
+import Foundation
+import Testing
+
+/// Which files may know about +1. All others ask the number's plan, so that they work in every country.
+struct CountryTests {
+    private static let allowed: [(reason: String, files: [String])] = [
+        (
+            "define the plan of +1, its numbers and its words",
+            [
+                "NumberingPlan+NorthAmerica", "NumberingPolicy", "NANPNumber", "CountryCode", "AreaCode", "BlockPrefix",
+                "BlockPrefix+Written", "FreeNumbers+Places", "PageHints",
+            ]
+        ),
+        (
+            "look up +1 numbers faster",
+            ["BlockDirectory", "BlockView", "ReferenceData", "RouteTable", "NumberRoute", "ENUMName"]
+        ),
+        (
+            "read numbers as people write them",
+            [
+                "NumberText", "DialedDigits", "NumberingPolicy+Reading", "RoutingNumber", "PhoneNumberParser",
+                "NumberRange", "RouteCalls", "SearchText", "ColumnMapping",
+            ]
+        ),
+        (
+            "have North America's own formats, or a released name or format",
+            [
+                "NPACRecord", "InventoryParser", "BlockPlan", "ReleasedNames", "BlockRequestRecord", "RequestBlock",
+                "RecordCodec+BlockRequests", "AvailableCursor", "BenchSetup", "SampleRoutes",
+            ]
+        ),
+    ]
+
+    private static func knowsNorthAmerica(_ text: String) -> Bool {
+        let words = [
+            "isNorthAmerican", "isAbroad", "hasCountryCodeOne", ".nanp ", ".nanp.", ".nanp?", ".nanp,", ".nanp\n",
+            "nanp:",
+            "nanp == ", "NANP}}", ".northAmerica",
+        ]
+        return words.contains { text.contains($0) }
+            || ["ode == 1", "ode != 1"].contains { test in
+                text.components(separatedBy: test).dropFirst().contains { $0.first?.isNumber != true }
+            }
+    }
+
+    @Test("Only the listed files ask whether a number is North American")
+    func question() throws {
+        let paths = Tree.files("Sources", ending: ".swift") + Tree.files("Sources", ending: ".mustache")
+        let knowing = try paths.filter { Self.knowsNorthAmerica(try Tree.text($0)) }
+        let names = knowing.map { String($0.split(separator: "/").last ?? "") }
+        let allowed = Self.allowed.flatMap(\.files).map { $0 + ".swift" }
+        #expect(Set(names).subtracting(allowed) == [], "Ask the plan instead: see PlanFeature.")
+        #expect(Set(allowed).subtracting(names) == [], "Take these files off the list.")
+    }
+
+    @Test("No source relies on a released name's American default")
+    func defaults() throws {
+        for path in Tree.files("Sources", ending: ".swift") where !path.hasSuffix("ReleasedNames.swift") {
+            for line in try Tree.text(path).split(separator: "\n") where !line.contains("plan") {
+                let calls = ["NumberChanges(values", "NumberChanges([", "BusinessCalendar(zone"]
+                #expect(!calls.contains { line.contains($0) }, "\(path): \(line)")
+            }
+        }
+    }
+}
