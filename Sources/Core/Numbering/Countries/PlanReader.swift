@@ -90,7 +90,7 @@ struct PlanReader {
 
     func countryCode() throws(PlanError) -> UInt16 {
         try one("must be a country calling code, such as 44") { text in
-            UInt16(text).flatMap { TelephoneNumber(digits: "\($0)000")?.callingCode == $0 ? $0 : nil }
+            UInt16(text).flatMap { TelephoneNumber.isCallingCode($0) ? $0 : nil }
         }
     }
 

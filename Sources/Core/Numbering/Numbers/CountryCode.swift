@@ -20,6 +20,11 @@ enum CountryCode {
 }
 
 extension TelephoneNumber {
+    /// Whether `code` has the form of a country code, assigned or not.
+    package static func isCallingCode(_ code: UInt16) -> Bool {
+        TelephoneNumber(digits: "\(code)000")?.callingCode == code
+    }
+
     /// The country code as an integer.
     public var callingCode: UInt16 {
         guard nanp == nil else { return 1 }

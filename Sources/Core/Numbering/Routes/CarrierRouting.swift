@@ -32,8 +32,7 @@ public struct CarrierRouting: Hashable, Sendable {
 
     /// Parses an area code, or a country code such as `+44`, which stands for each first digit of its numbers.
     package static func areas(written text: String) -> [AreaCode]? {
-        guard text.hasPrefix("+"), let code = UInt16(text),
-            TelephoneNumber(digits: "\(code)000")?.callingCode == code
+        guard text.hasPrefix("+"), let code = UInt16(text), TelephoneNumber.isCallingCode(code)
         else { return AreaCode(text).map { [$0] } }
         let areas = (0...9).compactMap { AreaCode(countryCode: code, digits: "\($0)") }
         return areas.allSatisfy(\.isWellFormed) ? areas : nil
