@@ -162,7 +162,7 @@ struct ConfigurationTests {
             messages:
               service: "Registry: north"
               smtp: {host: mail.example.net, port: 587, user: "010", password: "s3cret # 'x'", from: a@b.example}
-              twilio: {account: AC1, from: "+12125550100"}
+              twilio: {account: AC1, from: "+12125550100", senders: [{countryCode: 44, from: "+447700900100"}]}
             certificates: {anchors: trust/anchors.pem, revocation: {certificate: trust/crl.pem, privateKey: trust/crl.key}}
             geocoder: {key: "true"}
             web: {tiles: {url: "https://t.example/{z}/{x}/{y}.png", attribution: "(c) T"}, libraries: [/opt/share]}

@@ -57,7 +57,7 @@ struct OptionalKeyTests {
         let names = Set(below.map { String($0.dropFirst(prefix.count).prefix { $0 != "." }) })
         let entries = names.sorted().filter { prefix + $0 != omitted }.map { name -> String in
             let value = values[prefix + name] ?? yaml(keys, omitting: omitted, below: prefix + name + ".")
-            return ["members", "moved"].contains(name) ? "\(name): [\(value)]" : "\(name): \(value)"
+            return ["members", "moved", "senders"].contains(name) ? "\(name): [\(value)]" : "\(name): \(value)"
         }
         return "{" + entries.joined(separator: ", ") + "}"
     }
@@ -93,7 +93,7 @@ struct OptionalKeyTests {
         for key in keys("Required") {
             let error = #expect(throws: ConfigurationError.self) { try load(Array(defaults.keys), omitting: key) }
             // In a list, the message also numbers the entry.
-            let name = key.replacing("moved.", with: "moved.1.")
+            let name = key.replacing("moved.", with: "moved.1.").replacing("senders.", with: "senders.1.")
             #expect(error?.description.contains("'\(name)' is missing") == true, "\(key)")
         }
     }

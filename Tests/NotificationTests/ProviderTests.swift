@@ -23,13 +23,14 @@ struct ProviderTests {
         )
     }
 
-    private func twilio(_ address: String) -> TwilioProvider {
-        TwilioProvider(
+    private func twilio(_ address: String, senders: [UInt16: TwilioSenders.Sender] = [:]) -> TwilioProvider {
+        let number = Sample.number("15005550006")
+        return TwilioProvider(
             client: .shared,
             baseURL: address + "/",
             account: "AC0123456789abcdef",
             token: "t0ken:with/odd",
-            sender: Sample.number("15005550006"),
+            senders: TwilioSenders(standard: .number(number), callerID: number, byCallingCode: senders),
             timeout: .seconds(5)
         )
     }
@@ -130,6 +131,32 @@ struct ProviderTests {
         #expect(xml.names == ["Response", "Say", "Pause", "Say", "Pause", "Say", "Say", "Pause", "Say"])
         #expect(twiml.components(separatedBy: "<Say>7. Q. 4. M. K. 2. X. D.</Say>").count == 3, "twice")
         #expect(twiml.contains("This is Example &amp; Co."))
+    }
+
+    @Test(
+        "An SMS comes from the sender of its country, and a call always comes from a number",
+        arguments: [
+            ("Example", "From", "+15005550006"),
+            ("+447700900100", "From", "+447700900100"),
+            ("MG0123456789abcdef0123456789abcdef", "MessagingServiceSid", "+15005550006"),
+        ]
+    )
+    func twilioSenders(text: String, field: String, callerID: String) async throws {
+        let server = LocalServer { _, _ in .init(201, "{}") }
+        let sender = try #require(TwilioSenders.Sender(text))
+        let (british, french) = (Sample.number("447700900123"), Sample.number("33639980123"))
+        let recipients: [Recipient] = [.sms(british), .voice(british), .sms(french), .voice(french)]
+        try await server.run { address in
+            for recipient in recipients {
+                _ = await twilio(address, senders: [44: sender]).send(writer.message(event, cause: "x", to: recipient))
+            }
+        }
+        let sent: [[String: String]] = server.asked.map { asked in
+            Self.form(asked.body).filter { $0.key == "From" || $0.key == "MessagingServiceSid" }
+        }
+        let standard = ["From": "+15005550006"]
+        let expected: [[String: String]] = [[field: text], ["From": callerID], standard, standard]
+        #expect(sent == expected)
     }
 
     @Test(

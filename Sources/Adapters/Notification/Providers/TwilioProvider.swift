@@ -1,8 +1,8 @@
-public import AsyncHTTPClient
+import AsyncHTTPClient
 import Formats
 import FoundationEssentials
 import NIOCore
-public import Numbering
+import Numbering
 
 /// Sends SMS messages and places voice calls through Twilio's HTTP API.
 ///
@@ -12,7 +12,7 @@ public struct TwilioProvider: MessageProvider {
     private let exchange: HTTPExchange
     private let base: String
     private let authorization: String
-    private let sender: TelephoneNumber
+    private let senders: TwilioSenders
 
     public static let standardURL = "https://api.twilio.com"
 
@@ -23,37 +23,39 @@ public struct TwilioProvider: MessageProvider {
     ///   - baseURL: The URL of the API, without a path.
     ///   - account: The account SID, which consists of letters and digits.
     ///   - token: The auth token, from the configuration or the environment. The token is sent only to Twilio.
-    ///   - sender: The number that messages and calls come from.
+    ///   - senders: What messages and calls come from.
     ///   - timeout: The timeout for each message, rounded down to whole seconds.
-    public init(
+    package init(
         client: HTTPClient,
         baseURL: String = standardURL,
         account: String,
         token: String,
-        sender: TelephoneNumber,
+        senders: TwilioSenders,
         timeout: Duration = .seconds(20)
     ) {
         exchange = HTTPExchange(client: client, timeout: .seconds(timeout.components.seconds))
         base = HTTPExchange.base(baseURL) + "/2010-04-01/Accounts/\(PercentEncoding.encode(account))"
         authorization = "Basic " + Data("\(account):\(token)".utf8).base64EncodedString()
-        self.sender = sender
+        self.senders = senders
     }
 
     public func send(_ message: Message) async -> Delivery {
         let resource: String
+        let sender: TwilioSenders.Sender
         let content: (name: String, value: String)
-        switch message.content {
-        case .sms(let text):
+        switch (message.recipient, message.content) {
+        case (.sms(let number), .sms(let text)):
             resource = "/Messages.json"
+            sender = senders.sms(to: number)
             content = ("Body", text)
-        case .voice(let sentences):
+        case (.voice(let number), .voice(let sentences)):
             resource = "/Calls.json"
+            sender = senders.call(to: number)
             content = ("Twiml", Self.twiml(sentences))
-        case .mail, .event, .removed:
+        default:
             return .refused("the message has no content for \(message.recipient.channel.rawValue)")
         }
-        let fields = [("To", message.recipient.address), ("From", sender.description), content]
-        let body = PercentEncoding.form(fields)
+        let body = PercentEncoding.form([(name: "To", value: message.recipient.address), sender.field, content])
         let answer = await exchange.post(
             base + resource,
             type: "application/x-www-form-urlencoded",
@@ -81,7 +83,7 @@ public struct TwilioProvider: MessageProvider {
     /// - 21202, 21268: The number is a premium or information service.
     ///
     /// All other codes, such as 21606 for a sender that can't send SMS, indicate a problem with the Twilio account or
-    /// its sending number, which an administrator can fix. Source: twilio.com/docs/api/errors.
+    /// its sender, which an administrator can fix. Source: twilio.com/docs/api/errors.
     private static let recipientErrors: Set<Int> = [
         21_202, 21_211, 21_214, 21_217, 21_265, 21_266, 21_268, 21_610, 21_614, 21_635,
     ]
@@ -98,7 +100,7 @@ public struct TwilioProvider: MessageProvider {
             guard let code else { return answer.failed("Twilio returned HTTP status \(answer.status)") }
             return recipientErrors.contains(code)
                 ? .refused("Twilio rejected the recipient's number with error \(code)")
-                : answer.failed("Twilio rejected this account or its sending number with error \(code)")
+                : answer.failed("Twilio rejected this account or its sender with error \(code)")
         default: return answer.failed("Twilio returned HTTP status \(answer.status)")
         }
     }

@@ -106,7 +106,7 @@ extension NodeConfiguration {
             #  service: e164.space
             #  smtp: {host: mail.example.net, port: 587, security: starttls, user: e164, from: registry@example.net}
             #  #mandrill: {from: registry@example.net}
-            #  twilio: {account: AC..., from: "+12125550100"}
+            #  twilio: {account: AC..., from: "+12125550100", senders: [{countryCode: 44, from: Example}]}
 
             # Webhooks must use HTTPS and a public address, except in these networks, where HTTP is also allowed.
             \(Self.section("webhooks", webhooks) ?? "#webhooks:")

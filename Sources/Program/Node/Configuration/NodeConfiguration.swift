@@ -166,12 +166,21 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
 
     /// Twilio's HTTP API, for SMS and voice calls.
     public struct Twilio: Codable, Equatable, Sendable {
+        /// The sender for the destinations that have one country calling code.
+        package struct CountrySender: Codable, Equatable, Sendable {
+            package var countryCode: Int
+            package var from: String
+        }
+
         public var url: String?
         public var account: String
         /// The auth token. The default is the environment variable `E164_TWILIO_TOKEN`.
         public var token: String?
-        /// The number that messages and calls come from.
+        /// The default sender of SMS: a number, an alphanumeric sender ID or the SID of a messaging service.
         public var from: String
+        /// The default number that calls come from. It is required unless `from` is a number.
+        package var callerID: String?
+        package var senders: [CountrySender]?
     }
 
     /// Allowed webhook destinations.

@@ -69,19 +69,50 @@ struct MessageProviders {
 
     private static func provider(_ twilio: NodeConfiguration.Twilio, _ client: HTTPClient) throws -> any MessageProvider
     {
-        guard let number = TelephoneNumber(e164: twilio.from) else {
-            throw ConfigurationError("'messages.twilio.from' must be a phone number such as +12125550123")
-        }
-        return TwilioProvider(
+        TwilioProvider(
             client: client,
             baseURL: try url(twilio.url ?? TwilioProvider.standardURL, "messages.twilio.url"),
             account: twilio.account,
             token: try credential(twilio.token, "messages.twilio.token", "E164_TWILIO_TOKEN"),
-            sender: number
+            senders: try senders(twilio)
         )
     }
 
     // MARK: - Parts
+
+    private static func senders(_ twilio: NodeConfiguration.Twilio) throws -> TwilioSenders {
+        let standard = try smsSender(twilio.from, "messages.twilio.from")
+        guard let callerID = TelephoneNumber(e164: twilio.callerID ?? twilio.from) else {
+            throw ConfigurationError(
+                "'messages.twilio.callerID' must be a phone number such as +12125550123, because a sender name or a "
+                    + "messaging service can't place calls"
+            )
+        }
+        var byCallingCode: [UInt16: TwilioSenders.Sender] = [:]
+        for (index, entry) in (twilio.senders ?? []).enumerated() {
+            let key = "messages.twilio.senders.\(index + 1)"
+            guard let code = UInt16(exactly: entry.countryCode), TelephoneNumber.isCallingCode(code) else {
+                throw ConfigurationError("'\(key).countryCode' must be a country calling code, such as 44")
+            }
+            guard byCallingCode[code] == nil else {
+                throw ConfigurationError("'\(key).countryCode' repeats \(code). A country can have only one sender")
+            }
+            byCallingCode[code] = try smsSender(entry.from, key + ".from")
+        }
+        return TwilioSenders(standard: standard, callerID: callerID, byCallingCode: byCallingCode)
+    }
+
+    private static func smsSender(_ text: String, _ key: String) throws -> TwilioSenders.Sender {
+        guard let sender = TwilioSenders.Sender(text) else {
+            throw ConfigurationError(
+                """
+                '\(key)' must be a phone number such as +12125550123, a sender name of up to 11 unaccented letters, \
+                digits and spaces with at least one letter, or a messaging service SID (MG and 32 hexadecimal digits)
+                """
+            )
+        }
+        return sender
+    }
 
     private static func sender(_ address: String, _ name: String?, _ key: String) throws -> MailSender {
         guard let sender = MailSender(address: address, name: name ?? "") else {
