@@ -4,6 +4,7 @@ import HTTPTestSupport
 import HTTPTypes
 import Notification
 import Numbering
+import Synchronization
 import Testing
 
 /// The expected request formats come from the providers' published API references.
@@ -178,6 +179,41 @@ struct ProviderTests {
             #expect(String(describing: delivery).hasPrefix(meaning))
             #expect(!String(describing: delivery).contains("t0ken"))
         }
+    }
+
+    @Test(
+        "A blocked destination fails its message at once, is reported without its number, and is not an outage",
+        arguments: [21_215, 21_216, 21_408, 21_612]
+    )
+    func twilioBlockedDestination(code: Int) async throws {
+        let explanation = #"Not enabled for 'To' (+447700900123),\nor +44770090XXXX with t0ken:with/odd"#
+        let body = #"{"code": \#(code), "message": "\#(explanation)", "status": 400}"#
+        let server = LocalServer { _, _ in .init(400, body) }
+        let message = writer.message(event, cause: "x", to: .sms(Sample.number("447700900123")))
+        try await server.run { address in
+            let reasons = Mutex<[String]>([])
+            let clock = TestClock()
+            let sender = MessageSender(
+                queue: MessageQueue(node: 1),
+                members: [1],
+                provider: twilio(address),
+                services: [.sms: "Twilio"],
+                store: TestStore(),
+                clock: clock,
+                onRefusal: { _, reason in reasons.withLock { $0.append(reason) } }
+            )
+            _ = try await sender.enqueue(message)
+            await sender.sendDue()
+            clock.advance(seconds: 60)
+            await sender.sendDue()
+            let states = await sender.serviceStates
+            let service = try #require(states.first)
+            #expect(service.trouble == nil && service.refusedCount == 1)
+            let reported = reasons.withLock { $0 }
+            let redacted = "Not enabled for 'To' [hidden] or [hidden] with [hidden]"
+            #expect(reported == ["Twilio rejected a +44 number with error \(code): \(redacted)"])
+        }
+        #expect(server.asked.count == 1)
     }
 
     // MARK: - Both

@@ -12,6 +12,7 @@ public struct TwilioProvider: MessageProvider {
     private let exchange: HTTPExchange
     private let base: String
     private let authorization: String
+    private let token: String
     private let senders: TwilioSenders
 
     public static let standardURL = "https://api.twilio.com"
@@ -36,26 +37,30 @@ public struct TwilioProvider: MessageProvider {
         exchange = HTTPExchange(client: client, timeout: .seconds(timeout.components.seconds))
         base = HTTPExchange.base(baseURL) + "/2010-04-01/Accounts/\(PercentEncoding.encode(account))"
         authorization = "Basic " + Data("\(account):\(token)".utf8).base64EncodedString()
+        self.token = token
         self.senders = senders
     }
 
     public func send(_ message: Message) async -> Delivery {
         let resource: String
+        let destination: TelephoneNumber
         let sender: TwilioSenders.Sender
         let content: (name: String, value: String)
         switch (message.recipient, message.content) {
         case (.sms(let number), .sms(let text)):
             resource = "/Messages.json"
+            destination = number
             sender = senders.sms(to: number)
             content = ("Body", text)
         case (.voice(let number), .voice(let sentences)):
             resource = "/Calls.json"
+            destination = number
             sender = senders.call(to: number)
             content = ("Twiml", Self.twiml(sentences))
         default:
             return .refused("the message has no content for \(message.recipient.channel.rawValue)")
         }
-        let body = PercentEncoding.form([(name: "To", value: message.recipient.address), sender.field, content])
+        let body = PercentEncoding.form([(name: "To", value: destination.description), sender.field, content])
         let answer = await exchange.post(
             base + resource,
             type: "application/x-www-form-urlencoded",
@@ -63,7 +68,7 @@ public struct TwilioProvider: MessageProvider {
             authorization: authorization
         )
         guard let answer else { return .failed("Twilio can't be reached") }
-        return Self.delivery(answer)
+        return delivery(answer, to: destination)
     }
 
     /// Returns TwiML that reads the sentences twice.
@@ -81,15 +86,17 @@ public struct TwilioProvider: MessageProvider {
     /// - 21610: The recipient has opted out.
     /// - 21266: The number is the sender's own.
     /// - 21202, 21268: The number is a premium or information service.
+    /// - 21408, 21215, 21216: SMS (21408) or calls (21215) to its country are not enabled, or Twilio blocks calls to it.
+    /// - 21612: Its country or network doesn't accept the sender.
     ///
     /// All other codes, such as 21606 for a sender that can't send SMS, indicate a problem with the Twilio account or
     /// its sender, which an administrator can fix. Source: twilio.com/docs/api/errors.
     private static let recipientErrors: Set<Int> = [
-        21_202, 21_211, 21_214, 21_217, 21_265, 21_266, 21_268, 21_610, 21_614, 21_635,
+        21_202, 21_211, 21_214, 21_215, 21_216, 21_217, 21_265, 21_266, 21_268, 21_408, 21_610, 21_612, 21_614, 21_635,
     ]
 
-    private static func delivery(_ answer: HTTPExchange.Response) -> Delivery {
-        let code = (try? JSONDecoder().decode(Failure.self, from: answer.body))?.code
+    private func delivery(_ answer: HTTPExchange.Response, to destination: TelephoneNumber) -> Delivery {
+        let failure = try? JSONDecoder().decode(Failure.self, from: answer.body)
         switch answer.status {
         case 200...299:
             let reference = (try? JSONDecoder().decode(Created.self, from: answer.body))?.sid
@@ -97,12 +104,25 @@ public struct TwilioProvider: MessageProvider {
         case 401: return answer.failed("Twilio rejected the account's credentials")
         case 429: return answer.failed("Twilio's rate limit was exceeded")
         case 400...499:
-            guard let code else { return answer.failed("Twilio returned HTTP status \(answer.status)") }
-            return recipientErrors.contains(code)
-                ? .refused("Twilio rejected the recipient's number with error \(code)")
-                : answer.failed("Twilio rejected this account or its sender with error \(code)")
+            guard let code = failure?.code else { return answer.failed("Twilio returned HTTP status \(answer.status)") }
+            guard Self.recipientErrors.contains(code) else {
+                return answer.failed("Twilio rejected this account or its sender with error \(code)")
+            }
+            let reason = "Twilio rejected a +\(destination.callingCode) number with error \(code)"
+            guard let explanation = failure?.message else { return .refused(reason) }
+            return .refused("\(reason): \(redacted(explanation))")
         default: return answer.failed("Twilio returned HTTP status \(answer.status)")
         }
+    }
+
+    /// Makes Twilio's explanation safe to log and replicate. Twilio quotes numbers in several formats, some partly
+    /// masked, so every word with a digit is hidden. That also covers SIDs.
+    private func redacted(_ explanation: String) -> String {
+        let words = Escaping.plain(explanation).split(separator: " ").map { String($0) }
+        let shown = words.map { word -> String in
+            word.contains(where: \.isNumber) || word.contains(token) ? "[hidden]" : word
+        }
+        return String(shown.joined(separator: " ").prefix(200))
     }
 
     private struct Created: Decodable {
@@ -111,5 +131,6 @@ public struct TwilioProvider: MessageProvider {
 
     private struct Failure: Decodable {
         var code: Int?
+        var message: String?
     }
 }

@@ -23,6 +23,7 @@ public actor MessageSender {
     private let clock: any MessageClock
     private var services: [Channel: ServiceState]
     private let onTrouble: @Sendable (ServiceState) -> Void
+    private let onRefusal: @Sendable (Message, String) -> Void
     /// The number of messages in flight in each lane.
     private var inFlight: [Lane: Int] = [:]
     /// When sending may resume in each lane whose provider requested a backoff.
@@ -40,7 +41,7 @@ public actor MessageSender {
     ///
     /// `members` lists all nodes of the cluster, including this one, in ascending order. `services` holds the names of
     /// the delivery providers that administrators see. `onTrouble` is called when a provider starts failing and when it
-    /// recovers.
+    /// recovers. `onRefusal` is called with each message that one of those providers rejects permanently, and the reason.
     public init(
         queue: MessageQueue,
         members: [UInt16],
@@ -48,7 +49,8 @@ public actor MessageSender {
         services: [Channel: String] = [:],
         store: any MessageStore,
         clock: any MessageClock,
-        onTrouble: @escaping @Sendable (ServiceState) -> Void = { _ in }
+        onTrouble: @escaping @Sendable (ServiceState) -> Void = { _ in },
+        onRefusal: @escaping @Sendable (Message, String) -> Void = { _, _ in }
     ) {
         self.queue = queue
         self.members = members
@@ -59,6 +61,7 @@ public actor MessageSender {
         self.store = store
         self.clock = clock
         self.onTrouble = onTrouble
+        self.onRefusal = onRefusal
     }
 
     // MARK: - Enqueuing
@@ -172,7 +175,7 @@ public actor MessageSender {
         let recipient = entry.message.recipient
         let delivery = await provider.send(entry.message)
         inFlight[recipient.lane] = inFlight[recipient.lane].flatMap { $0 > 1 ? $0 - 1 : nil }
-        note(delivery, of: recipient)
+        note(delivery, of: entry.message)
         if let write = queue.report(entry.message.id, delivery, now: clock.now) {
             // If this write is lost, the message's lease expires after a restart and the message is sent again.
             try? await store.keep([write])
@@ -180,12 +183,14 @@ public actor MessageSender {
         wakeUp()
     }
 
-    private func note(_ delivery: Delivery, of recipient: Recipient) {
+    private func note(_ delivery: Delivery, of message: Message) {
+        let recipient = message.recipient
         if case .failed(_, let seconds?) = delivery {
             closed[recipient.lane] = clock.now.adding(milliseconds: queue.policy.wait(seconds: seconds))
         }
         let channel = recipient.channel
         guard var service = services[channel] else { return }
+        if case .refused(let reason) = delivery { onRefusal(message, reason) }
         let hadTrouble = service.trouble != nil
         service.note(delivery, now: clock.now)
         services[channel] = service

@@ -40,7 +40,8 @@ struct MessageDispatcher: Service, MessageDeliveries {
             services: providers.isAny ? providers.names : OutboxProvider.names,
             store: store,
             clock: WallMessageClock(),
-            onTrouble: { Self.log($0, logger) }
+            onTrouble: { Self.log($0, logger) },
+            onRefusal: { Self.log(refused: $0, reason: $1, logger) }
         )
         if let kept {
             messenger = kept.outbox
@@ -93,6 +94,14 @@ struct MessageDispatcher: Service, MessageDeliveries {
         }
         metadata["reason"] = "\(trouble.reason)"
         logger.error("message delivery is failing", metadata: metadata)
+    }
+
+    private static func log(refused message: Message, reason: String, _ logger: Logger) {
+        let metadata: Logger.Metadata = [
+            "id": "\(message.id.description)", "channel": "\(message.recipient.channel.rawValue)",
+            "reason": "\(reason)",
+        ]
+        logger.warning("a message was rejected and won't be retried", metadata: metadata)
     }
 
     // MARK: - For administrators
