@@ -1,14 +1,14 @@
 <?xml version="1.0" encoding="ISO-8859-1" ?>
-<!-- A switch that logs each call's user part and caller name. It refuses calls to `unavailable`, redirects those to
+<!-- A switch that logs each call's URI and caller name. It refuses calls to `unavailable`, redirects those to
      `forwarded` to the gateway, and answers the rest. -->
 <scenario name="Answer">
   <recv request="INVITE">
     <action>
-      <ereg regexp="^INVITE sip:([^@]*)@" search_in="msg" assign_to="line,user" />
+      <ereg regexp="^INVITE sip:([^ ]*)" search_in="msg" assign_to="line,uri" />
       <ereg regexp="^ *([^&lt;]*)" search_in="hdr" header="From:" assign_to="line,name" />
       <ereg regexp="^INVITE sip:unavailable@" search_in="msg" assign_to="isUnavailable" />
       <ereg regexp="^INVITE sip:forwarded@" search_in="msg" assign_to="isForwarded" />
-      <log message="[$user] [$name]" />
+      <log message="[$uri] [$name]" />
     </action>
   </recv>
   <Reference variables="line" />
