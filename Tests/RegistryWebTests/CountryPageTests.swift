@@ -67,6 +67,28 @@ import Testing
         }
     }
 
+    @Test(
+        "A pasted list needs no heading, whatever the home country is",
+        arguments: [("US", "(212) 736-0001", "+12127360001"), ("GB", "020 7946 0012", "+442079460012")]
+    )
+    func pastedList(home: String, national: String, number: String) async throws {
+        let request = RegistryFixture.request("home", web.core.administrator)
+        _ = try WebFixture.value(await web.core.registry.policies.set(["homeCountry": home], request))
+        for text in [national, number] {
+            let lookUp = try await web.post("/lookup", as: .carrier, ["csv": text])
+            #expect(lookUp.status == 200 && lookUp.text.contains("/numbers/" + number), "\(text)")
+            let order = try await web.post("/orders", as: .carrier, ["how": "list", "csv": text])
+            #expect(order.status == 200 && !order.text.contains("Which column"), "\(text)")
+        }
+    }
+
+    @Test("The dashboard names the area of a block request")
+    func blockRequest() async throws {
+        let form = ["areaCode": "44-20", "purpose": "A hospital"]
+        #expect(try await web.post("/block-requests", as: .carrier, form).status == 303)
+        #expect(try await web.ask(.get, "/home", as: .systemAdministrator).text.contains("A block in 44-20"))
+    }
+
     @Test("A carrier needs no OCN and is added once, and a merger's blocks can have spaces")
     func carriers() async throws {
         let form = ["company": "Sample", "listedAs": "GB:Sample Ltd"]

@@ -86,9 +86,11 @@ struct DashboardPages: Sendable {
         return [
             "figure": "\(page.items.count)" + (page.next == nil ? "" : "+"),
             "requests": oldest.map { pending -> Model in
-                [
+                let hasSize = request.country.policy.plan(code: pending.area.countryCode).has(.coCodes)
+                let size = !hasSize ? "A block" : pending.isWholeCode ? "10,000 numbers" : "1,000 numbers"
+                return [
                     "href": "/block-requests/\(pending.id)", "asker": request.site.carrier(pending.ocn),
-                    "wanted": "\(pending.isWholeCode ? "10,000" : "1,000") numbers in \(pending.areaCode)",
+                    "wanted": "\(size) in \(pending.area.written)",
                     "purpose": pending.purpose, "created": request.site.timeModel(pending.createdAt),
                 ]
             },
