@@ -393,7 +393,7 @@ let program: [Target?] = [
             nioHTTP1, asyncHTTPClient,
         ]
     ),
-    module("CPublishedTables", in: "Program", exclude: ["area-codes.csv", "ocns.csv", "plans"]),
+    module("CPublishedTables", in: "Program", exclude: ["area-codes.csv", "ocns.csv", "plans", "regions.tsv"]),
     // Independent of the registry and node: it compiles in parallel with them and is not rebuilt with them.
     module(
         "Commands",
@@ -402,7 +402,7 @@ let program: [Target?] = [
         [
             "RegistryContract",
             "RegistryClient", "Formats", "Numbering", "NumberingLists", "NumberCertificates", argumentParser, yams,
-            "CPublishedTables", "PhoneNumbers", "Workbooks", crypto, hummingbird, logging,
+            "CPublishedTables", "Workbooks", crypto, hummingbird, logging,
         ]
     ),
     module(

@@ -64,7 +64,7 @@ struct ImportTests {
             "Commands",
             [
                 "CPublishedTables", "RegistryContract", "Numbering", "NumberingLists", "NumberCertificates", "Formats",
-                "PhoneNumbers", "RegistryClient", "Workbooks",
+                "RegistryClient", "Workbooks",
             ]
         ),
         (

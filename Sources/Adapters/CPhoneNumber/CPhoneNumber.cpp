@@ -8,7 +8,6 @@
 #include <phonenumbers/phonenumber.pb.h>
 #include <phonenumbers/phonenumberutil.h>
 #include <unicode/locid.h>
-#include <unicode/unistr.h>
 
 using i18n::phonenumbers::NullLogger;
 using i18n::phonenumbers::PhoneNumber;
@@ -88,35 +87,6 @@ int cphone_country_code(const char *region) {
         return Library::shared().util->GetCountryCodeForRegion(region);
     } catch (...) {
         return 0;
-    }
-}
-
-uint32_t cphone_lengths(int country_code) {
-    try {
-        uint32_t lengths = 0;
-        PhoneNumber number;
-        number.set_country_code(country_code);
-        for (int length = 1; length < 15; length++) {
-            number.set_national_number(number.national_number() * 10 + 2);
-            if (Library::shared().util->IsPossibleNumberWithReason(number) == PhoneNumberUtil::IS_POSSIBLE) {
-                lengths |= 1u << length;
-            }
-        }
-        return lengths;
-    } catch (...) {
-        return 0;
-    }
-}
-
-cphone_status cphone_describe_region(const char *region, char *text, size_t text_capacity) {
-    try {
-        icu::UnicodeString country;
-        std::string name, trunk_prefix;
-        icu::Locale("", region).getDisplayCountry(Library::shared().english, country).toUTF8String(name);
-        Library::shared().util->GetNddPrefixForRegion(region, true, &trunk_prefix);
-        return copy(name + "\n" + trunk_prefix, text, text_capacity);
-    } catch (...) {
-        return cphone_status_failed;
     }
 }
 

@@ -11,6 +11,10 @@ const unsigned char *const ctable_ocns = (const unsigned char[]){
 #embed "ocns.csv"
 , 0};
 
+const unsigned char *const ctable_regions = (const unsigned char[]){
+#embed "regions.tsv"
+, 0};
+
 const unsigned char *const ctable_plans = (const unsigned char[]){
 #embed "plans/DE.yaml" suffix(, '\f',)
 #embed "plans/FR.yaml" suffix(, '\f',)

@@ -62,12 +62,6 @@ typedef struct {
 // Returns the country code for a NUL-terminated ISO 3166 region code such as "US", or 0 if the region is unknown.
 int cphone_country_code(const char *region);
 
-// Returns a bit for each count of digits that can follow the country code.
-uint32_t cphone_lengths(int country_code);
-
-// Writes a region's English name and its trunk prefix, if it has one, on two lines.
-cphone_status cphone_describe_region(const char *region, char *text, size_t text_capacity);
-
 // Parses a number in any common notation. `region` is the ISO 3166 code of the country to assume for a number without
 // "+". `digits` receives the country code and national number, without "+".
 cphone_parsed cphone_parse(

@@ -28,11 +28,14 @@ blockLists:
     first: NUMERACION_INICIAL
     last: NUMERACION_FINAL
     holder: RAZON_SOCIAL
+  - first: NUMERACION_INICIAL
+    last: NUMERACION_FINAL
+    holder: RAZON_SOCIAL
 sources:
   - "Length, service prefixes and routing (the three-digit IDD): ITU Operational Bulletin 1151. Kinds: libphonenumber
     9.0. Fixed and mobile numbers share area codes, so both count as geographic."
   - "List layout: a copy of the IFT's Plan Nacional de Numeraci\u00f3n of 2019-05-13, whose blocks are ranges of any
-    size. Newer lists may have other columns."
+    size. The layout without NIR and SERIE, in use since about July 2025, is secondhand from three public readers."
   - "Time zones: derived from each area code's main state and municipalities in that list and the regions of the IANA
     time zone database. An area code that spans zones gets only one. Area codes opened since 2019 use Mexico City's
     zone."

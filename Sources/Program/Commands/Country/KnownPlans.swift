@@ -1,7 +1,5 @@
 import CPublishedTables
-import Foundation
 import Numbering
-import PhoneNumbers
 
 /// The numbering plans that the program can supply.
 package enum KnownPlans {
@@ -16,7 +14,7 @@ package enum KnownPlans {
     static func plan(of country: String) throws -> NumberingPlan {
         let (region, shipped) = (country.uppercased(), try shipped())
         if let plan = shipped.named(region) { return plan }
-        guard let facts = RegionFacts(region) else {
+        guard let facts = RegionFacts.of(region) else {
             throw UsageProblem(
                 "'\(country)' is not a known country. Use its two-letter ISO code, such as GB for the United Kingdom."
             )
@@ -31,42 +29,34 @@ package enum KnownPlans {
         }
         let numbers: PlanValue = [
             [
-                "prefix": facts.trunkPrefix == "0" ? "[1-9]" : "X", "digits": .list(facts.lengths.map { "\($0)" }),
+                "prefix": facts.trunkPrefix == "0" ? "[1-9]" : "X", "digits": .list(facts.lengths.map(PlanValue.text)),
                 "kind": "other",
             ]
         ]
         var members = [PlanValue.Member("country", .text(region)), .init("name", .text(facts.name))]
         members.append(.init("code", "\(facts.code)"))
         if let prefix = facts.trunkPrefix { members.append(.init("trunkPrefix", .text(prefix))) }
-        members.append(.init("timeZone", .text(timeZones(of: region).first ?? "UTC")))
+        members.append(.init("timeZone", .text(facts.timeZone)))
         members.append(.init("numbers", numbers))
         members.append(
-            .init("sources", ["Lengths and trunk prefix from libphonenumber", "Time zone from the tz database"])
+            .init("sources", ["Lengths and trunk prefix from \(RegionFacts.source)", "Time zone from the tz database"])
         )
         return try NumberingPlan(.map(members))
     }
 
     /// Refuses letters and a calling code that don't belong together, because a stored plan keeps both forever.
     static func checkCode(of plan: NumberingPlan) throws {
-        if let facts = RegionFacts(plan.country) {
+        if let facts = RegionFacts.of(plan.country) {
             guard facts.code != plan.code else { return }
             throw UsageProblem(
                 "The plan's code is \(plan.code), but \(plan.country) has the calling code \(facts.code)."
             )
         }
-        let letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
-        let owners = letters.flatMap { first in letters.map { "\(first)\($0)" } }
-            .filter { RegionFacts($0)?.code == Int(plan.code) }
+        let owners = RegionFacts.all.filter { $0.code == Int(plan.code) }.map(\.region)
         guard !owners.isEmpty else { return }
         throw UsageProblem(
             "The plan's country is \(plan.country), but +\(plan.code) belongs to \(owners.joined(separator: ", "))."
         )
-    }
-
-    private static func timeZones(of region: String) -> [String] {
-        let table = (try? String(contentsOfFile: "/usr/share/zoneinfo/zone.tab", encoding: .utf8)) ?? ""
-        let rows: [[String]] = table.components(separatedBy: "\n").map { $0.components(separatedBy: "\t") }
-        return rows.filter { $0.count > 2 && $0.first == region }.map { $0[2] }
     }
 
     /// Returns what a plan leaves out, and what applies instead.
@@ -81,7 +71,7 @@ package enum KnownPlans {
         var gaps = defaults.filter { document[$0.0] == nil }.map { "\($0): \($1)" }
         if case .list(let ranges) = document["numbers"], ranges.allSatisfy({ $0["kind"] ?? "other" == "other" }) {
             gaps.insert("kinds and withheld ranges: any number of the right length is valid", at: 0)
-            if timeZones(of: plan.country).count != 1, document["otherTimeZones"] == nil {
+            if RegionFacts.of(plan.country)?.hasOtherTimeZones ?? true, document["otherTimeZones"] == nil {
                 gaps.append("otherTimeZones: all deadlines follow \(document["timeZone"] ?? "")")
             }
         }
