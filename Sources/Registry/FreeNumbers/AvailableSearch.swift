@@ -86,7 +86,9 @@ struct AvailableSearch {
     {
         guard let start = TelephoneNumber(digits: area.digits), let plan = policy.plan(of: start) else { return [] }
         switch phase {
-        case .own: return query.ocn == nil ? [] : await blocks.held(startingWith: area.digits, within: area.block, by: query.ocn)
+        case .own:
+            return query.ocn == nil
+                ? [] : await blocks.held(startingWith: area.digits, within: area.block, by: query.ocn)
         case .town: return area.town
         case .pool:
             // Where lengths vary, the shorter numbers are the old ones, so only the longest are offered.

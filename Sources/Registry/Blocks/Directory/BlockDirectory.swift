@@ -70,7 +70,9 @@ final class BlockDirectory: Sendable {
     }
 
     /// Returns the ranges that are not free and have numbers that start with `digits`, each with those numbers.
-    func ranges(startingWith digits: String, within bounds: BlockPrefix? = nil) -> [(block: BlockListing, numbers: ClosedRange<TelephoneNumber>)] {
+    func ranges(startingWith digits: String, within bounds: BlockPrefix? = nil) -> [(
+        block: BlockListing, numbers: ClosedRange<TelephoneNumber>
+    )] {
         (1...TelephoneNumber.maximumDigitCount).compactMap { ClosedRange(startingWith: digits, length: $0) }
             .filter { bounds?.numbers.overlaps($0) ?? true }.map { $0.clamped(to: bounds?.numbers ?? $0) }
             .flatMap { range in occupying(range).map { ($0, $0.prefix.numbers.clamped(to: range)) } }
