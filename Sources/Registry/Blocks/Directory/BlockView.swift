@@ -27,14 +27,12 @@ struct BlockView {
             return { (tables.rangeFacts(about: $0), tables.blocks.block(of: $0)?.numbers.upperBound ?? $0) }
         }
         let area = await area(nanp.areaCode)
-        let standing = tables.areaCode(of: first).map { AreaCodeStanding(status: $0.status, kind: $0.kind) }
+        let unheld = CodeFacts(areaCode: tables.areaCode(of: first), thousandsBlock: nil, wholeCode: nil)
         return { number in
             guard let block = BlockPrefix.thousandsBlock(of: number) else { preconditionFailure("the same area code") }
-            let (holder, isChanging) = (area.holder(of: block), area.isChanging(block))
-            return (
-                CodeFacts(areaCode: standing, blockHolder: holder, isBlockChanging: isChanging),
-                block.numbers.upperBound
-            )
+            var facts = unheld
+            (facts.blockHolder, facts.isBlockChanging) = (area.holder(of: block), area.isChanging(block))
+            return (facts, block.numbers.upperBound)
         }
     }
 
@@ -46,7 +44,8 @@ struct BlockView {
     // MARK: - Held blocks
 
     /// Returns the numbers in the blocks that `ocn` holds, or that any carrier holds, in ascending order. `digits` are a
-    /// country code and an area code, which only a country with ranges can leave out. Numbers outside `bounds` may be left out too.
+    /// country code and an area code, which only a country with ranges can leave out. Numbers outside `bounds` may be
+    /// left out too.
     mutating func held(startingWith digits: String, within bounds: BlockPrefix? = nil, by ocn: OCN?) async
         -> [ClosedRange<TelephoneNumber>]
     {
@@ -74,7 +73,7 @@ struct BlockView {
             after: last,
             limit: 1
         ).first.flatMap(RegistryIndex.prefix) {
-            total += await held(startingWith: "1\(block.areaCode)", by: ocn).reduce(0) { $0 + $1.size }
+            total += await area(block.areaCode).held(in: block.areaCode, by: ocn).reduce(0) { $0 + $1.size }
             last = RegistryIndex.blocks(of: ocn, prefix: "1\(block.areaCode)~")
         }
         return total
@@ -93,16 +92,14 @@ struct BlockView {
     {
         guard let npa = wanted.nanp else { return directory.freeRanges(startingWith: wanted.prefix, limit: limit) }
         let (area, policy) = (await area(npa), records.tables.policy.numbering)
-        let standing = records.tables.areaCode(wanted).map {
-            AreaCodeStanding(status: $0.record.status, kind: $0.record.kind)
-        }
+        let unheld = CodeFacts(areaCode: records.tables.areaCode(wanted)?.record, thousandsBlock: nil, wholeCode: nil)
         let codes = (200...999).compactMap { BlockPrefix(code: 1_000_000 + UInt32(npa) * 1_000 + $0) }
         var found: [BlockPrefix] = []
         for code in codes.filter(preferred.contains) + codes.filter({ !preferred.contains($0) })
         where found.count < limit {
             let free = code.parts.filter { block in
                 area.holder(of: block) == nil && !area.isChanging(block)
-                    && (try? policy.checkBlock(block, facts: CodeFacts(areaCode: standing))) != nil
+                    && (try? policy.checkBlock(block, facts: unheld)) != nil
             }
             found += !isWholeCode ? free : free == code.parts ? [code] : []
         }

@@ -4,9 +4,8 @@ import Replication
 import Synchronization
 import Wire
 
-/// An in-memory table of who holds the CO codes and thousands-blocks, for searches and reports.
-/// Checking an area code's 8,800 blocks in the table takes about as
-/// long as a few store lookups.
+/// An in-memory table of who holds the CO codes and thousands-blocks, for searches and reports. Checking an area
+/// code's 8,800 blocks in the table takes about as long as a few store lookups.
 ///
 /// The table is loaded after startup and kept current. The table uses 88 kB per area code that has blocks. A search
 /// that starts before the table is loaded loads the area code that it needs, which takes on the order of ten
@@ -19,7 +18,6 @@ final class COCodeHolders: Sendable {
         fileprivate var holders = Area.zeros
         fileprivate var versions = Area.zeros
         fileprivate var isLoaded = false
-        private var hasRecords = false
 
         /// The flag that marks a block whose holder is changing. This bit is never set in an encoded OCN.
         private static let changing: UInt32 = 0x8000_0000
@@ -53,7 +51,6 @@ final class COCodeHolders: Sendable {
 
         /// Returns the numbers in the blocks of one carrier, or of any carrier that can allocate, in ascending order.
         func held(in code: UInt16, by ocn: OCN?) -> [ClosedRange<TelephoneNumber>] {
-            guard hasRecords else { return [] }
             let wanted = ocn.map(\.packed)
             // The runs of adjacent blocks, each by the four digits after the area code.
             var runs: [(first: UInt64, last: UInt64)] = []
@@ -86,7 +83,7 @@ final class COCodeHolders: Sendable {
             let place = Area.place(block.prefix)
             let version = UInt32(clamping: version)
             guard versions[place] < version else { return }
-            (versions[place], hasRecords) = (version, true)
+            versions[place] = version
             holders[place] = (block.holder?.packed ?? 1) | (block.isChanging ? Area.changing : 0)
         }
     }
