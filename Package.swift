@@ -409,7 +409,7 @@ let program: [Target?] = [
         "RouteServer",
         in: "Program",
         [
-            "Routing", "ENUM", "Formats", "Numbering", "PhoneNumbers", "CDatagrams", "CZlib", asyncHTTPClient, logging,
+            "Routing", "ENUM", "Formats", "Numbering", "CDatagrams", "CZlib", asyncHTTPClient, logging,
             nioCore, nioHTTP1, nioPosix, nioSSL, unixSignals,
         ]
     ),

@@ -33,8 +33,8 @@ class Demo:
     `is_plain`: whether to leave out the sample data, the one-click logins and the checklist.
     """
 
-    def __init__(self, program, now=None, is_plain=True):
-        self.options = ["--plain"] if is_plain else []
+    def __init__(self, program, now=None, is_plain=True, country="US"):
+        self.options = ["--plain"] if is_plain else ["--country", country]
         self.program = str(pathlib.Path(program).resolve())
         self.folder = tempfile.TemporaryDirectory(prefix="e164-console-")
         self.data = self.folder.name + "/demo"

@@ -5,6 +5,7 @@ import sys
 from collections.abc import Callable
 from contextlib import closing
 from http.client import HTTPConnection
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from browser import PATIENCE, Demo, Page, browser
@@ -18,7 +19,23 @@ NORMAL = "A normal node has no one-click login, even with the configuration of t
 COUNT_CLICKS = "addEventListener('click', () => localStorage.clicks = Number(localStorage.clicks ?? 0) + 1, true)"
 
 
-def port_a_number(page: Page, look: Callable[[str], None]) -> None:
+class Cast(NamedTuple):
+    """What differs between the demo's countries."""
+
+    country: str
+    pin: str
+    losing: str
+    gaining: str
+    routes: tuple[str, str]
+
+
+CASTS = [
+    Cast("US", "PIN", "Verizon", "Telnyx", ("+17162401000", "+17163304000")),
+    Cast("GB", "PAC", "Example Mobile", "Sample Telecom", ("7611", "7612")),
+]
+
+
+def port_a_number(page: Page, look: Callable[[str], None], cast: Cast) -> None:
     """Goes from the first page to the completed port."""
     page.open("/")
     look("start")
@@ -26,10 +43,10 @@ def port_a_number(page: Page, look: Callable[[str], None]) -> None:
     look("pick")
     page.click(page.find(".demo-numbers button")).shows("Step 2 of 6")
     look("number")
-    page.press("Generate PIN").shows("Step 3 of 6")
+    page.press(f"Generate {cast.pin}").shows("Step 3 of 6")
     look("pin")
     page.find("#secret + [data-copy]").click()
-    follow(page, "Continue as Telnyx").shows("You now work for Telnyx")
+    follow(page, f"Continue as {cast.gaining}").shows(f"You now work for {cast.gaining}")
     look("request")
     page.find("#pin").click()
     page.driver.switch_to.active_element.send_keys(Keys.CONTROL, "v")
@@ -43,17 +60,18 @@ def follow(page: Page, label: str) -> Page:
     return page
 
 
-def follow_checklist(page: Page, look: Callable[[str], None]) -> None:
+def follow_checklist(page: Page, look: Callable[[str], None], cast: Cast = CASTS[0]) -> None:
     """Follows all steps. `look` is called with a name for each page on the way."""
     page.driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": COUNT_CLICKS})
-    port_a_number(page, look)
+    port_a_number(page, look, cast)
     clicks = int(page.driver.execute_script("return localStorage.clicks"))
     print(f"      the port took {clicks} clicks", flush=True)
     assert clicks <= CLICKS
     follow(page, "Show the route")
     look("route")
     before, now = page.find("#route-before").text, page.find("#route-now").text
-    assert "Verizon" in before and "+17162401000" in before and "Telnyx" in now and "+17163304000" in now, page.text
+    assert cast.losing in before and cast.routes[0] in before, page.text
+    assert cast.gaining in now and cast.routes[1] in now, page.text
     assert page.find("#dig").text.startswith("dig @127.0.0.1"), page.text
     follow(page, "Open the experiment").shows("Disconnect node n3")
     look("experiment")
@@ -78,19 +96,19 @@ def status(address: str, host: str | None = None, body: bytes | None = None) -> 
         return connection.getresponse().status
 
 
-def tell_story(demo: Demo, page: Page) -> None:
+def tell_story(demo: Demo, page: Page, cast: Cast) -> None:
     assert "sample data is missing" not in demo.output(), demo.output()
-    follow_checklist(page, lambda _: None)
-    for path in ["/", "/login", "/demo/number", "/demo/route"]:
+    follow_checklist(page, lambda _: None, cast)
+    for path in ["/", "/login", "/demo/number", "/demo/route", f"/countries/{cast.country}", "/ocns", "/ports"]:
         check_page(page, path)
     for persona in [button.get_attribute("value") for button in page.all(".demo-personas button")]:
         page.click(page.find(f".demo-personas [value='{persona}']"))
         assert page.find(".demo-personas [aria-current]").get_attribute("value") == persona, page.text
-    for persona in ["verizon", "telnyx"]:
+    for persona in [name.split()[0].lower() for name in (cast.losing, cast.gaining)]:
         page.click(page.find(f".demo-personas [value='{persona}']")).open("/home")
         assert len(page.all("#attention tbody tr")) == 2 and page.find("#total-blocks .figure").text != "0", page.text
     page.open("/").press("Start over").shows("Step 1 of 6")
-    port_a_number(page, lambda _: None)
+    port_a_number(page, lambda _: None, cast)
     assert status(demo.address() + "/demo/number", host="elsewhere.example") == 403
 
 
@@ -115,10 +133,16 @@ def story_tests() -> None:
     """Runs both tests in a demo of their own, because the other tests' demo has no sample data."""
     if WORDS and not any(word in STORY + NORMAL for word in WORDS):
         return
-    demo = Demo(sys.argv[1], is_plain=False)
+    for cast in CASTS:
+        run_story(cast)
+
+
+def run_story(cast: Cast) -> None:
+    demo = Demo(sys.argv[1], is_plain=False, country=cast.country)
     try:
         with browser() as driver:
-            test(STORY)(lambda: tell_story(demo, Page(driver, demo.address())))
-            test(NORMAL)(lambda: visit_normal_node(demo, Page(driver, demo.address())))
+            test(f"{STORY} ({cast.country})")(lambda: tell_story(demo, Page(driver, demo.address()), cast))
+            if cast is CASTS[0]:
+                test(NORMAL)(lambda: visit_normal_node(demo, Page(driver, demo.address())))
     finally:
         demo.stop()

@@ -72,7 +72,9 @@ struct CountryListTests {
 
     @Test("Cells are joined, also after a spreadsheet has dropped zeros, and a list needs no header")
     func joinedCells() throws {
-        let joined: PlanValue = ["prefix": ["Area", "Series"], "first": "From", "last": "To", "holder": "Name"]
+        let joined: PlanValue = [
+            "prefix": ["Area", "Series"], "first": "From", "last": "To", "holder": "Name", "pad": "left",
+        ]
         #expect(
             try rows(joined, ["Area, Series, From, To, Name", "19,900,0012,0139,A ,", #"19,901,0,999,A "B","#]) == [
                 "+33 199000012 to 199000139 A open", #"+33 199010xxx A "B" open"#,
@@ -87,6 +89,95 @@ struct CountryListTests {
                 "+33 1990000xx A, Inc. open", "skipped",
             ]
         )
+    }
+
+    @Test(
+        "Punctuation that could mean something is never dropped",
+        arguments: ["1990-1", "1990/1991", "1990.5", "1990 (2)", "1990-", "19..29", "98-102", "(20-29)"]
+    )
+    func punctuation(cell: String) throws {
+        let layout: PlanValue = ["prefix": "Block", "holder": "Name"]
+        #expect(
+            try rows(layout, ["Block;Name", cell + ";A", "(0)1990;A", "01-990;A"]) == [
+                "block", "+33 1990xxxxx A open", "+33 1990xxxxx A open",
+            ]
+        )
+        #expect(try rows(layout.setting("ignore", "-/.()"), ["Block;Name", cell + ";A"]) != ["block"])
+    }
+
+    @Test(
+        "Digits are padded only as the layout says",
+        arguments: [(nil, "from"), ("left", "+33 19900002x A open"), ("right", "+33 199002xxx A open")]
+    )
+    func padding(side: String?, expected: String) throws {
+        let layout: PlanValue = ["prefix": "Area", "first": "From", "last": "To", "holder": "Name"]
+        #expect(
+            try rows(side.map { layout.setting("pad", .text($0)) } ?? layout, ["Area,From,To,Name", "19900,20,29,A"])
+                == [expected]
+        )
+    }
+
+    @Test("A range can be in one cell, and short or huge free ranges are skipped")
+    func rangeCells() throws {
+        let layout: PlanValue = ["range": "Range", "holder": "Name", "status": "Status", "held": "", "free": "Free"]
+        let cells = [
+            "199000000 až 199009999", "01-99000000 - 01-99009999", "199000000", "199000000 and 199009999",
+            "199000000-99", "1800-1899",
+        ]
+        #expect(
+            try rows(layout, ["Range;Name;Status"] + cells.map { $0 + ";A;" } + ["200000000-599999999;;Free"]) == [
+                "+33 19900xxxx A open", "+33 19900xxxx A open", "+33 199000000 to 199000000 A open", "range", "range",
+                "skipped", "skipped",
+            ]
+        )
+    }
+
+    @Test("A row's kind can add digits")
+    func kinds() throws {
+        let layout: PlanValue = [
+            "prefix": "Block", "holder": "Name", "kind": "Kind", "add": ["Mobile": "9", "Fixed": ""],
+        ]
+        #expect(
+            try rows(layout, ["Block,Name,Kind", "1990,A,mobile", "1990,A,Fixed", "1990,A,Pager"]) == [
+                "+33 91990xxxx A open", "+33 1990xxxxx A open", "kind",
+            ]
+        )
+    }
+
+    @Test(
+        "Of several layouts without a header, the one with the file's shape applies",
+        arguments: ["1990#Yes#A", "1990#A#Yes", "1990#A#2020#Yes"]
+    )
+    func shapes(line: String) throws {
+        let layouts = [["a", "s", "h"], ["a", "h", "s"], ["a", "h", "x", "s"]].map {
+            (columns: PlanValue) -> PlanValue in
+            ["columns": columns, "separator": "#", "prefix": "a", "holder": "h", "status": "s", "held": "Yes"]
+        }
+        #expect(try rows(.list(layouts), [line]) == ["+33 1990xxxxx A open"])
+    }
+
+    @Test(
+        "A layout names its code page, and still reads UTF-8",
+        arguments: [
+            ("windows-1250", "Č"), ("windows-1251", "И"), ("windows-1253", "Θ"), ("windows-1254", "È"),
+            ("windows-1257", "Č"), ("iso-8859-2", "Č"),
+        ]
+    )
+    func encodings(name: String, letter: String) throws {
+        var mapping = ColumnMapping()
+        mapping.plan = try Self.plan(
+            "33",
+            digits: "9",
+            "blockLists",
+            ["prefix": "Block", "holder": "Name", "encoding": .text(name)]
+        )
+        for bytes in [[0xC8], Array(letter.utf8)] {
+            let table = try ListTable<CountryBlockList>(
+                Array("Block,Name\n1990,".utf8) + bytes + [0x0A],
+                mapping: mapping
+            )
+            #expect(try table.list.entry(table.records[0])?.holderName == letter)
+        }
     }
 
     @Test("A list of area codes is read in its own country, up to an end-of-file mark")

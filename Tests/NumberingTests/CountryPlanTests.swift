@@ -116,18 +116,18 @@ struct CountryPlanTests {
         ]
     )
     func homeNumbers(text: String) throws {
-        #expect(try Self.policy(Self.plan()).number(text)?.description == "+442079460124")
+        #expect(try Self.policy(Self.plan()).read(text)?.description == "+442079460124")
     }
 
     @Test("A national number is refused rather than guessed")
     func doubtfulNumbers() throws {
         #expect(throws: PhoneNumberError.notNational(country: "GB (+44)")) {
-            try Self.policy(Self.plan()).number("020 7946 012")
+            try Self.policy(Self.plan()).read("020 7946 012")
         }
         let varying = Self.policy(try Self.plan(["numbers": ["prefix": "[2-9]", "digits": ["8", "9", "10"]]]))
-        #expect(throws: PhoneNumberError.ambiguous(country: "GB (+44)")) { try varying.number("7946 0124") }
+        #expect(throws: PhoneNumberError.ambiguous(country: "GB (+44)")) { try varying.read("7946 0124") }
         #expect(throws: PhoneNumberError.notNational(country: "GB (+44)")) {
-            try Self.policy(Self.plan()).number("12123456789")
+            try Self.policy(Self.plan()).read("12123456789")
         }
         #expect(throws: FieldError.self) {
             try NumberChanges([NumberField.routingNumber.name: "5523456789"], isAbroad: true)
@@ -135,18 +135,18 @@ struct CountryPlanTests {
         let eleven = Self.policy(
             try Self.plan(["trunkPrefix": "8", "numbers": ["prefix": "X", "digits": ["10", "11"]]])
         )
-        #expect(try eleven.number("+4482012345678")?.description == "+4482012345678")
-        #expect(throws: PhoneNumberError.ambiguous(country: "GB (+44)")) { try eleven.number("15125550123") }
+        #expect(try eleven.read("+4482012345678")?.description == "+4482012345678")
+        #expect(throws: PhoneNumberError.ambiguous(country: "GB (+44)")) { try eleven.read("15125550123") }
         let trunkless = try NumberingPlan([
             "country": "GB", "code": "44", "timeZone": "UTC", "numbers": ["prefix": "X", "digits": ["9", "10", "11"]],
         ])
-        #expect(try Self.policy(trunkless).number("2079460124")?.description == "+442079460124")
+        #expect(try Self.policy(trunkless).read("2079460124")?.description == "+442079460124")
         #expect(throws: PhoneNumberError.ambiguous(country: "GB (+44)")) {
-            try Self.policy(trunkless).number("15125550123")
+            try Self.policy(trunkless).read("15125550123")
         }
         var lagging = NumberingPolicy()
         lagging.homeCountry = "MX"
-        #expect(throws: PhoneNumberError.unavailable) { try lagging.number("55 1234 5678") }
+        #expect(throws: PhoneNumberError.unavailable) { try lagging.read("55 1234 5678") }
     }
 
     @Test(
@@ -208,5 +208,11 @@ struct CountryPlanTests {
         }
         #expect(found.map { $0.map { $0.text + " " + $0.context } } == ["D451 +49", "010000 +33", nil])
         #expect(TelephoneNumber(routing: "+49 D451") == nil)
+    }
+}
+
+extension NumberingPolicy {
+    fileprivate func read(_ text: String) throws -> TelephoneNumber? {
+        try NumberReader(plans: plans, home: homePlan).number(text)
     }
 }

@@ -9,7 +9,7 @@ struct LibraryTests {
         let results = try await withThrowingTaskGroup(of: String?.self) { group in
             for index in 0..<400 {
                 group.addTask {
-                    let number = try PhoneNumberParser.parse("(201) 200-\(1_000 + index)")
+                    let number = try #require(TelephoneNumber(digits: "1201200\(1_000 + index)"))
                     return PlaceNames.place(of: number)
                 }
             }
@@ -26,10 +26,6 @@ struct LibraryTests {
             processExitsWith: .success,
             observing: [\.standardOutputContent, \.standardErrorContent]
         ) {
-            for text in ["2125550123", "+999 123", "tel:;phone-context=+", "+1", "212 555 0123 ext 99999999999"] {
-                _ = try? PhoneNumberParser.parse(text, defaultRegion: "??")
-                _ = try? PhoneNumberParser.parse(text)
-            }
             if let number = TelephoneNumber(digits: "999123456789") {
                 _ = PhoneNumberFormatter.national(number, home: 1)
                 _ = PlaceNames.place(of: number)

@@ -26,12 +26,13 @@ struct RoundTripTests {
     @Test("Every format parses back to the same number", arguments: 0..<40 as Range<UInt64>)
     func everyForm(seed: UInt64) throws {
         var random = SplitMix64(seed: seed)
+        let reader = NumberReader(plans: [], home: .northAmerica)
         for _ in 0..<15 {
             let number = try #require(TelephoneNumber(digits: digits(&random)))
             // A number that is impossible in every plan can't be registered either.
-            guard (try? PhoneNumberParser.parse(number.description)) != nil else { continue }
+            guard (try? reader.number(number.description)) != nil else { continue }
             for text in forms(of: number) {
-                let read = Result { () throws(PhoneNumberError) in try PhoneNumberParser.parse(text) }
+                let read = Result { () throws(PhoneNumberError) in try reader.number(text) }
                 #expect(read == .success(number), "\(text), replay with seed \(seed)")
             }
         }

@@ -15,7 +15,7 @@ extension APIFixture {
         lastEvent: String? = nil,
         untilHeartbeatAfter text: String
     ) async throws -> [String] {
-        var configuration = APIConfiguration(parseNumber: APIFixture.digits)
+        var configuration = APIConfiguration()
         (configuration.streams.pause, configuration.streams.heartbeat) = (.milliseconds(10), .milliseconds(20))
         let api = RegistryAPI.router(registry: core.registry, configuration: configuration).buildResponder()
         let responder = CallbackResponder<APIRequestContext> { request, context in

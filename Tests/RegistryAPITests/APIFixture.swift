@@ -17,26 +17,13 @@ struct APIFixture: Sendable {
     let core: RegistryFixture
     let app: Application<RouterResponder<APIRequestContext>>
 
-    /// The errors of the stub parser that replaces libphonenumber.
-    struct NotANumber: Error, CustomStringConvertible {
-        var description: String { "This is not a telephone number." }
-    }
-
     init(
         limits: RegistryLimits = RegistryFixture.limits,
         streams: StreamSettings = StreamSettings(),
-        parseNumber: @escaping PhoneNumberParsing = APIFixture.digits
+        onReading: @escaping @Sendable () -> Void = {}
     ) async throws {
         let core = try await RegistryFixture(limits: limits)
-        self.init(core, registry: core.registry, streams: streams, parseNumber: parseNumber)
-    }
-
-    /// Accepts ten digits with any separators.
-    @Sendable
-    static func digits(_ text: String) throws -> TelephoneNumber {
-        guard text.contains(where: \.isNumber), let number = TelephoneNumber(digits: "1" + text.filter(\.isNumber))
-        else { throw NotANumber() }
-        return number
+        self.init(core, registry: core.registry, streams: streams, onReading: onReading)
     }
 
     /// Another node of the cluster, whose tables are not loaded yet.
@@ -46,8 +33,8 @@ struct APIFixture: Sendable {
     }
 
     /// Another node of the cluster, which hears of nothing that happens from now on.
-    func lagging() async -> APIFixture {
-        let peer = await core.peer(NodeID(2))
+    func lagging(limits: RegistryLimits = RegistryFixture.limits) async -> APIFixture {
+        let peer = await core.peer(NodeID(2), limits: limits)
         peer.registers.fallBehind()
         return APIFixture(core, registry: peer.registry, streams: StreamSettings())
     }
@@ -57,16 +44,19 @@ struct APIFixture: Sendable {
         registry: Registry,
         streams: StreamSettings,
         cluster: String = "",
-        parseNumber: @escaping PhoneNumberParsing = APIFixture.digits
+        onReading: @escaping @Sendable () -> Void = {}
     ) {
         self.core = core
         var configuration = APIConfiguration(
-            parseNumber: parseNumber,
             additionalMetrics: { "e164_test 1\n" }
-        )
+        ).following(registry)
+        configuration.numbering = { [numbering = configuration.numbering] in
+            onReading()
+            return numbering()
+        }
         configuration.streams = streams
         configuration.cluster = cluster
-        let router = RegistryAPI.router(registry: registry, configuration: configuration.following(registry))
+        let router = RegistryAPI.router(registry: registry, configuration: configuration)
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         app = Application(router: router, logger: logger)
     }

@@ -32,7 +32,7 @@ struct AuditorTests {
             #expect(try await api.ask(.get, path, as: token).status == 403, "\(path)")
         }
         let before = api.core.registers.status.settledThrough
-        let configuration = APIConfiguration(parseNumber: APIFixture.digits)
+        let configuration = APIConfiguration()
         for name in RegistryAPI.names(registry: api.core.registry, configuration: configuration) {
             let words = name.split(separator: " ").map(String.init)
             guard words[0] != "GET", !Self.permitted.contains(name), let method = HTTPRequest.Method(words[0]) else {

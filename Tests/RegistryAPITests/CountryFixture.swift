@@ -4,18 +4,12 @@ import Numbering
 import Registry
 import RegistryHTTP
 import RegistryTestSupport
+import Routing
 import Testing
 
 /// What the tests of other countries share.
 protocol CountryFixture {
     var api: APIFixture { get }
-}
-
-extension APIFixture {
-    /// Stands in for libphonenumber, which reads a number without a plus sign under +1.
-    @Sendable static func worldwide(_ text: String) throws -> TelephoneNumber {
-        try TelephoneNumber(e164: text) ?? digits(text)
-    }
 }
 
 extension CountryFixture {
@@ -88,8 +82,20 @@ extension CountryFixture {
         return members.map { reply[$0]?.text ?? "-" }.joined(separator: " ")
     }
 
+    /// Reads the feed as a route server does.
+    func follow(into table: RouteTable) async throws {
+        for _ in 0..<100 {
+            let query = table.cursor.isEmpty ? "" : "?cursor=" + table.cursor
+            let reply = try await api.must(.get, "/v1/routes/feed" + query, as: root)
+            let page = try reply.bytes.withUnsafeBytes { try RoutePage(bytes: $0) }
+            table.apply(page)
+            if !page.hasMore { return }
+        }
+        Issue.record("The feed has no last page.")
+    }
+
     func node(_ registry: Registry) -> APIFixture {
-        APIFixture(api.core, registry: registry, streams: StreamSettings(), parseNumber: APIFixture.worldwide)
+        APIFixture(api.core, registry: registry, streams: StreamSettings())
     }
 }
 

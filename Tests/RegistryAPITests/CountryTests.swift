@@ -12,7 +12,7 @@ import Testing
 struct CountryTests: CountryFixture {
     let api: APIFixture
 
-    init() async throws { api = try await APIFixture(parseNumber: APIFixture.worldwide) }
+    init() async throws { api = try await APIFixture() }
 
     // MARK: - Plans
 
@@ -233,7 +233,7 @@ struct CountryTests: CountryFixture {
             #expect(reply["handle"]?.string == london(124), "\(reply.text)")
             #expect(reply.column("handle", of: "entities").first == "9104")
         }
-        let configuration = APIConfiguration(parseNumber: APIFixture.worldwide).following(api.core.registry)
+        let configuration = APIConfiguration().following(api.core.registry)
         let whois = WhoisAnswer(directory: api.core.registry.directory, configuration: configuration)
         for question in ["+44 (0)20 7946 0124", "020 7946 0124", name] {
             #expect(whois.text(question, from: nil).hasPrefix("number:     +442079460124\r\ncarrier:    9104\r\n"))

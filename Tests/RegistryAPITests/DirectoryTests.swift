@@ -65,7 +65,7 @@ struct DirectoryTests {
     @Test("Whois responds with lines of text")
     func whois() async throws {
         let api = try await held()
-        let configuration = APIConfiguration(parseNumber: APIFixture.digits)
+        let configuration = APIConfiguration()
         let answer = WhoisAnswer(directory: api.core.registry.directory, configuration: configuration)
         for question in ["+12122200123", "212 220 0123", "3.2.1.0.0.2.2.2.1.2.1.e164.arpa."] {
             let text = answer.text(question, from: nil)
@@ -73,6 +73,8 @@ struct DirectoryTests {
             #expect(!text.contains("JANE"))
         }
         #expect(answer.text("+12122200124", from: nil) == "% +12122200124 is not assigned.\r\n")
-        #expect(answer.text("hello", from: nil).hasPrefix("% This is not a telephone number.\r\n"))
+        #expect(
+            answer.text("hello", from: nil).hasPrefix("% The number contains letters where digits are expected.\r\n")
+        )
     }
 }

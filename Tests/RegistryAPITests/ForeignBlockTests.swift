@@ -20,7 +20,7 @@ struct ForeignBlockTests: CountryFixture {
         """
 
     init() async throws {
-        api = try await APIFixture(parseNumber: APIFixture.worldwide)
+        api = try await APIFixture()
         try await addBritain()
     }
 

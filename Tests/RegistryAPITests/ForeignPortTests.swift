@@ -12,21 +12,11 @@ struct ForeignPortTests: CountryFixture {
     private let table = RouteTable(cluster: "")
 
     init() async throws {
-        api = try await APIFixture(parseNumber: APIFixture.worldwide)
+        api = try await APIFixture()
         try await addBritain()
     }
 
-    /// Reads the feed as a route server does.
-    private func follow() async throws {
-        for _ in 0..<100 {
-            let query = table.cursor.isEmpty ? "" : "?cursor=" + table.cursor
-            let reply = try await api.must(.get, "/v1/routes/feed" + query, as: root)
-            let page = try reply.bytes.withUnsafeBytes { try RoutePage(bytes: $0) }
-            table.apply(page)
-            if !page.hasMore { return }
-        }
-        Issue.record("The feed has no last page.")
-    }
+    private func follow() async throws { try await follow(into: table) }
 
     /// Returns the route table's carrier or block holder, rn and rn-context, and checks that the API gives the same.
     private func route(_ line: Int, _ location: SourceLocation = #_sourceLocation) async throws -> String {

@@ -125,7 +125,7 @@ struct KeyLimitTests {
             }
             #expect(try await api.ask(.get, "/v1/orders/abcd", as: verizon)["isCancelled"] == .bool(false))
         }
-        let configuration = APIConfiguration(parseNumber: APIFixture.digits)
+        let configuration = APIConfiguration()
         for name in RegistryAPI.names(registry: api.core.registry, configuration: configuration)
         where name != "GET /v1/session" {
             let words = name.split(separator: " ").map(String.init)

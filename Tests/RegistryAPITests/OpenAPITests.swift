@@ -20,7 +20,7 @@ struct OpenAPITests {
     @Test("Every route is described, and nothing else is")
     func routes() async throws {
         let fixture = try await RegistryFixture()
-        let configuration = APIConfiguration(parseNumber: { _ in RegistryFixture.number("+12122200001") })
+        let configuration = APIConfiguration()
         let names = RegistryAPI.names(registry: fixture.registry, configuration: configuration)
         #expect(names.count == Set(names).count)
         let paths = try #require(try await document()["paths"]?.members)
@@ -36,7 +36,7 @@ struct OpenAPITests {
             return Mirror(reflecting: value).children.flatMap { endpoints(in: $0.value) }
         }
         let fixture = try await RegistryFixture()
-        let configuration = APIConfiguration(parseNumber: { _ in RegistryFixture.number("+12122200001") })
+        let configuration = APIConfiguration()
         let routed = RegistryAPI.names(registry: fixture.registry, configuration: configuration)
         let declared = Set(endpoints(in: API.v1))
         #expect(declared.contains(API.v1.numbers.list.details.name))

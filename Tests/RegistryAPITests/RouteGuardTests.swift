@@ -94,7 +94,7 @@ struct RouteGuardTests {
         let stale = await api.lagging()
         _ = try await api.ask(
             .post,
-            "/v1/blocks/import",
+            "/v1/blocks/import?moveInService=true",
             as: root,
             "NPA,NXX,X,OCN\n212,736,0,073H\n",
             headers: [.contentType: "text/csv"]
@@ -338,10 +338,10 @@ struct RouteGuardTests {
     func requiredInLists() async throws {
         try await api.must(.patch, block, as: verizon, body(""))
         try await api.must(.patch, "/v1/policy", as: root, #"{"settings": {"porting.requireRoute": "true"}}"#)
-        for query in ["?dryRun=true", ""] {
+        for query in ["&dryRun=true", ""] {
             let report = try await api.ask(
                 .post,
-                "/v1/blocks/import" + query,
+                "/v1/blocks/import?moveInService=true" + query,
                 as: root,
                 "NPA,NXX,X,OCN\n212,736,0,073H\n212,736,1,073H\n",
                 headers: [.contentType: "text/csv"]

@@ -27,7 +27,7 @@ struct StreamGuardTests {
     }
 
     private static var configuration: APIConfiguration {
-        var configuration = APIConfiguration(parseNumber: APIFixture.digits)
+        var configuration = APIConfiguration()
         configuration.streams.credentialInterval = .milliseconds(10)
         return configuration
     }

@@ -81,10 +81,7 @@ struct TypedTextTests {
 
     @Test("A number with an extension can be looked up but not changed")
     func extensions() async throws {
-        let api = try await APIFixture { text in
-            let written = try NumberText(text)
-            return try #require(TelephoneNumber(digits: "1" + written.digits))
-        }
+        let api = try await APIFixture()
         let path = "/v1/numbers/212-220-0123%20ext.%207"
         let shown = try await api.ask(.get, path)
         #expect(shown.status == 200 && shown["number"] == "+12122200123", "\(shown.text)")
@@ -94,7 +91,7 @@ struct TypedTextTests {
 
     @Test("Numbers cannot be allocated in a country that is not open")
     func closedCountry() async throws {
-        let api = try await APIFixture { text in try #require(TelephoneNumber(e164: text)) }
+        let api = try await APIFixture()
         let root = api.core.administratorToken
         let path = "/v1/numbers/+442079460000"
         let closed = try await api.ask(.get, path)

@@ -60,10 +60,9 @@ struct UploadTests {
     @Test("Files and long bodies are parsed on the upload threads, and short bodies are not")
     func threads() async throws {
         let seen = Mutex<Set<Bool>>([])
-        let api = try await APIFixture(parseNumber: { text in
+        let api = try await APIFixture(onReading: {
             let isMoved = withUnsafeCurrentTask { $0?.unownedTaskExecutor != nil }
             seen.withLock { _ = $0.insert(isMoved) }
-            return try APIFixture.digits(text)
         })
         let (list, padding) = (#"{"numbers": ["212-220-0100"]}"#, String(repeating: " ", count: 70_000))
         let requests: [(path: String, body: String, type: String, isMoved: Bool)] = [

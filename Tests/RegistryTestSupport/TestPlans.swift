@@ -13,7 +13,7 @@ public enum TestPlans {
           "withheld": [{"prefix": 70, "reason": "0{1-2} is kept for later use"}],
           "fictional": ["7700 900"],
           "aging": {"residentialDays": \(agingDays), "businessDays": 400},
-          "porting": {"simpleDays": 1, "cutoffHour": 0},
+          "porting": {"simpleDays": 1, "cutoffHour": 0, "afterReleaseDays": 5},
           "holidays": ["easter-2", "easter+1", "12-25 next"],
           "routing": ["5XXXXX", "DXXX"],
           "blockLists": [{

@@ -54,7 +54,7 @@ import Testing
         #expect(!text.contains(" PIN") && !text.contains("ZIP code"))
         #expect(try await page("/numbers/\(WebFixture.number)").contains(" PIN"))
         let rules = try await page("/countries/GB")
-        #expect(rules.contains("7 business days") && rules.contains("Its area code is open"))
+        #expect(rules.contains("<td>7</td>") && rules.contains("Its area code is open"))
     }
 
     @Test("Previews say which country a national number was read in")
@@ -80,6 +80,48 @@ import Testing
             let order = try await web.post("/orders", as: .carrier, ["how": "list", "csv": text])
             #expect(order.status == 200 && !order.text.contains("Which column"), "\(text)")
         }
+    }
+
+    @Test(
+        "With a home country abroad, no page has an American term or date",
+        arguments: [WebFixture.Visitor.carrier, .systemAdministrator]
+    )
+    func neutralPages(visitor: WebFixture.Visitor) async throws {
+        let registry = web.core.registry
+        _ = try WebFixture.value(
+            await registry.policies.set(["homeCountry": "GB"], RegistryFixture.request("home", web.core.administrator))
+        )
+        #expect(try await web.post(number + "/allocate", as: .carrier).status == 303)
+        let asked = RegistryFixture.request("ask", web.core.telnyxCaller)
+        _ = try WebFixture.value(
+            await registry.ports.request(of: RegistryFixture.number("+442079460012"), to: nil, pin: nil, asked)
+        )
+        let paths = """
+            / /home /help /find /numbers /lookup /orders /import /take-over /ports /ports/request /port-orders/new /blocks /block-requests \
+            /customers /ocns /ocns/9104 /people /keys /mergers /reports /reports/disconnected /policy /countries/GB /activity /me \
+            \(block) \(number) \(number)/history \(number)/port
+            """
+        let american =
+            /\b(LRNs?|OCNs?|FOC|CSR|LOA|FCC|CFR|CNAM|SPID|RAO|OTC|NPAC?|ZIP|[AP]M|UNKNOWN<\/td|federal|Collect calls|(Jan|Feb) \d\d?,)\b/
+        for path in paths.split(separator: " ") {
+            let text = try await web.ask(.get, String(path), as: visitor).text
+            let found = text.matches(of: american.wordBoundaryKind(.simple)).map {
+                text[$0.range.lowerBound...].prefix(30)
+            }
+            #expect(found == [], "\(path)")
+        }
+    }
+
+    @Test("A part of a block can be transferred")
+    func partialTransfer() async throws {
+        let form = ["change": "transfer", "ocn": "073H", "part": "+44 20 7946 001x"]
+        #expect(
+            try await web.post("/blocks/442079470000-442079479999/change", as: .systemAdministrator, form).status == 422
+        )
+        #expect(
+            try await web.post(block + "/change", as: .systemAdministrator, form).location
+                == "/blocks/442079460010-442079460019"
+        )
     }
 
     @Test("The dashboard names the area of a block request")

@@ -41,7 +41,7 @@ struct DemoTests {
                 try persona("carrier", .carrier, "9104"), try persona("other", .carrier, "073H"),
                 try persona("systemAdministrator", .systemAdministrator, nil),
             ]
-            let api = APIConfiguration(parseNumber: WebFixture.digits)
+            let api = APIConfiguration()
             var configuration = WebConfiguration(api: api, isSecure: false)
             configuration.assetFolders = []
             configuration.demo = DemoConfiguration(

@@ -38,17 +38,9 @@ struct FindTests {
         return reply.text.matches(of: /<li class="mb-2 wrap"><a href="([^"]+)"/).map { String($0.1) }
     }
 
-    /// Unlike the fixture's parser, this one does not take every run of digits for a number.
-    private func strict() async throws -> WebFixture {
-        try await WebFixture { text in
-            guard text.count(where: \.isNumber) == 10 else { throw WebFixture.NotANumber() }
-            return try WebFixture.digits(text)
-        }
-    }
-
     @Test("Anybody finds carriers, places and blocks")
     func publicKinds() async throws {
-        let web = try await strict()
+        let web = try await WebFixture()
         #expect(try await found("verizon", as: .nobody, web) == ["/ocns/9104"])
         #expect(try await found("10025", as: .nobody, web) == ["/find?zip=10025"])
         #expect(try await found("San Rafael", as: .nobody, web) == ["/find?place=San%20Rafael%2C%20CA"])
@@ -59,7 +51,7 @@ struct FindTests {
 
     @Test("Customers and ports are found only by those who may see them")
     func privateKinds() async throws {
-        let web = try await strict()
+        let web = try await WebFixture()
         let registry = web.core.registry
         let number = RegistryFixture.number("+12122207000")
         let allocation = RegistryFixture.request("other", web.core.telnyxCaller)

@@ -38,7 +38,7 @@ struct LivePageTests {
     @Test("A live page ends with its session", arguments: Ending.allCases)
     func sessionEnds(ending: Ending) async throws {
         let web = try await WebFixture()
-        let api = APIConfiguration(parseNumber: WebFixture.digits)
+        let api = APIConfiguration()
         async let answered = status(of: "/cluster/events", as: .systemAdministrator, web, api)
         try await poll { api.streamSlots.statistics(of: .livePages).open > 0 }
         switch ending {
@@ -50,7 +50,7 @@ struct LivePageTests {
 
     @Test("The console's export needs a slot")
     func export() async throws {
-        var api = APIConfiguration(parseNumber: WebFixture.digits)
+        var api = APIConfiguration()
         api.streams.maximumExports = 0
         #expect(try await status(of: "/numbers.csv", as: .carrier, try await WebFixture(), api) == .serviceUnavailable)
     }

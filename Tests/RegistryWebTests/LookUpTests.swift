@@ -13,10 +13,7 @@ struct LookUpTests {
         ]
     )
     func numbers(text: String) async throws {
-        let web = try await WebFixture { text in
-            let digits = try NumberText(text).digits
-            return try #require(TelephoneNumber(digits: (digits.utf8.count == 10 ? "1" : "") + digits))
-        }
+        let web = try await WebFixture()
         for visitor in [WebFixture.Visitor.nobody, .carrier] {
             let reply = try await web.ask(.get, "/lookup?q=" + text, as: visitor)
             #expect(reply.status == 303 && reply.location == "/numbers/+12122200123", "\(reply.location ?? reply.text)")
@@ -25,7 +22,7 @@ struct LookUpTests {
 
     @Test("A leading plus sign in a URL is read as part of the number")
     func plus() async throws {
-        let web = try await WebFixture { text in try #require(TelephoneNumber(e164: text)) }
+        let web = try await WebFixture()
         #expect(try await web.ask(.get, "/lookup?q=+442079460958").location == "/numbers/+442079460958")
     }
 
@@ -39,7 +36,7 @@ struct LookUpTests {
 
     @Test("An invalid number gets an explanation and is not used as a text search")
     func explained() async throws {
-        let web = try await WebFixture { text in try #require(TelephoneNumber(digits: try NumberText(text).digits)) }
+        let web = try await WebFixture()
         let reply = try await web.ask(.get, "/lookup?q=212-2200%20fax", as: .carrier)
         #expect(reply.status == 422 && reply.text.contains("The number contains letters where digits are expected."))
         #expect(try await web.ask(.get, "/lookup?q=JANE", as: .carrier).location == "/numbers?q=JANE")

@@ -68,7 +68,7 @@ struct PortRoutingPageTests {
         for value in ["+12125550000", "NEW NAME"] { #expect(shown.contains("<dd>\(value)</dd>")) }
         _ = try world.value(await registry.ports.move(of: numbers[0], .approve(dueAt: web.core.clock.now), telnyx))
         let status = try world.value(await registry.numbers.show(numbers[0], caller: web.core.verizonCaller))
-        guard case .held(let entry) = status else { throw WebFixture.NotANumber() }
+        guard case .held(let entry) = status else { throw RequestFailure.unknown }
         let record = entry.record
         #expect(record.ocn == RegistryFixture.verizon && record.routingNumber == Self.lrn)
         #expect(record.cnam == "NEW NAME" && record.customer == world.bolt)

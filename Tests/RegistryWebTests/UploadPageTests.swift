@@ -6,10 +6,9 @@ struct UploadPageTests {
     @Test("Tables and long forms are parsed on the upload threads, and short forms are not")
     func threads() async throws {
         let seen = Mutex<Set<Bool>>([])
-        let web = try await WebFixture(parseNumber: { text in
+        let web = try await WebFixture(onReading: {
             let isMoved = withUnsafeCurrentTask { $0?.unownedTaskExecutor != nil }
             seen.withLock { _ = $0.insert(isMoved) }
-            return try WebFixture.digits(text)
         })
         let (list, padding) = ("number\n212-220-0100\n", String(repeating: "\n", count: 30_000))
         for (path, csv, isMoved) in [

@@ -30,19 +30,19 @@ struct WebFixture: Sendable {
     static let number = RegistryFixture.number("+12122200123")
     static let password = "correct horse battery"
 
-    struct NotANumber: Error, CustomStringConvertible {
-        var description: String { "This is not a telephone number." }
-    }
-
     init(
         isSecure: Bool = false,
         policy: NumberingPolicy = NumberingPolicy(),
         porting: PortingPolicy = PortingPolicy(),
         certificates: [CertificateTerm] = [],
-        parseNumber: @escaping PhoneNumberParsing = WebFixture.digits
+        onReading: @escaping @Sendable () -> Void = {}
     ) async throws {
         core = try await RegistryFixture(policy: policy, porting: porting)
-        var api = APIConfiguration(parseNumber: parseNumber).following(core.registry)
+        var api = APIConfiguration().following(core.registry)
+        api.numbering = { [numbering = api.numbering] in
+            onReading()
+            return numbering()
+        }
         api.certificates = { certificates }
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         var configuration = WebConfiguration(api: api, isSecure: isSecure)
@@ -58,14 +58,6 @@ struct WebFixture: Sendable {
         site = responder.site
         app = Application(responder: responder, logger: logger)
         sessions = try await Self.logInAll(core)
-    }
-
-    /// Ten digits, whatever stands between them.
-    @Sendable
-    static func digits(_ text: String) throws -> TelephoneNumber {
-        guard text.contains(where: \.isNumber), let number = TelephoneNumber(digits: "1" + text.filter(\.isNumber))
-        else { throw NotANumber() }
-        return number
     }
 
     /// Makes an account of each role and a number with a subscriber, and logs all of them in.
@@ -143,7 +135,7 @@ struct WebFixture: Sendable {
     static func value<Value>(_ answer: Answer<Value>) throws -> Value {
         guard case .done(let value, _) = answer else {
             Issue.record("not done: \(answer)")
-            throw NotANumber()
+            throw RequestFailure.unknown
         }
         return value
     }

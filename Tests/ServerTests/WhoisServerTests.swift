@@ -11,8 +11,6 @@ import Server
 import Testing
 
 struct WhoisServerTests {
-    private struct NotANumber: Error {}
-
     @Test("A query line is answered and the connection is closed, even if the client sends more lines")
     func questions() async throws {
         let (task, port) = try await start(ConnectionTable())
@@ -43,7 +41,7 @@ struct WhoisServerTests {
 
     private func start(_ connections: ConnectionTable) async throws -> (Task<Void, any Error>, port: Int) {
         let fixture = try await RegistryFixture()
-        let configuration = APIConfiguration(parseNumber: { _ in throw NotANumber() })
+        let configuration = APIConfiguration()
         let (ports, continuation) = AsyncStream.makeStream(of: Int.self)
         let server = WhoisServer(
             host: "127.0.0.1",

@@ -18,8 +18,7 @@ struct CountryTests {
         (
             "read numbers as people write them",
             [
-                "NumberText", "DialedDigits", "NumberingPolicy+Reading", "RoutingNumber", "PhoneNumberParser",
-                "NumberRange", "RouteCalls", "SearchText", "ColumnMapping",
+                "NumberText", "DialedDigits", "NumberReader", "NumberRange",
             ]
         ),
         (

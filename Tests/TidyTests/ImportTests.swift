@@ -59,7 +59,7 @@ struct ImportTests {
                 "RegistryHTTP", "RegistryAPI", "RegistryWeb", "Node",
             ]
         ),
-        ("RouteServer", ["Numbering", "Formats", "ENUM", "Routing", "PhoneNumbers", "CDatagrams", "CZlib"]),
+        ("RouteServer", ["Numbering", "Formats", "ENUM", "Routing", "CDatagrams", "CZlib"]),
         (
             "Commands",
             [

@@ -14,9 +14,6 @@ using i18n::phonenumbers::PhoneNumber;
 using i18n::phonenumbers::PhoneNumberOfflineGeocoder;
 using i18n::phonenumbers::PhoneNumberUtil;
 
-static_assert(int(cphone_status_invalid_country_code) == int(PhoneNumberUtil::INVALID_COUNTRY_CODE_ERROR), "order");
-static_assert(int(cphone_status_too_long) == int(PhoneNumberUtil::TOO_LONG_NSN), "order");
-static_assert(int(cphone_length_too_long) == int(PhoneNumberUtil::TOO_LONG), "order");
 static_assert(int(cphone_format_international) == int(PhoneNumberUtil::INTERNATIONAL), "order");
 static_assert(int(cphone_format_national) == int(PhoneNumberUtil::NATIONAL), "order");
 
@@ -81,43 +78,6 @@ cphone_status describe(const char *digits, size_t count, char *buffer, size_t ca
 }
 
 }  // namespace
-
-int cphone_country_code(const char *region) {
-    try {
-        return Library::shared().util->GetCountryCodeForRegion(region);
-    } catch (...) {
-        return 0;
-    }
-}
-
-cphone_parsed cphone_parse(
-    const char *text, size_t text_count, const char *region, char *digits, size_t digits_capacity) {
-    cphone_parsed parsed = {};
-    if (digits_capacity == 0) {
-        parsed.status = cphone_status_no_room;
-        return parsed;
-    }
-    digits[0] = '\0';
-    if (text_count > cphone_longest_text) {
-        parsed.status = cphone_status_too_long;
-        return parsed;
-    }
-    try {
-        const PhoneNumberUtil &util = *Library::shared().util;
-        PhoneNumber number;
-        parsed.status = cphone_status(util.Parse(std::string(text, text_count), region, &number));
-        if (parsed.status != cphone_status_ok) {
-            return parsed;
-        }
-        parsed.length = cphone_length(util.IsPossibleNumberWithReason(number));
-        std::string formatted;
-        util.Format(number, PhoneNumberUtil::E164, &formatted);
-        parsed.status = copy(formatted.substr(1), digits, digits_capacity);
-    } catch (...) {
-        parsed.status = cphone_status_failed;
-    }
-    return parsed;
-}
 
 cphone_status cphone_format_number(
     const char *digits, size_t digits_count, cphone_format format, char *formatted, size_t formatted_capacity) {

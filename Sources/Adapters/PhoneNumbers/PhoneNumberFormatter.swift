@@ -3,8 +3,6 @@ public import Numbering
 
 /// Formats numbers for display. Each call takes about 15 µs, so use the formatter for pages and command output, not for
 /// bulk data.
-///
-/// A node reads every format that this type produces as the original number.
 public enum PhoneNumberFormatter {
     /// Formats a number as dialed in the country with the code `home`: "(212) 555-0123" or "020 7946 0958". Other
     /// countries' numbers keep their country code, because their national format could be mistaken for a home number.

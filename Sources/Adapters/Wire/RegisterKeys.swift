@@ -44,6 +44,7 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 ///     policy              the cluster's policy
 ///     v3                  node: its number; never backed up
 ///     x3fa4c2d1...        displaced value of a forked record: a hash of the record's key and the value
+///     y17                 claim on blocks: its place among all such claims
 ///     z7K4M2XQD           restore: the ID of the cluster that it created
 ///
 /// Each record has exactly one register key. A register key that `key(_:)` could not have produced does not identify
@@ -105,6 +106,8 @@ public enum RegisterKeys {
     public static func key(identityProviderOf ocn: OCN) -> RegisterKey { RegisterKey("i\(ocn)") }
 
     public static func key(country code: UInt16) -> RegisterKey { RegisterKey("g\(code)") }
+
+    package static func key(blockClaim place: Int) -> RegisterKey { RegisterKey("y\(place)") }
 
     public static let policy = RegisterKey("policy")
 

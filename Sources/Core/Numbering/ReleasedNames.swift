@@ -222,3 +222,14 @@ extension BusinessCalendar {
         self.init(zone: zone, holidays: holidays, plan: .northAmerica)
     }
 }
+
+extension NumberingPolicy {
+    /// Reads a number outside +1 by its plan. Returns `nil` for any other number.
+    @available(*, deprecated, message: "Nodes read numbers for you, in any notation.")
+    public func number(_ text: String, country: NumberingPlan? = nil) throws(PhoneNumberError) -> TelephoneNumber? {
+        let home = country ?? homePlan
+        let reader = NumberReader(plans: plans, home: home)
+        guard home.has(.builtIn) || text.contains("+") || text.hasPrefix("00") else { return try reader.number(text) }
+        return (try? reader.number(text)).flatMap { $0.nanp == nil && plan(of: $0)?.kind(of: $0) != nil ? $0 : nil }
+    }
+}

@@ -21,9 +21,15 @@ public struct ColumnMapping: Hashable, Sendable {
     private(set) var isNumberGuessed = false
 
     /// The plan of the country that the file is from.
-    public var plan = NumberingPlan.northAmerica
+    public var plan = NumberingPlan.builtIn[0]
     /// The plans of the other country codes that the file can have.
     public var otherPlans = NumberingPlan.builtIn
+    /// Which of the plan's layouts a list of blocks has, starting at 1, if that can't be detected.
+    package var layout: Int?
+    /// The carriers that an inventory can give by name.
+    package var carriers: CarrierNames?
+    /// Whether all numbers of an inventory are ported.
+    package var isPorted = false
 
     public init() {}
 
@@ -89,25 +95,26 @@ public struct ColumnMapping: Hashable, Sendable {
     /// Whether columns are named by their position, as in `2=number`, which needs no header row.
     public var namesPositions: Bool { !columns.isEmpty && columns.keys.allSatisfy { Int($0) != nil } }
 
+    /// The last column that is named by position, if the numbers' column is named that way.
+    var lastPosition: Int? {
+        guard namesPositions, columns.values.contains(where: NumberColumns.targets.contains) else { return nil }
+        return columns.keys.compactMap { Int($0) }.max()
+    }
+
     /// Whether the user said which columns to use, and not only which to ignore.
     var choosesColumns: Bool { columns.values.contains { $0 != Self.ignore } }
 
     /// Whether the user says anything about columns or their values.
     var mapsAnything: Bool { !(columns.isEmpty && states.isEmpty && lineTypes.isEmpty) }
 
-    /// Returns the plan of a number in the file, or `nil` if its country has none.
-    func plan(of text: String) -> NumberingPlan? {
-        guard let number = try? NumberText(text, isNorthAmerican: plan.code == 1), number.hasCountryCode else {
-            return plan
-        }
-        let code = TelephoneNumber(digits: number.digits.prefix(3))?.callingCode
-        return code == plan.code ? plan : otherPlans.first { $0.code == code }
-    }
+    /// Reads the numbers in the file.
+    var reader: NumberReader { NumberReader(plans: otherPlans, home: plan) }
 
     /// A text that is equal for equal mappings, and empty if nothing is mapped.
     public var fingerprint: String {
         [columns, states, lineTypes].flatMap { $0.map { " \($0.key)=\($0.value)" }.sorted() }.joined()
-            + (plan.has(.builtIn) ? "" : " +\(plan.code)")
+            + (plan.has(.builtIn) ? "" : " +\(plan.code)") + (layout.map { " layout \($0)" } ?? "")
+            + (isPorted ? " ported" : "")
     }
 
     private static func sides(_ pair: String) -> (String, String)? {

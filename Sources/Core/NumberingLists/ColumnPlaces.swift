@@ -171,14 +171,17 @@ public struct ColumnPlaces: Hashable, Sendable {
     ]
 
     /// Parses an LRN. Returns `nil` if the cell is empty or the column is missing.
-    func routingNumber(_ place: Int?, _ record: CSVRecord) throws(FieldError) -> TelephoneNumber? {
+    func routingNumber(_ place: Int?, _ record: CSVRecord, in plan: NumberingPlan?) throws(FieldError)
+        -> TelephoneNumber?
+    {
         guard let place else { return nil }
         let text = word(place, record)
         guard !text.isEmpty else { return nil }
-        guard let number = TelephoneNumber(routing: text) else {
-            throw problem(place, record, TelephoneNumber.routingRule)
+        do throws(FieldError) {
+            return try TelephoneNumber(routing: text, in: plan)
+        } catch {
+            throw problem(place, record, error.rule)
         }
-        return number
     }
 
     private static func isInvisible(_ scalar: Unicode.Scalar) -> Bool {

@@ -84,6 +84,11 @@ extension NumberingList {
     public static var vocabulary: TableVocabulary { vocabulary(ColumnMapping()) }
 
     public static func vocabulary(_ mapping: ColumnMapping) -> TableVocabulary {
+        if isAboutNumbers, let last = mapping.lastPosition {
+            var vocabulary = TableVocabulary { _ in false }
+            vocabulary.columnsOfRow = { $0.count < last ? nil : $0.indices.map { "\($0 + 1)" } }
+            return vocabulary
+        }
         var vocabulary = TableVocabulary(
             columnsWithoutHeading: columnsWithoutHeading,
             optionalColumnCount: optionalColumnCount

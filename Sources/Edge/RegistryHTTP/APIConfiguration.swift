@@ -5,16 +5,15 @@ import Registry
 import RegistryContract
 import Replication
 
-/// Parses a phone number in any common format. The description of a thrown error is a complete sentence.
-public typealias PhoneNumberParsing = @Sendable (String) throws -> TelephoneNumber
-
 /// The settings and dependencies, other than the registry, that the API and the console share.
 public struct APIConfiguration: Sendable {
-    /// Parses phone numbers in every format except the canonical +1 form, which this module parses itself.
-    public var parseNumber: PhoneNumberParsing
     /// Returns the numbering plans and the home country, which can change at any time.
     package var numbering: @Sendable () -> NumberingPolicy = { NumberingPolicy() }
-    /// The country of an import, which takes the place of the home country.
+    /// Returns whether this node has a record of a number.
+    private var isRecorded: @Sendable (TelephoneNumber) -> Bool = { _ in false }
+    /// The country that the current request asks to be read in, which takes the place of the home country.
+    @TaskLocal package static var pinnedCountry: NumberingPlan?
+    /// The country of an import, which takes the place of both.
     private var country: NumberingPlan?
     /// Returns the cluster's current members. The status of each member comes from the registry instead.
     public var members: @Sendable () -> [ClusterMember]
@@ -48,12 +47,10 @@ public struct APIConfiguration: Sendable {
     package var uploads = Uploads()
 
     public init(
-        parseNumber: @escaping PhoneNumberParsing,
         members: @escaping @Sendable () -> [ClusterMember] = { [] },
         moment: (@Sendable () -> Moment)? = nil,
         additionalMetrics: @escaping @Sendable () async -> String = { "" }
     ) {
-        self.parseNumber = parseNumber
         self.members = members
         self.moment = moment
         self.additionalMetrics = additionalMetrics
@@ -77,7 +74,13 @@ public struct APIConfiguration: Sendable {
     /// Returns this configuration, reading numbers by a registry's plans and home country.
     package func following(_ registry: Registry) -> APIConfiguration {
         var configuration = self
-        configuration.numbering = { [policy = registry.records.tables.policy] in policy.numbering }
+        let records = registry.records
+        configuration.numbering = {
+            var numbering = records.tables.policy.numbering
+            if let plan = Self.pinnedCountry { numbering.homeCountry = plan.country }
+            return numbering
+        }
+        configuration.isRecorded = { records.hasRecord(of: $0) }
         return configuration
     }
 
@@ -88,28 +91,9 @@ public struct APIConfiguration: Sendable {
         return configuration
     }
 
-    package func number(_ text: String) throws(Problem) -> TelephoneNumber {
-        if text.utf8.count == 12, text.utf8.starts(with: "+1".utf8), let number = TelephoneNumber(e164: text) {
-            return number
-        }
-        do {
-            return try numbering().number(text, country: country) ?? parseNumber(text)
-        } catch {
-            let value = FieldError(field: "number", value: text, rule: "").value
-            let detail = Self.explanation(of: text, error)
-            throw Problem(.number, detail, [.init("field", .string("number")), .init("value", .string(value))])
-        }
-    }
-
-    /// Parses a number for a lookup. A trailing extension is harmless here and is ignored.
-    package func number(toLookUp text: String) throws(Problem) -> TelephoneNumber {
-        do throws(Problem) {
-            return try number(text)
-        } catch {
-            guard let written = NumberText(anywhere: text, allowsExtension: true), NumberText(anywhere: text) == nil
-            else { throw error }
-            return try number(written.plain)
-        }
+    package var reader: NumberReader {
+        let numbering = numbering()
+        return NumberReader(plans: numbering.plans, home: country ?? numbering.homePlan, isRecorded: isRecorded)
     }
 }
 

@@ -85,7 +85,6 @@ extension NodeService {
         -> APIConfiguration
     {
         var api = APIConfiguration(
-            parseNumber: { try PhoneNumberParser.parse($0) },
             members: {
                 replica.status.latest.members.map { ClusterMember(id: $0.node, api: $0.api, isVoter: $0.isVoter) }
             },
@@ -99,8 +98,16 @@ extension NodeService {
 
     private func webConfiguration(_ api: APIConfiguration, _ gate: ExperimentGate?) -> WebConfiguration {
         var web = WebConfiguration(api: api, isSecure: configuration.api.certificate != nil)
-        web.national = { PhoneNumberFormatter.national($0, home: api.numbering().homePlan?.code) }
-        web.international = { PhoneNumberFormatter.international($0) }
+        // The system's libphonenumber can be older than a plan, so what it writes is checked.
+        web.national = { number in
+            let home = api.numbering().homePlan?.code
+            return api.written(
+                number,
+                as: { PhoneNumberFormatter.national($0, home: home) },
+                PhoneNumberFormatter.international
+            )
+        }
+        web.international = { api.written($0, as: PhoneNumberFormatter.international) }
         web.placeName = { PlaceNames.place(of: $0) }
         web.registrar = configuration.registrar.flatMap { OCN($0) }
         web.passkeyDomain = configuration.logIn?.domain

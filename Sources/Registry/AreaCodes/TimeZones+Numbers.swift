@@ -8,7 +8,7 @@ extension TimeZones {
             area?.timeZone ?? records.tables.policy.plan(of: number)?.timeZone(of: number),
             place: area?.place,
             around: records.now
-        )
+        ).written(for: records.tables.policy.numbering.customs(of: number.callingCode))
     }
 
     /// Returns the time zone in which a port order's times are shown, which is the time zone of the order's first

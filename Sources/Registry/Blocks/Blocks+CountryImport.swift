@@ -4,13 +4,17 @@ import Replication
 import Wire
 
 extension Blocks {
-    /// Makes blocks outside +1 match a list. Rows that match already change nothing, so it is safe to repeat an import.
+    private typealias Row = (line: Int, block: ListedBlock, holder: OCN?, isPart: Bool)
+
+    /// Makes blocks outside +1 match a list, splitting and joining them as needed. Rows that match already change
+    /// nothing, so it is safe to repeat an import.
     ///
     /// Holders are found by what the lists of `country` call them. If `addsOCNs` is set, unknown ones are added.
     package func importRows(
-        _ rows: [(line: Int, entry: ListedBlock)],
+        _ listed: [(line: Int, entry: ListedBlock)],
         country: String,
         addsOCNs: Bool,
+        movesInService: Bool,
         _ request: RegistryRequest
     ) async -> Answer<ImportReport> {
         if let denial = records.denial(of: .manageBlocks, caller: request.caller, resource: .common) {
@@ -20,23 +24,36 @@ extension Blocks {
         var report = ImportReport()
         var holders = ListedHolders(records, country: country, context: context)
         let mergers = await CarrierMergers(records: records).known()
-        var taken = BlockMap<BlockPrefix>()
-        var lines: [BlockPrefix: Int] = [:]
-        var planned: [(line: Int, block: ListedBlock, holder: OCN?)] = []
-        for (line, row) in rows {
-            if let first = lines[row.prefix] {
-                report.problems.append(.init(line: line, reason: .duplicate(of: first)))
+        var taken = BlockMap<Int>()
+        var rows: [BlockPrefix: Row] = [:]
+        for (line, row) in listed {
+            if let first = taken.entries[row.prefix]?.value ?? taken.values(in: row.prefix.numbers).first {
+                let overlap = RuleViolation(.blockExtent, "\(row.prefix.written) overlaps the block of line \(first)")
+                report.problems.append(
+                    .init(
+                        line: line,
+                        reason: taken.entries[row.prefix] == nil ? .rejected(.rule(overlap)) : .duplicate(of: first)
+                    )
+                )
                 continue
             }
-            lines[row.prefix] = line
             let checked = await records.deciding(about: row.prefix.numbers.lowerBound) {
-                check(row, beside: taken, context)
+                await check(row, isMoveRefused: !movesInService && addsOCNs && holders.isNew(row), context)
             }
             switch await checked.flatMap({ await holders.holder(of: row, adding: addsOCNs) }) {
-            case .done(let listed, _):
-                let holder = listed.map { self.holder(listedAs: $0, of: row.prefix, after: mergers) }
-                taken.note(row.prefix, row.prefix, version: 1, occupies: row.isHeld || row.availability == .withheld)
-                planned.append((line, row, holder))
+            case .done(let named, _):
+                taken.note(
+                    row.prefix,
+                    line,
+                    version: 1,
+                    occupies: !row.isFree || show(row.prefix)?.record.isFree == false
+                )
+                let holder = named.map { self.holder(listedAs: $0, of: row.prefix, after: mergers) }
+                for part in parts(of: row, heldBy: holder) {
+                    var block = row
+                    block.prefix = part
+                    rows[part] = (line, block, holder, part != row.prefix)
+                }
             case .rejected(let refusal): report.problems.append(.init(line: line, reason: .rejected(refusal)))
             // No block has been written yet, so the client can send the whole list again.
             case .unavailable(let reason): return .unavailable(reason)
@@ -44,42 +61,90 @@ extension Blocks {
             }
         }
         return await records.deciding {
-            let listed = planned.map { command(for: $0.block, holder: $0.holder, context) }
-            let (commands, impact) = try await guardingRoutes(listed, request.caller)
-            report.routes = impact
-            for (row, answer) in zip(planned, await records.run(commands)) {
-                report.note(answer, line: row.line, request: request)
+            let change = try await RangeChange(rows.keys.sorted(), in: self) { blocks, around in
+                var puts: [PutBlock] = []
+                for row in blocks.compactMap({ rows[$0] }) {
+                    // A block with a row of its own is changed by that row.
+                    let others = around.overlapping(row.block.prefix).filter { rows[$0.prefix] == nil }
+                    var put = await put(row, after: around[row.block.prefix], replacing: others, context)
+                    let olds = put.replaced + [around[put.prefix]].compactMap(\.self)
+                    if !movesInService {
+                        put.obstacle = await refusal(ofMoving: put.prefix, from: olds, to: row.holder)
+                    }
+                    puts.append(put)
+                }
+                return puts
+            }
+            report.routes = change.impact
+            for (line, parts) in Dictionary(grouping: rows.values, by: \.line) {
+                let answers = parts.map(\.block.prefix).sorted().map { change.answers[$0] ?? .unknown }
+                let telling = answers.first { (try? $0.value()) == nil } ?? answers.first { !$0.isReplay } ?? answers[0]
+                report.note(telling, line: line, request: request)
             }
             report.problems.sort { $0.line < $1.line }
             return .done(report, isReplay: false)
         }
     }
 
+    /// Returns a row's block, or else its parts: a block has one LRN, so those that their holder routes differently stay apart.
+    private func parts(of row: ListedBlock, heldBy holder: OCN?) -> [BlockPrefix] {
+        let own = records.tables.blocks.occupying(row.prefix.numbers).filter { $0.holder != nil && $0.holder == holder }
+            .map(\.prefix)
+        guard own.count > 1, !own.contains(row.prefix), row.routingNumber == nil,
+            Set(own.map { show($0)?.record.routingNumber }).count > 1
+        else { return [row.prefix] }
+        return own.compactMap { $0.clamped(to: row.prefix.numbers) } + row.prefix.subtracting(own)
+    }
+
     /// Checks what doesn't depend on a row's holder, so that no carrier is added for a row that will be rejected.
-    private func check(_ row: ListedBlock, beside taken: BlockMap<BlockPrefix>, _ context: CommandContext) -> Answer<
-        Void
-    > {
+    private func check(_ row: ListedBlock, isMoveRefused: Bool, _ context: CommandContext) async -> Answer<Void> {
         let current = show(row.prefix)?.record
-        // A block that stays free may have had a part granted since the last import.
-        if let current, current.holder == nil, !row.isHeld, row.availability == .open, row.routingNumber == nil {
-            return .done((), isReplay: false)
+        var refusal = row.prefix.refusal(ofListed: row.routingNumber, after: current, records.tables.policy)
+        guard !row.isFree else { return refusal.map { .rejected($0) } ?? .done((), isReplay: false) }
+        let put = blockPut(row.prefix, holder: nil, context: context)
+        let olds = records.tables.blocks.occupying(row.prefix.numbers)
+        let isGrant = row.isHeld && !olds.contains { $0.holder != nil && $0.prefix.encloses(row.prefix) }
+        refusal = put.refusalOfExtent(after: current) ?? (isGrant ? put.refusalToAnyHolder : nil) ?? refusal
+        if refusal == nil, isMoveRefused {
+            refusal = await self.refusal(
+                ofMoving: row.prefix,
+                from: olds.compactMap { show($0.prefix)?.record },
+                to: nil
+            )
         }
-        var put = blockPut(row.prefix, holder: nil, context: context)
-        put.overlapped = put.overlapped ?? taken.values(in: row.prefix.numbers).first
-        let refusal =
-            put.refusalOfExtent(after: current) ?? (row.isHeld && current?.holder == nil ? put.refusalToAnyHolder : nil)
-            ?? row.prefix.refusal(ofListed: row.routingNumber, after: current, records.tables.policy)
         return refusal.map { .rejected($0) } ?? .done((), isReplay: false)
     }
 
-    private func command(for row: ListedBlock, holder: OCN?, _ context: CommandContext) -> Command<BlockRecord> {
-        var put = blockPut(row.prefix, holder: holder, addsHolder: row.holderName != nil, context: context)
-        (put.isFenced, put.availability, put.routingNumber) = (false, row.availability, row.routingNumber)
-        return Command(key: RegisterKeys.key(row.prefix)) { [put] current, version in
-            guard let current, current.holder == holder, current.availability == row.availability,
-                (row.routingNumber ?? current.routingNumber) == current.routingNumber
-            else { return put.decide(current: current, version: version) }
-            return .repeated(current)
+    private func put(
+        _ row: Row,
+        after current: BlockRecord?,
+        replacing others: [BlockRecord],
+        _ context: CommandContext
+    ) async -> PutBlock {
+        var put = blockPut(
+            row.block.prefix,
+            holder: row.holder,
+            addsHolder: row.block.holderName != nil,
+            context: context
+        )
+        (put.isFenced, put.availability, put.routingNumber) = (false, row.block.availability, row.block.routingNumber)
+        put.isPart = row.isPart
+        for old in others {
+            // A block that stays free may have had a part granted since the last import.
+            if row.block.isFree, current?.isFree == true, put.prefix.encloses(old.prefix),
+                await wasGrantedByHand(old.prefix)
+            {
+                continue
+            }
+            put.replaced.append(old)
+        }
+        return put
+    }
+
+    /// Only such a change has two phases.
+    private func wasGrantedByHand(_ block: BlockPrefix) async -> Bool {
+        await records.registers.history(RegisterKeys.key(block), 1...100).contains {
+            BlockRecord(content: $0.content)?.deactivation != nil
         }
     }
 }

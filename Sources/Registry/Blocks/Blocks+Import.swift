@@ -39,6 +39,7 @@ extension Blocks {
     public func importRows(
         _ rows: [BlockImportRow],
         addsOCNs: Bool,
+        movesInService: Bool = false,
         _ request: RegistryRequest
     ) async -> Answer<ImportReport> {
         if let denial = records.denial(of: .manageBlocks, caller: request.caller, resource: .common) {
@@ -59,6 +60,12 @@ extension Blocks {
         return await records.deciding {
             var commands = grants(of: rows, addsOCNs: addsOCNs, context: context)
             if await hasNumbers(near: rows) {
+                for (index, row) in rows.enumerated() where !movesInService {
+                    guard let old = show(row.prefix) ?? show(row.prefix.wholeCode),
+                        let refusal = await refusal(ofMoving: row.prefix, from: [old.record], to: row.ocn)
+                    else { continue }
+                    commands[index] = commands[index].refusing { _, _ in refusal }
+                }
                 let guarded = try await guardingRoutes(commands, request.caller)
                 (commands, report.routes) = (guarded.commands, guarded.impact)
             }

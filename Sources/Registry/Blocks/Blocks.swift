@@ -68,16 +68,18 @@ public final class Blocks: Sendable {
     let records: Records
     let routes: Routes
     let deactivations: Deactivations
+    let claims: BlockClaims
     var policy: NumberingPolicy { records.tables.policy.numbering }
 
     init(records: Records, routes: Routes, deactivations: Deactivations) {
         self.records = records
         self.routes = routes
         self.deactivations = deactivations
+        claims = BlockClaims(records: records)
     }
 
     /// Changes a block's holder. Like a deactivation, the change has two phases, and the block's numbers cannot be
-    /// allocated until both are complete.
+    /// allocated until both are complete. A part of a block can be transferred, donated or reclaimed.
     ///
     /// If `mustExist` is set, a block without a record is refused. If `rateCenter` is `nil`, the block keeps its own.
     public func change(
@@ -103,15 +105,37 @@ public final class Blocks: Sendable {
             }
         let key = RegisterKeys.key(prefix)
         var unrouted = 0
-        let decided = await records.deciding(about: prefix.numbers.lowerBound) {
+        func put(within whole: BlockRecord?) -> PutBlock {
             var put = blockPut(prefix, holder: change.holder, context: context)
-            put.purpose = purpose
-            put.mustExist = mustExist
-            put.rateCenter = rateCenter
-            let command = Command(key: key, decide: put.decide)
-            let guarded = try await guardingRoutes([command], request.caller)
-            unrouted = guarded.impact.lost
-            return await records.run(guarded.commands[0])
+            (put.purpose, put.mustExist, put.rateCenter) = (purpose, mustExist, rateCenter)
+            if let whole, purpose != .grant, purpose != .correction {
+                put.replaced = [whole]
+            } else {
+                put.overlapped = records.tables.blocks.overlapping(prefix)
+            }
+            return put
+        }
+        let decided: Answer<Versioned<BlockRecord>> = await records.deciding(about: prefix.numbers.lowerBound) {
+            guard prefix.isRange else {
+                let whole = records.block(key) == nil ? records.block(RegisterKeys.key(prefix.wholeCode))?.record : nil
+                let guarded = try await guardingRoutes([Self.command(put(within: whole))], request.caller)
+                unrouted = guarded.impact.lost
+                return await records.run(guarded.commands[0])
+            }
+            var isRetry: Bool?
+            let ranges = try await RangeChange([prefix], in: self) { _, around in
+                let (others, own) = (around.overlapping(prefix), around[prefix])
+                // A retry finishes an interrupted split, but leaves a later grant alone.
+                isRetry =
+                    isRetry
+                    ?? (own?.isFree == true && own?.requests.entry(for: request.id, of: context.requester) != nil)
+                let whole = others.first {
+                    $0.prefix.encloses(prefix) && (isRetry == false || $0.updatedAt <= own?.updatedAt ?? .epoch)
+                }
+                return [put(within: others.count == 1 ? whole : nil)]
+            }
+            unrouted = ranges.impact?.lost ?? 0
+            return ranges.answers[prefix] ?? .unknown
         }
         let answer = await deactivations.closed(decided, key)
         guard case .done(let entry, _) = answer else {
@@ -136,7 +160,7 @@ public final class Blocks: Sendable {
         let rule = await routes.rule(for: routingNumber, at: caller.carrier, routing: first)
         let command = Command(key: RegisterKeys.key(prefix), decide: set.decide).refusing { current, _ in
             let carrier = current?.carrier(routedBy: caller)
-            return current?.lrn(of: carrier) == routingNumber ? nil : rule?.refusal(for: carrier, in: first.callingCode)
+            return current?.lrn(of: carrier) == routingNumber ? nil : rule?.refusal(for: carrier, routing: first)
         }
         return await records.run(command)
     }
@@ -145,10 +169,22 @@ public final class Blocks: Sendable {
     /// must not undo the merger. A node that has missed the merger does undo it, but the numbers keep their routes.
     func holder(listedAs listed: OCN, of prefix: BlockPrefix, after mergers: [MergerRecord]) -> OCN {
         let buyers = mergers.buyers(of: [listed], covering: prefix)
-        guard !buyers.isEmpty, let holder = (show(prefix) ?? show(prefix.wholeCode))?.record.holder else {
-            return listed
-        }
+        guard !buyers.isEmpty,
+            let holder = records.tables.blocks.range(of: prefix.numbers.lowerBound)?.holder
+                ?? (show(prefix) ?? show(prefix.wholeCode))?.record.holder
+        else { return listed }
         return buyers.contains(holder) ? holder : listed
+    }
+
+    /// Returns the command for a change. A list's row, which is not fenced, changes nothing if its block matches it.
+    static func command(_ put: PutBlock) -> Command<BlockRecord> {
+        Command(key: RegisterKeys.key(put.prefix)) { current, version in
+            guard !put.isFenced, let current, current.holder == put.holder, current.availability == put.availability,
+                (put.routingNumber ?? current.routingNumber) == current.routingNumber,
+                !current.isFree || put.replaced.isEmpty
+            else { return put.decide(current: current, version: version) }
+            return put.obstacle.map { .refuse($0) } ?? .repeated(current)
+        }
     }
 
     func blockPut(_ prefix: BlockPrefix, holder: OCN?, addsHolder: Bool = false, context: CommandContext) -> PutBlock {
@@ -169,8 +205,6 @@ public final class Blocks: Sendable {
                 put.holderRecord = added
             }
         }
-        // A lagging node can miss an overlap. `BlockMap` then still gives each number one block.
-        put.overlapped = records.tables.blocks.overlapping(prefix)
         put.keptAfter = records.tables.blocks.keptLRNs(in: prefix.numbers).map(\.since).max() ?? .epoch
         return put
     }

@@ -27,7 +27,8 @@ public struct FeaturesInUse: Hashable, Sendable {
         let reversals = Self.level(under: RegisterKeys.portReversalPrefix, in: view) { (_: PortReversalRecord) in true }
         found.append(("port reversals", reversals))
         if view.hasErasures { found.append(("erasure", .third)) }
-        if has(RegisterKeys.prefix(.country)) { found.append(("numbering plans", .fourth)) }
+        let plans = Self.level(under: RegisterKeys.prefix(.country), in: view) { (_: CountryRecord) in true }
+        found.append(("numbering plans", max(plans, has(RegisterKeys.prefix(.country)) ? .fourth : .first)))
         func hasRows(_ prefix: [UInt8]) -> Bool { view.index(prefix: prefix, from: prefix).row != nil }
         if hasRows(RegistryIndex.routedPorts) { found.append(("ports with routing", .fourth)) }
         if hasRows(IndexPrefix.legalHold.bytes) { found.append(("legal holds", .fifth)) }

@@ -16,7 +16,7 @@ extension StoredRecord {
         case let order as PortOrderRecord: order.needsRouting ? .fourth : max(.second, order.details.featureLevel)
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
         case let block as BlockRecord: block.prefix.isRange ? .fourth : .first
-        case is CountryRecord: .fourth
+        case let country as CountryRecord: country.plan.featureLevel
         case is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second
         case let record as PolicyRecord: record.policy.porting.requiresRoute ? .fifth : .third
@@ -31,7 +31,7 @@ extension NumberRecord {
     /// The first release would drop a port's order when it rewrites the port. It would also keep the LRN
     /// when the number changes hands. Every release before the fourth level would complete a port without its routing.
     fileprivate var contentLevel: FeatureLevel {
-        if locks.contains(.legalHold) { return .fifth }
+        if locks.contains(.legalHold) || isIdle && port?.isOpen == true { return .fifth }
         if port?.hasPendingRouting == true { return .fourth }
         return max(routingNumber != nil || port?.order != nil ? .second : .first, port?.details.featureLevel ?? .first)
     }

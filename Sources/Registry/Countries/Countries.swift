@@ -24,7 +24,8 @@ public final class Countries: Sendable {
             return .rejected(.field(error.cause))
         }
         // On a lagging node, two country codes can get the same letters. Each can still be named by its digits.
-        let put = PutCountry(context: records.context(request), plan: plan, plans: policy.plans)
+        var put = PutCountry(context: records.context(request), plan: plan, plans: policy.plans)
+        put.completesPlan = records.upgradeNeeded(for: .fifth) == nil
         return await records.run(RegisterKeys.key(country: plan.code), put.decide).map(Self.entry)
     }
 
@@ -52,4 +53,8 @@ public final class Countries: Sendable {
     private static func entry(_ stored: Versioned<CountryRecord>) -> Entry {
         Versioned((stored.record.plan, stored.record.updatedAt), version: stored.version)
     }
+}
+
+extension Records {
+    package func hasRecord(of number: TelephoneNumber) -> Bool { registers.local(RegisterKeys.key(number)) != nil }
 }

@@ -140,6 +140,7 @@ struct MergerInventory {
             known[prefix] = routing
             routing.kept += records.tables.blocks.keptLRNs(in: number...number)
             routing.pinsPorts = pinsPorts
+            routing.plan = records.tables.policy.planWithKinds(of: number)
             return routing
         }
     }

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 
 extension NumberRecord {
-    /// Returns the version in which the number last began aging, unless the carrier then reclaimed the number before it
+    /// Returns the version in which the number last began aging, unless it was then reclaimed or ported before it
     /// became available. Histories can be long, so this method searches backward from the latest version.
     static func lastDisconnection(of key: RegisterKey, in records: Records) async -> NumberRecord? {
         guard var end = records.registers.local(key)?.version.number else { return nil }
@@ -16,7 +16,8 @@ extension NumberRecord {
                 if record.state == .aging {
                     // After a merger, the receiving carrier answers for the disconnection.
                     let ocn = aging?.ocn ?? record.ocn
-                    aging = later?.provenance.operation == .reclaimNumber ? nil : record
+                    let isPorted = later?.gusi == record.gusi && later?.state == .assigned && later?.ocn != record.ocn
+                    aging = later?.provenance.operation == .reclaimNumber || isPorted ? nil : record
                     aging?.ocn = ocn
                 } else if let aging {
                     return aging

@@ -48,16 +48,27 @@ extension Numbers {
                 // number.
                 let gaining = own == record.ocn ? nil : own
                 let gainingRecord = gaining.flatMap { records.tables.ocn($0)?.record }
-                finding.obstacles = record.obstaclesToPorting(to: gaining, gainingRecord, at: now)
+                finding.obstacles = record.obstaclesToPorting(
+                    to: gaining,
+                    gainingRecord,
+                    at: now,
+                    requestedUnder: policy.plan(of: number)
+                )
             } else {
                 finding.refusal = refusalToAnyCarrier(of: number, facts: self.facts(about: number, knowing: &facts))
                 if finding.refusal == nil { finding.state = .available }
-                finding.obstacles = [.notAssigned]
+                finding.obstacles = unregistered(number, for: caller) == nil ? [.notAssigned] : []
             }
             if let since { finding.disconnected = await disconnection(key, record, since: since) }
             findings.append(finding)
         }
         return .done(findings, isReplay: false)
+    }
+
+    /// Returns the record that a caller's port request would give a number that nobody has, if its block's holder answers.
+    package func unregistered(_ number: TelephoneNumber, for caller: Caller) -> NumberRecord? {
+        guard caller.carrier != nil || caller.role == .systemAdministrator else { return nil }
+        return records.unregistered(number).flatMap { $0.ocn == caller.carrier ? nil : $0 }
     }
 
     private func disconnection(
@@ -78,5 +89,24 @@ extension Numbers {
         let start = min(record.createdAt, first?.createdAt ?? record.createdAt)
         // Compare days, because consent is usually given on the day on which the number is assigned.
         return start.description.prefix(10) <= time.description.prefix(10) ? .no : .noData
+    }
+}
+
+extension Records {
+    /// A lagging node can name a block's former holder, which then rejects the port or lets it expire.
+    func unregistered(_ number: TelephoneNumber) -> NumberRecord? {
+        guard
+            let holder = tables.policy.numbering.holder(
+                ofUnregistered: number,
+                facts: tables.rangeFacts(about: number)
+            ),
+            tables.ocn(holder)?.record.isActive == true
+        else { return nil }
+        return context(ownRequest).unregistered(
+            number,
+            of: holder,
+            id: identifiers.recordID(at: now),
+            gusi: identifiers.gusi()
+        )
     }
 }

@@ -39,7 +39,8 @@ extension Numbers {
                 )?.number
             else { break }
             var end: TelephoneNumber?
-            if defaults?.standard?.callingCode == next.callingCode {
+            if defaults?.standard?.callingCode == next.callingCode, records.tables.policy.planWithKinds(of: next) == nil
+            {
                 end = next.range(varying: next.digitCount - next.countryCode.count).upperBound
             } else if case let block = routes.route(of: next, record: nil, at: records.now),
                 block.blockHolder == ocn && (!block.isPooled || block.lrn != nil)

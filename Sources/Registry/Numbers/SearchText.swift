@@ -16,6 +16,7 @@ public struct SearchText: Hashable, Sendable {
     let run: DigitRun?
     /// The words to find, uppercased.
     let words: [[UInt8]]
+    private let starts: [UInt16: [String]]
 
     /// Parses search text. Returns `nil` if it is longer than 100 characters or contains no letter or digit.
     public init?(_ text: String) {
@@ -23,21 +24,22 @@ public struct SearchText: Hashable, Sendable {
         self.text = text
         let isNumber = text.utf8.allSatisfy { (0x30...0x39).contains($0) || "+-(). ".utf8.contains($0) }
         digits = isNumber ? text.utf8.filter { (0x30...0x39).contains($0) } : []
+        starts = CallingCode.starts(ofNational: String(decoding: digits, as: UTF8.self))
         run = digits.isEmpty ? nil : DigitRun(digits.map { $0 - 0x30 })
         words = isNumber ? [] : SearchWords.words(in: text)
         guard !digits.isEmpty || !words.isEmpty else { return nil }
+    }
+
+    /// Whether a number starts with the searched digits as its country writes them.
+    func isStart(of number: TelephoneNumber) -> Bool {
+        starts[number.callingCode]?.contains { number.digits.hasPrefix($0) } ?? false
     }
 
     /// Whether a number contains the searched digits.
     func admits(_ number: TelephoneNumber) -> Bool {
         guard !digits.isEmpty else { return true }
         let all = Array(number.digits.utf8)
-        // Outside +1, a 0 can stand for the country code, as in 020 7946. Four digits are more likely a number's end.
-        if digits[0] == 0x30, digits.count > 4, !number.hasCountryCodeOne,
-            all.dropFirst(number.countryCode.utf8.count).starts(with: digits.dropFirst())
-        {
-            return true
-        }
+        if isStart(of: number) { return true }
         guard all.count >= digits.count else { return false }
         return (0...(all.count - digits.count)).contains { all[$0..<($0 + digits.count)].elementsEqual(digits) }
     }

@@ -52,7 +52,8 @@ public final class Policies: Sendable {
         {
             return .rejected(refusal)
         }
-        if let error = unplannedHomeCountry(in: changes) { return .rejected(.field(error)) }
+        var changes = changes
+        do throws(FieldError) { try nameHomePlan(in: &changes) } catch { return .rejected(.field(error)) }
         var files: [UInt16: [String: String]] = [:]
         // If this node has missed the first change, the command finds the record and ignores the files.
         let (configured, record) = records.tables.policy.current
@@ -71,16 +72,20 @@ public final class Policies: Sendable {
         return .done(TableHistory(entries: [], flaw: nil, next: nil, asOf: records.now), isReplay: false)
     }
 
+    /// Replaces the home country with the letters of its plan, by which every release finds that plan.
+    ///
     /// Plans are never removed, so a stale list can only refuse a country that was added a moment ago.
-    private func unplannedHomeCountry(in changes: [String: String]) -> FieldError? {
-        let (setting, countries) = (PolicySetting.homeCountry, records.tables.policy.numbering.plans.map(\.country))
+    private func nameHomePlan(in changes: inout [String: String]) throws(FieldError) {
+        let (setting, plans) = (PolicySetting.homeCountry, records.tables.policy.numbering.plans)
         for (name, text) in changes where (try? PolicySetting.named(name))?.name == setting.name {
-            guard let country = try? setting.normalized(text), !countries.contains(country) else { continue }
-            let rule =
-                "must be a country with a numbering plan (\(countries.joined(separator: ", "))); add the country first"
-            return FieldError(field: setting.name, value: text, rule: rule)
+            guard let country = try? setting.normalized(text) else { continue }
+            guard let plan = plans.named(country) else {
+                let countries = plans.map(\.country).joined(separator: ", ")
+                let rule = "must be a country with a numbering plan (\(countries)); add the country first"
+                throw FieldError(field: setting.name, value: text, rule: rule)
+            }
+            if plan.country != country { changes[name] = plan.country }
         }
-        return nil
     }
 
     private func report(_ policy: ClusterPolicy, _ record: Versioned<PolicyRecord>?) -> PolicyReport {

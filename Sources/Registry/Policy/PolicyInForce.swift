@@ -27,6 +27,12 @@ public final class PolicyInForce: Sendable {
 
     public func plan(code: UInt16) -> NumberingPlan? { state.withLock { $0.policy.numbering.plan(code: code) } }
 
+    /// Returns a number's plan if its rules differ by kind. The built-in plan's don't, so its lookups take no lock.
+    func planWithKinds(of number: TelephoneNumber) -> NumberingPlan? {
+        number.callingCode != NumberingPlan.builtIn[0].code
+            ? plan(of: number).flatMap { $0.hasRulesByKind ? $0 : nil } : nil
+    }
+
     func country(_ code: UInt16) -> Versioned<CountryRecord>? { countries.withLock { $0[code] } }
 
     /// Applies a chosen version of a numbering plan unless a newer one is in force.

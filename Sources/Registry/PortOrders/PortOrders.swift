@@ -59,7 +59,7 @@ public final class PortOrders: Sendable {
             var place = self.place(draft, numbers, to: gaining, from: gaining, request)
             place.routing = try await ports.prepared(
                 own,
-                like: numbers.first,
+                for: numbers,
                 to: gaining,
                 isRetry: false,
                 request.caller
@@ -284,6 +284,14 @@ public final class PortOrders: Sendable {
         return answer.map { $0.visible(to: caller) }
     }
 
+    /// Returns the plan of an order's numbers, if the caller can route them.
+    package func plan(of id: Identifier, for caller: Caller) async -> NumberingPlan? {
+        guard let order = try? await records.read(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self),
+            caller.mayRoutePort(to: order.gaining)
+        else { return nil }
+        return order.numbers.first.flatMap(records.tables.policy.plan(of:))
+    }
+
     func mayRead(_ order: PortOrderRecord, _ caller: Caller) -> Bool {
         [order.gaining, order.losing].contains {
             records.denial(of: .listPorts, caller: caller, resource: .init(ocn: $0)) == nil
@@ -295,8 +303,6 @@ public final class PortOrders: Sendable {
 
     /// Returns the business calendar for the location of an order's numbers.
     public func calendar(of numbers: [TelephoneNumber]) -> BusinessCalendar {
-        // Most port orders cover one geographic area. If an order covers several areas, use the time zone of its first
-        // number.
-        ports.calendar(of: numbers.first)
+        ports.calendar(ofOrder: numbers)
     }
 }

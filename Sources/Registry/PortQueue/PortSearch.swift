@@ -7,18 +7,21 @@ struct PortSearch: Sendable {
     private let text: String
     /// The digits to find in a telephone number, or `nil` if the text is not made of at least four digits.
     private let digits: (value: UInt64, modulus: UInt64)?
+    private let search: SearchText?
     private let number: TelephoneNumber?
     /// The carriers that the text names.
     fileprivate var carriers: Set<OCN> = []
     /// The numbers of the reader's customers that the text names.
     fileprivate var customerNumbers: Set<TelephoneNumber> = []
 
-    fileprivate init(_ typed: String) {
+    fileprivate init(_ typed: String, _ policy: NumberingPolicy) {
         text = typed.lowercased()
-        let run = SearchText(typed).map { String(decoding: $0.digits, as: UTF8.self) } ?? ""
+        search = SearchText(typed)
+        let run = search.map { String(decoding: $0.digits, as: UTF8.self) } ?? ""
         let value = (4...15).contains(run.count) ? UInt64(run) : nil
         digits = value.map { ($0, run.reduce(1) { modulus, _ in modulus * 10 }) }
-        number = run.count < 10 ? nil : TelephoneNumber(digits: run.count == 10 && typed.first != "+" ? "1" + run : run)
+        number =
+            run.isEmpty ? nil : try? NumberReader(plans: policy.plans, home: policy.homePlan).number(toLookUp: typed)
     }
 
     func matches(_ entry: PortEntry) -> Bool {
@@ -37,7 +40,7 @@ struct PortSearch: Sendable {
             if rest % digits.modulus == digits.value { return true }
             rest /= 10
         }
-        return false
+        return search?.isStart(of: number) ?? false
     }
 
     /// The order with this ID, or the latest port of this number.
@@ -55,7 +58,7 @@ extension PortQueue {
 
     func search(for text: String?, caller: Caller) async -> PortSearch? {
         guard let text, !text.isEmpty else { return nil }
-        var search = PortSearch(text)
+        var search = PortSearch(text, records.tables.policy.numbering)
         if let ocn = OCN(written: text), ocn != caller.ocn { search.carriers = [ocn] }
         guard text.count >= 3 else { return search }
         let name = text.lowercased()

@@ -34,6 +34,8 @@ extension Ports {
             let pin = newPIN()
             let hash = try await secrets.lookUpHash(of: pin)
             let context = records.context(request)
+            // One PIN has one lifetime.
+            let policy = chosen.map(self.policy(of:)).min { $0.pinDays < $1.pinDays } ?? self.policy
             let commands = chosen.map { number in
                 let set = SetPIN(
                     context: context,

@@ -51,7 +51,7 @@ extension Ports {
             step: step,
             numbers: numbers,
             policy: policy,
-            calendar: calendar(of: order.numbers.first ?? order.removals.first?.numbers.first)
+            calendar: calendar(ofOrder: order.numbers.isEmpty ? order.removals.flatMap(\.numbers) : order.numbers)
         )
     }
 

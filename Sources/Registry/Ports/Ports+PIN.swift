@@ -41,7 +41,13 @@ extension Ports {
             let pin = chosen ?? newPIN()
             let hash = try await secrets.hasher.hash(pin.secret)
             let kind: PortingPIN.Kind = chosen == nil ? .generated : .chosen
-            let set = SetPIN(context: records.context(request), number: number, kind: kind, hash: hash, policy: policy)
+            let set = SetPIN(
+                context: records.context(request),
+                number: number,
+                kind: kind,
+                hash: hash,
+                policy: policy(of: number)
+            )
             let command = Command(key: RegisterKeys.key(number), decide: set.decide)
             let answer = await records.run(command)
             // A request's digest excludes the PIN, so only the stored hash can distinguish a retry from a request that

@@ -76,7 +76,7 @@ extension Ports {
                 ? await routes.withoutLosingValues(asked, gaining: order.gaining) : asked
             let changes = try await prepared(
                 own,
-                like: order.numbers.first,
+                for: order.numbers,
                 to: order.gaining,
                 isRetry: isRetry,
                 request.caller
@@ -103,15 +103,15 @@ extension Ports {
     ) async throws(RequestFailure) -> PortRouting.Changes {
         guard let gaining, !changes.isEmpty else { return changes }
         let isRetry = records.isRetry(request, on: number)
-        return try await prepared(.init(common: changes), like: number, to: gaining, isRetry: isRetry, request.caller)
+        return try await prepared(.init(common: changes), for: [number], to: gaining, isRetry: isRetry, request.caller)
             .common
     }
 
     /// Returns changes that are ready for a command. A retry gets its first response even if its customer is gone, so
-    /// its changes are passed on as they are. `number` is any of the ported numbers, if they are known.
+    /// its changes are passed on as they are. `ported` are the numbers, if they are known.
     func prepared(
         _ changes: PortOrderRouting.Changes,
-        like number: TelephoneNumber?,
+        for ported: [TelephoneNumber],
         to gaining: OCN,
         isRetry: Bool,
         _ caller: Caller
@@ -121,9 +121,14 @@ extension Ports {
         if let refusal = records.upgradeNeeded(for: .fourth) { throw .rejected(refusal) }
         // The command refuses any other caller.
         guard caller.mayRoutePort(to: gaining) else { return changes }
+        let common = changes.common.routingNumber
+        let routed = Dictionary(grouping: ported) { changes.numbers[$0]?.routingNumber ?? common }
         for lrn in changes.routingNumbers {
-            let rule = await routes.rule(for: lrn, at: gaining, routing: number)
-            if let refusal = rule?.refusal(for: gaining, in: (number ?? lrn).callingCode) { throw .rejected(refusal) }
+            guard let rule = await routes.rule(for: lrn, at: gaining, routing: ported.first) else { continue }
+            let refusal =
+                rule.refusal(for: gaining, in: (ported.first ?? lrn).callingCode)
+                ?? routed[lrn]?.lazy.compactMap { rule.refusal(for: gaining, routing: $0) }.first
+            if let refusal { throw .rejected(refusal) }
         }
         do throws(FieldError) {
             return try await numbers.customers.naming(changes, at: gaining, for: caller)

@@ -38,9 +38,17 @@ public final class Ports: Sendable {
         let gaining = ocn ?? caller.carrier
         return await records.deciding(for: gaining) {
             let held = await numbers.held(number)
-            guard held.refusal != .notAssigned else { return .done([.notAssigned], isReplay: false) }
-            let carrier = gaining.flatMap { records.tables.ocn($0)?.record }
-            return held.map { $0.record.obstaclesToPorting(to: gaining, carrier, at: records.now) }
+            guard
+                let record = held.refusal == .notAssigned
+                    ? numbers.unregistered(number, for: caller) : try held.value().record
+            else { return .done([.notAssigned], isReplay: false) }
+            let (carrier, plan) = (
+                gaining.flatMap { records.tables.ocn($0)?.record }, records.tables.policy.plan(of: number)
+            )
+            return .done(
+                record.obstaclesToPorting(to: gaining, carrier, at: records.now, requestedUnder: plan),
+                isReplay: false
+            )
         }
     }
 
@@ -83,6 +91,7 @@ public final class Ports: Sendable {
             port.routing = try await prepared(routing, of: number, to: gaining, request)
             let unrouted = await refusal(ofRouting: routing, of: number, to: gaining)
             guard let pin else {
+                port.unregistered = numbers.unregistered(number, for: request.caller)
                 let asked = port
                 return await records.run(RegisterKeys.key(number), unless: unrouted, asked.decide)
             }
@@ -268,10 +277,31 @@ public final class Ports: Sendable {
     public func calendar(of number: TelephoneNumber?) -> BusinessCalendar {
         let plan = records.tables.policy.numbering.customs(of: number?.callingCode)
         // A plan file lists its own extra holidays.
-        return BusinessCalendar(
+        var calendar = BusinessCalendar(
             zone: number.map { TimeZones.zone(of: $0, in: records) } ?? .utc,
             holidays: plan.has(.builtIn) ? policy.holidays : [],
             plan: plan
         )
+        calendar.kind = number.flatMap(plan.kind)
+        return calendar
+    }
+
+    /// Returns the calendar of a port order: that of its first number, with the rules of its strictest kind of number.
+    package func calendar(ofOrder numbers: [TelephoneNumber]) -> BusinessCalendar {
+        var calendar = calendar(of: numbers.first)
+        guard let plan = numbers.first.flatMap(records.tables.policy.plan(of:)), plan.hasRulesByKind else {
+            return calendar
+        }
+        func rank(_ number: TelephoneNumber) -> (Int, Int, Int, TelephoneNumber) {
+            let rules = policy(of: number)
+            return (rules.silence == .refuses ? 1 : 0, rules.otherDays, rules.responseDays, number)
+        }
+        calendar.kind = Dictionary(grouping: numbers, by: plan.kind).max { rank($0.value[0]) < rank($1.value[0]) }?.key
+        return calendar
+    }
+
+    /// Returns the policy with the rules of a number's country and kind.
+    package func policy(of number: TelephoneNumber) -> PortingPolicy {
+        policy.following(records.tables.policy.plan(of: number), for: number)
     }
 }

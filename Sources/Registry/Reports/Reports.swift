@@ -37,16 +37,24 @@ public final class Reports: Sendable {
         let rest = all.filter { ocn in query.after.map { $0 < ocn.description } ?? true }
         var census = Census(records: records)
         var rows: [UtilizationRow] = []
-        for ocn in rest.prefix(query.limit) {
+        for ocn in rest {
+            guard rows.count < query.limit else { return page(rows, isLast: false, census) }
             var count = await census.numbers(of: ocn, digits: query.areaCode?.prefix ?? "")
             let capacity =
                 if let code = query.areaCode { await census.capacity(of: code, ocn: ocn) } else {
                     await census.blocks.capacity(of: ocn)
                 }
             count.utilization.close(capacity: capacity)
+            // A country's report leaves out the carriers that have nothing there. One under +1 has always listed them.
+            if let area = query.areaCode, query.ocn == nil,
+                !records.tables.policy.plan(code: area.countryCode).has(.fccRules),
+                count.utilization == Utilization()
+            {
+                continue
+            }
             rows.append(row("\(ocn)", ocn, count))
         }
-        return page(rows, isLast: rest.count <= query.limit, census)
+        return page(rows, isLast: true, census)
     }
 
     private func utilizationByAreaCode(_ query: ReportQuery) async -> Page<UtilizationRow, String> {

@@ -6,7 +6,7 @@ import Wire
 /// It has all that the registry knows about one LRN, so a command can apply it to the record that it is about to write.
 struct LRNRule: Sendable {
     let lrn: TelephoneNumber
-    private let isWellFormed: Bool
+    private let plan: NumberingPlan?
     /// The carriers that may use the LRN. Anybody may if there are none.
     var users: [OCN] { operators + [blockHolder].compactMap(\.self) }
     /// The carriers that have the LRN as a number or have declared it, and their buyers.
@@ -16,15 +16,21 @@ struct LRNRule: Sendable {
     /// The rule for a carrier's defaults and an administrator's lists, which declare whose switch an LRN is.
     init(declaring lrn: TelephoneNumber, _ policy: PolicyInForce) {
         self.lrn = lrn
-        isWellFormed =
-            policy.plan(of: lrn).map { RoutingPrefix(lrn, forms: $0.routingForms) != nil || $0.kind(of: lrn) != nil }
-            ?? !lrn.isShortLRN
+        plan = policy.plan(of: lrn)
+    }
+
+    /// Returns why a carrier can't send a number's calls to the LRN.
+    func refusal(for carrier: OCN? = nil, routing number: TelephoneNumber) -> Refusal? {
+        if let refusal = refusal(for: carrier, in: number.callingCode) { return refusal }
+        guard let plan, !plan.allows(lrn: lrn, for: number), let kind = plan.kind(of: number) else { return nil }
+        let rule = "must have a form that the country's plan lists for \(kind) numbers, such as \(number)"
+        return .field(FieldError(field: NumberField.routingNumber.name, value: lrn.description, rule: rule))
     }
 
     /// Returns why a carrier can't send the calls of a country code's numbers to the LRN.
     func refusal(for carrier: OCN? = nil, in countryCode: UInt16) -> Refusal? {
         let rule: String
-        if !isWellFormed {
+        if !(plan?.allows(lrn: lrn) ?? !lrn.isShortLRN) {
             rule = "must be a whole number, or a routing prefix in a form that its country's plan lists"
         } else if lrn.callingCode != countryCode {
             rule = "must be in the country of the numbers that it routes, and needs its country code, +\(countryCode)"
@@ -90,7 +96,7 @@ extension Command<NumberRecord> {
         return refusing { current, next in
             let isNew =
                 next.routingNumber == rule.lrn && (current?.routingNumber != rule.lrn || current?.ocn != next.ocn)
-            return isNew ? rule.refusal(for: next.ocn, in: next.number.callingCode) : nil
+            return isNew ? rule.refusal(for: next.ocn, routing: next.number) : nil
         }
     }
 }
@@ -99,6 +105,6 @@ extension BlockPrefix {
     /// Applies the rule to a row of an administrator's list, unless the block already has that LRN.
     func refusal(ofListed lrn: TelephoneNumber?, after current: BlockRecord?, _ policy: PolicyInForce) -> Refusal? {
         guard let lrn, lrn != current?.routingNumber else { return nil }
-        return LRNRule(declaring: lrn, policy).refusal(in: numbers.lowerBound.callingCode)
+        return LRNRule(declaring: lrn, policy).refusal(routing: numbers.lowerBound)
     }
 }

@@ -51,7 +51,9 @@ struct RoutePageBuilder {
             page.areas.append(.init(area.areaCode, version: version, isOpen: area.status == .open, place: area.place))
         case .country:
             guard let plan = read(content, as: CountryRecord.self)?.plan else { return }
-            page.countries.append(.init(plan.code, version: version, routingForms: plan.routingForms))
+            var country = RoutePage.Country(plan.code, version: version, routingForms: plan.routingForms)
+            country.plan = try? NumberingPlan(plan.routeServerPart)
+            page.countries.append(country)
         case .ocn:
             guard let carrier = read(content, as: OCNRecord.self) else { return }
             page.carriers.append(

@@ -25,7 +25,8 @@ extension Routes {
         page.cursor = reader.cursor.description
         page.asOf = records.now
         page.routesByBlock = routesByBlock
-        page.requiresCountryCode = !records.tables.policy.numbering.homePlan.has(.builtIn)
+        let home = records.tables.policy.numbering.homePlan
+        (page.homeCode, page.requiresCountryCode) = (home?.code, !home.has(.builtIn))
         page.isCurrent = records.readiness.isCurrent
         return .done(page, isReplay: false)
     }

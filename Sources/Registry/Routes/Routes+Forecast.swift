@@ -35,8 +35,13 @@ extension Routes {
     {
         let defaults = records.tables.ocn(gaining)?.record.routing
         return numbers.filter { number in
-            guard defaults?.routingNumber(for: number) == nil,
-                let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
+            if defaults?.routingNumber(for: number) != nil, records.tables.policy.planWithKinds(of: number) == nil {
+                return false
+            }
+            let stored = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
+            guard
+                let record = stored.flatMap({ $0.isAvailable(at: records.now) ? nil : $0 })
+                    ?? records.unregistered(number)
             else { return false }
             return lacksRoute(record.ported(to: gaining, with: routing.routing(of: number)))
         }
@@ -94,6 +99,7 @@ extension NumberRecord {
     func ported(to gaining: OCN, with routing: PortRouting) -> NumberRecord {
         var record = self
         (record.ocn, record.port, record.arrivalLRN) = (gaining, nil, nil)
+        record.enterService()
         (record.routingNumber, record.reachability) = (routing.routingNumber, routing.reachability)
         return record
     }

@@ -104,13 +104,20 @@ private struct RouteSurvey {
             blocks.values(in: number...number)
             + routes.blocks(around: number).filter { blocks.entries[$0.prefix] == nil }
         let heldFirst = around.filter { $0.holder != nil } + around.filter { $0.holder == nil }
-        let route = NumberRoute(of: number, record: new, blocks: heldFirst, at: records.now) {
+        let plan = records.tables.policy.planWithKinds(of: number)
+        let route = NumberRoute(of: number, own: OwnRoute(new), blocks: heldFirst, plan: plan, routesByBlock: true) {
             carriers[$0] ?? records.tables.ocn($0)?.record
         }
-        if let after = CallTarget(route, new), after.isReachable {
-            if after != before { impact.changed += 1 }
+        impact.note(from: before, to: CallTarget(route, new))
+    }
+}
+
+extension RouteImpact {
+    mutating func note(from before: CallTarget, to after: CallTarget?) {
+        if let after, after.isReachable {
+            if after != before { changed += 1 }
         } else if before.isReachable {
-            impact.lost += 1
+            lost += 1
         }
     }
 }

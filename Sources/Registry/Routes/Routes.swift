@@ -58,9 +58,13 @@ public final class Routes: Sendable {
         return Entry(route: route, reachability: record.reachability, type: record.type)
     }
 
-    func route(of number: TelephoneNumber, record: NumberRecord?, at now: Timestamp) -> NumberRoute {
-        let blocks = blocks(around: number)
-        var route = NumberRoute(of: number, record: record, blocks: blocks, routesByBlock: routesByBlock, at: now) {
+    /// A preview passes the `plan` that would replace the one in force.
+    func route(of number: TelephoneNumber, record: NumberRecord?, at now: Timestamp, under plan: NumberingPlan? = nil)
+        -> NumberRoute
+    {
+        let (blocks, own) = (blocks(around: number), record.flatMap { OwnRoute($0.settled(at: now)) })
+        let plan = plan ?? records.tables.policy.planWithKinds(of: number)
+        var route = NumberRoute(of: number, own: own, blocks: blocks, plan: plan, routesByBlock: routesByBlock) {
             records.tables.ocn($0)?.record
         }
         route.findRoutingPrefix { records.tables.policy.plan(code: $0)?.routingForms ?? [] }

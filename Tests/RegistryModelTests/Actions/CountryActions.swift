@@ -35,7 +35,7 @@ extension World {
 
     private func importBritishBlock() async throws {
         let csv = "block,ocn,availability\n\(britishBlock),\(pick(carriers)),\(chance(85) ? "open" : "closed")\n"
-        try await send(Request("POST /v1/blocks/import", query: ["country=GB"], csv: csv), as: administrator)
+        try await send(Request("POST /v1/blocks/import", query: ["country=GB", consent], csv: csv), as: administrator)
     }
 
     private func readCountry() async throws {

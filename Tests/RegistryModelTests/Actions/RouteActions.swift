@@ -77,17 +77,27 @@ extension World {
             Request("PATCH /v1/blocks/{block}", block, body: ["ocn": carrier]),
             Request("POST /v1/blocks/{block}/donate", block),
             Request("POST /v1/blocks/{block}/reclaim", block),
-            Request("POST /v1/blocks/import", csv: "NPA,NXX,X,OCN\n212,736,0,\(carrier)\n"),
+            Request("POST /v1/blocks/import", query: [consent], csv: "NPA,NXX,X,OCN\n212,736,0,\(carrier)\n"),
         ]
         try await send(pick(requests), as: administrator)
     }
 
-    /// Splits or joins blocks, as the guide to countries advises.
+    var consent: String { "moveInService=\(chance(80))" }
+
+    /// Splits or joins blocks, by hand or by a list.
     private func redrawBritishBlocks() async throws {
         let (old, new) = chance(50) ? ([britishBlock], britishHalves) : (britishHalves, [britishBlock])
-        for block in old { try await send(Request("POST /v1/blocks/{block}/reclaim", block), as: administrator) }
+        for block in old where chance(30) {
+            try await send(Request("POST /v1/blocks/{block}/reclaim", block), as: administrator)
+        }
+        if chance(30) {
+            try await send(
+                Request("POST /v1/blocks/{block}/transfer", pick(britishHalves), body: ["ocn": pick(carriers)]),
+                as: administrator
+            )
+        }
         let csv = "block,ocn\n" + new.map { "\($0),\(pick(carriers))\n" }.joined()
-        try await send(Request("POST /v1/blocks/import", query: ["country=GB"], csv: csv), as: administrator)
+        try await send(Request("POST /v1/blocks/import", query: ["country=GB", consent], csv: csv), as: administrator)
     }
 
     private func mergeGainingCarrier() async throws {

@@ -23,7 +23,7 @@ struct TestServer: Sendable {
     }
 
     static var configuration: APIConfiguration {
-        var configuration = APIConfiguration(parseNumber: { try #require(TelephoneNumber(e164: $0)) })
+        var configuration = APIConfiguration()
         // An event stream ends after its first page.
         configuration.streams.lifetime = .zero
         return configuration

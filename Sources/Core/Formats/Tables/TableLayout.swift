@@ -37,13 +37,8 @@ struct TableLayout {
             header = CSVHeader(heading)
             headingLine = heading.line
             skip(heading.line - startLine, of: text)
-        } else if let columns = vocabulary.columnsWithoutHeading,
-            candidates.contains(where: { $0.records.contains(where: vocabulary.fits) })
-        {
-            let rows = candidates.map { $0.records.count(where: vocabulary.fits) }
-            let most = rows.max() ?? 0
-            separator = zip(candidates, rows).first { $0.1 == most }?.0.separator ?? separator
-            header = CSVHeader(columns)
+        } else if let best = candidates.flatMap({ $0.shapes(vocabulary) }).max(by: { $0.weight < $1.weight }) {
+            (separator, header) = (best.separator, CSVHeader(best.columns))
         } else {
             throw Self.problem(candidates.flatMap(\.records), lines)
         }
@@ -115,6 +110,8 @@ private struct Candidate {
         reader.finish { records.append($0) }
         for record in records where record.problem == nil && !record.fields.contains(where: Self.isTelephoneNumber) {
             let count = record.fields.count(where: vocabulary.knows)
+            // One cell of a data row can equal a column's name by chance.
+            if count == 1, vocabulary.columnsOfRow?(record.fields) != nil { continue }
             let mayBeUsable = record.fields.count <= TableReader.maximumColumns
             let rank = count == 0 ? 0 : 2 * count + (mayBeUsable && vocabulary.isUsable(record.fields) ? 1 : 0)
             if rank > known { (heading, known) = (record, rank) }
@@ -130,8 +127,15 @@ private struct Candidate {
     /// Ranks this delimiter by the number of recognized columns, and then by the total number of columns.
     var weight: (Int, Int) { (known, heading?.fields.count ?? 0) }
 
+    /// Returns the columns that each row would have without a header, ranked by whether the delimiter splits the row
+    /// at all, and then by how many rows agree.
+    func shapes(_ vocabulary: TableVocabulary) -> [(separator: UInt8, columns: [String], weight: (Int, Int))] {
+        let rows = records.compactMap(vocabulary.columns)
+        return rows.map { columns in (separator, columns, (min(columns.count, 2), rows.count { $0 == columns })) }
+    }
+
     /// Whether data rows precede `heading`, in which case `heading` is a data row that only resembles a header.
     func hasRecords(of vocabulary: TableVocabulary, before heading: CSVRecord) -> Bool {
-        records.contains { $0.line < heading.line && !$0.isEmpty && vocabulary.fits($0) }
+        records.contains { $0.line < heading.line && !$0.isEmpty && vocabulary.columns(of: $0) != nil }
     }
 }

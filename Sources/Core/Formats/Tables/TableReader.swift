@@ -25,10 +25,14 @@ public struct TableReader: Sendable {
     public init(_ vocabulary: TableVocabulary, firstLine: Int = 1) {
         self.vocabulary = vocabulary
         self.firstLine = firstLine
+        decoder.codePage = vocabulary.codePage ?? .western
     }
 
     /// The detected encoding, or `nil` while all input so far is ASCII.
     public var encoding: TextEncoding? { decoder.encoding }
+
+    /// Whether the text is not Unicode, and nothing said which code page it has.
+    package var isEncodingGuessed: Bool { encoding == .windows1252 && vocabulary.codePage == nil }
 
     /// Consumes the next chunk and calls `body` with each record that the chunk completes. The header row is skipped,
     /// and so are comment lines in a table that has no header.
@@ -93,6 +97,10 @@ public struct TableVocabulary: Sendable {
     public var columnsWithoutHeading: [String]?
     /// How many trailing columns of `columnsWithoutHeading` may be omitted.
     public var optionalColumnCount: Int
+    /// Replaces `columnsWithoutHeading` if they depend on the file. Returns the columns that suit a row, if any do.
+    package var columnsOfRow: (@Sendable ([String]) -> [String]?)?
+    /// The encoding of text that is not Unicode.
+    package var codePage: CodePage?
     /// Delimiters to try besides the usual ones.
     public var otherSeparators: [UInt8] = []
     /// Returns whether the given field values look like a data row of a table that has no header.
@@ -112,11 +120,13 @@ public struct TableVocabulary: Sendable {
         self.optionalColumnCount = optionalColumnCount
     }
 
-    /// Whether a record looks like a data row of a table without a header. A record with only one nonempty field is not
-    /// treated as a data row, because spreadsheets pad a title row with empty fields.
-    func fits(_ record: CSVRecord) -> Bool {
-        guard let count = columnsWithoutHeading?.count else { return false }
-        return (count - optionalColumnCount...count).contains(record.fields.count)
-            && (count == 1 || record.fields.count { !$0.isEmpty } > 1) && isRow(record.fields)
+    /// Returns the columns if a record looks like a data row of a table without a header. A record with only one
+    /// nonempty field is not treated as a data row, because spreadsheets pad a title row with empty fields.
+    func columns(of record: CSVRecord) -> [String]? {
+        guard let columns = columnsOfRow?(record.fields) ?? columnsWithoutHeading,
+            (columns.count - optionalColumnCount...columns.count).contains(record.fields.count),
+            columns.count == 1 || record.fields.count(where: { !$0.isEmpty }) > 1, isRow(record.fields)
+        else { return nil }
+        return columns
     }
 }

@@ -16,6 +16,9 @@ public struct TextDecoder: Sendable {
     /// The detected encoding, or `nil` while all input so far is ASCII.
     public private(set) var encoding: TextEncoding?
 
+    /// What to use instead of Windows-1252, which no content can tell from the other code pages.
+    var codePage = CodePage.western
+
     private var hasBegun = false
     /// Trailing bytes that cannot be decoded until more input arrives.
     private var rest: [UInt8] = []
@@ -59,7 +62,7 @@ public struct TextDecoder: Sendable {
         switch encoding {
         case .utf8: return input.count == bytes.count ? bytes : Array(input)
         case .utf16LittleEndian, .utf16BigEndian: return utf16(input)
-        case .windows1252: return Self.windows1252(input)
+        case .windows1252: return singleBytes(input)
         case nil: return undecided(input, isEnd: isEnd)
         }
     }
@@ -97,7 +100,7 @@ public struct TextDecoder: Sendable {
             return Array(input[..<place])
         case .error, .emptyInput:
             encoding = .windows1252
-            return input[..<place] + Self.windows1252(input[place...])
+            return input[..<place] + singleBytes(input[place...])
         }
     }
 
@@ -154,28 +157,15 @@ public struct TextDecoder: Sendable {
         }
     }
 
-    // MARK: - Windows-1252
+    // MARK: - Code pages
 
-    private static func windows1252(_ input: ArraySlice<UInt8>) -> [UInt8] {
+    private func singleBytes(_ input: ArraySlice<UInt8>) -> [UInt8] {
         var output: [UInt8] = []
         output.reserveCapacity(input.count + input.count / 8)
         for byte in input {
-            if (0x80..<0xA0).contains(byte) {
-                let value = beyondLatin1[Int(byte) - 0x80]
-                if value == 0 { output.append(noCharacter) } else { append(value, &output) }
-            } else {
-                append(UInt32(byte), &output)
-            }
+            let value = byte < 0x80 ? UInt32(byte) : codePage.upperHalf[Int(byte) - 0x80]
+            if value == 0, byte != 0 { output.append(Self.noCharacter) } else { Self.append(value, &output) }
         }
         return output
     }
-
-    /// The code points for 0x80 to 0x9F, where Windows-1252 differs from Latin-1. Unassigned bytes are 0.
-    ///
-    /// Source: WHATWG Encoding, index windows-1252.
-    private static let beyondLatin1: [UInt32] = [
-        0x20AC, 0, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160, 0x2039, 0x0152, 0, 0x017D, 0,
-        0, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022, 0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0, 0x017E,
-        0x0178,
-    ]
 }

@@ -50,8 +50,9 @@ public struct AllocateNumber: Sendable {
         if let answer = replay(digest: digest, in: current) {
             return answer
         }
-        let isNew = current?.isAvailable(at: context.now) ?? true
-        if let refusal = refusal(isNew: isNew) ?? refusal(by: current) ?? claim.refusalByBlock(
+        let present = current?.settled(at: context.now)
+        let isNew = present?.isAvailable(at: context.now) ?? true
+        if let refusal = refusal(isNew: isNew) ?? refusal(by: present) ?? claim.refusalByBlock(
             isNew: isNew
         )
             ?? context.mismatch(with: version, of: current?.provenance)
@@ -140,6 +141,9 @@ public struct AllocateNumber: Sendable {
     private func refusal(by current: NumberRecord?) -> Refusal? {
         guard let current else {
             return nil
+        }
+        if current.state == .reserved, let port = current.port, port.isOpen {
+            return .portPending(since: port.requestedAt)
         }
         let state = current.effectiveState(at: context.now)
         guard let move = LifeCycle.move(of: .allocateNumber, from: state, isHeld: current.ocn != nil),

@@ -104,7 +104,12 @@ public struct MovePort: Sendable {
             // A reopened port must pass the same checks as a new port. For example, the number may have been locked
             // since the port was closed.
             if move.to.isOpen, !port.isOpen,
-                let obstacle = record.obstaclesToPorting(to: port.gaining, gainingRecord, at: context.now).first
+                let obstacle = record.obstaclesToPorting(
+                    to: port.gaining,
+                    gainingRecord,
+                    at: context.now,
+                    requestedUnder: calendar.plan
+                ).first
             {
                 throw obstacle
             }
@@ -235,6 +240,7 @@ public struct MovePort: Sendable {
             port.dueAt = dueAt ?? port.dueAt
         case .reject(let cause):
             port.cause = cause
+            if record.state == .reserved { record.stateUntil = time.adding(days: NumberRecord.requestedDays) }
         case .dispute(let cause):
             port.cause = cause
             port.wasDisputed = true
@@ -244,7 +250,7 @@ public struct MovePort: Sendable {
         case .restore:
             restore(&port, at: time)
         case .resubmit where move.to == .requested && !wasConflict:
-            port.setDeadlines(policy, calendar, at: time)
+            port.setDeadlines(policy, calendar, isIdle: current.isIdle, at: time)
             port.wasDisputed = false
         case .resubmit:
             postpone(&port, at: time)

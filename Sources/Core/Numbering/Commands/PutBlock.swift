@@ -39,6 +39,12 @@ public struct PutBlock: Sendable {
     public var overlapped: BlockPrefix?
     /// The latest time among the LRNs that overlapping blocks keep. This block's must follow it, whatever the clocks say.
     package var keptAfter = Timestamp.epoch
+    /// The held or withheld blocks from which this one takes its numbers, in a split or a join.
+    package var replaced: [BlockRecord] = []
+    /// Whether the block is only a part of what a list has in one row, and so can have any size.
+    package var isPart = false
+    /// A refusal that rests on other records. It applies only if the command would write.
+    package var obstacle: Refusal?
 
     public init(
         context: CommandContext,
@@ -88,7 +94,10 @@ public struct PutBlock: Sendable {
         if mustExist, current == nil {
             return .refuse(.notFound)
         }
-        if let refusal = refusalOfHolder(after: current) ?? refusalOfExtent(after: current) ?? refusal(by: current)
+        // A part of a block is treated as that block.
+        let former = current?.isFree == false ? current : replaced.first { $0.prefix.encloses(prefix) } ?? current
+        if let refusal = refusalOfHolder(after: former) ?? refusalOfExtent(after: current) ?? refusal(by: former)
+            ?? obstacle
             ?? context.mismatch(with: version)
         {
             return .refuse(refusal)
@@ -98,15 +107,22 @@ public struct PutBlock: Sendable {
             holder: holder,
             companyType: holderRecord?.companyType,
             // A new holder does not inherit the old holder's LRN.
-            routingNumber: routingNumber ?? (current?.holder == holder ? current?.routingNumber : nil),
+            routingNumber: routingNumber ?? (current?.holder == holder ? current?.routingNumber : inheritedLRN),
             rateCenter: rateCenter ?? current?.rateCenter,
             deactivation: current?.deactivation,
             provenance: context.provenance(of: .manageBlocks, after: current?.provenance),
             requests: current?.requests ?? RequestRing()
         )
-        record.availability = availability ?? (holder != nil && current?.availability == .closed ? .closed : .open)
-        record.keepLRNs(of: current, at: max(context.now, keptAfter.adding(milliseconds: 1)))
-        if isFenced, current == nil || current?.holder != holder {
+        record.availability = availability ?? (holder != nil && former?.availability == .closed ? .closed : .open)
+        let keptAt = max(context.now, keptAfter.adding(milliseconds: 1))
+        record.keepLRNs(of: current, at: keptAt)
+        // This block decides for a wider one's numbers at once, so it must keep that one's LRN.
+        for old in replaced where prefix.isRange && old.prefix.size >= prefix.size {
+            if let carrier = old.holder, let lrn = old.routingNumber, carrier != holder || record.routingNumber == nil {
+                record.keep(lrn, for: carrier, at: keptAt)
+            }
+        }
+        if isFenced, current == nil || former?.holder != holder {
             record.deactivation = Deactivation(began: version + 1)
         }
         context.sign(
@@ -117,6 +133,12 @@ public struct PutBlock: Sendable {
             previous: current?.provenance
         )
         return .write(record)
+    }
+
+    /// The LRN of the holder's own blocks that this one replaces, if they agree. Otherwise, each of them keeps its own.
+    package var inheritedLRN: TelephoneNumber? {
+        let lrns = Set(replaced.filter { $0.holder == holder }.map(\.routingNumber))
+        return lrns.count == 1 ? lrns.first ?? nil : nil
     }
 
     private func refusalOfHolder(after current: BlockRecord?) -> Refusal? {
@@ -146,7 +168,11 @@ public struct PutBlock: Sendable {
         guard current?.holder == nil, current?.availability != .withheld else { return nil }
         let code = prefix.numbers.lowerBound.callingCode
         guard let plan = policy.plan(code: code) else { return .rule(.noPlan(code)) }
-        guard plan.blockSizes.isEmpty || plan.blockSizes.contains(prefix.size) else {
+        // What a list omits can have any size.
+        guard
+            isPart || holder == nil && !replaced.isEmpty || plan.blockSizes.isEmpty
+                || plan.blockSizes.contains(prefix.size)
+        else {
             let sizes = plan.blockSizes.map { "\($0)" }.joined(separator: ", ")
             return .rule(
                 RuleViolation(
@@ -159,7 +185,7 @@ public struct PutBlock: Sendable {
             .rule(
                 RuleViolation(
                     .blockExtent,
-                    "\(prefix.written) overlaps block \($0.written), which must be reclaimed first"
+                    "\(prefix.written) overlaps block \($0.written); transfer or reclaim the numbers that they share"
                 )
             )
         }

@@ -4,6 +4,8 @@ public struct PutCountry: Sendable {
     public var plan: NumberingPlan
     /// The plans in force.
     public var plans: [NumberingPlan]
+    /// Whether every node can read the keys that `NumberingPlan.completed` adds.
+    package var completesPlan = false
 
     public init(context: CommandContext, plan: NumberingPlan, plans: [NumberingPlan]) {
         self.context = context
@@ -31,9 +33,10 @@ public struct PutCountry: Sendable {
                 )
             )
         }
-        if let current, current.plan == plan { return .repeated(current) }
+        let stored = completesPlan ? plan.completed(after: current?.plan) : plan
+        if let current, current.plan == stored { return .repeated(current) }
         var record = CountryRecord(
-            plan: plan,
+            plan: stored,
             provenance: context.provenance(of: .managePolicy, after: current?.provenance),
             requests: current?.requests ?? RequestRing()
         )

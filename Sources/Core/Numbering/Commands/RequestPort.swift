@@ -38,6 +38,8 @@ public struct RequestPort: Sendable {
     /// The details that the losing carrier validates against its customer service record (CSR).
     public var details: PortDetails
     public var routing = PortRouting.Changes.none
+    /// The record to start from if nobody has the number.
+    package var unregistered: NumberRecord?
 
     public init(
         context: CommandContext,
@@ -78,9 +80,14 @@ public struct RequestPort: Sendable {
         case nil: break
         }
         do throws(Refusal) {
-            let record = try context.portable(current, for: .requestPort)
+            let record = try context.portable(registered(current), for: .requestPort)
             try context.authorize(.requestPort, number, ocn: gaining, customer: record.customer)
-            if let obstacle = record.obstaclesToPorting(to: gaining, gainingRecord, at: context.now).first {
+            if let obstacle = record.obstaclesToPorting(
+                to: gaining,
+                gainingRecord,
+                at: context.now,
+                requestedUnder: proof == nil ? calendar.plan : nil
+            ).first {
                 throw obstacle
             }
             if let refusal = routing.refusal(for: context.caller, gaining: gaining) { throw refusal }
@@ -92,6 +99,19 @@ public struct RequestPort: Sendable {
         } catch {
             return .refuse(error)
         }
+    }
+
+    private func registered(_ current: NumberRecord?) -> NumberRecord? {
+        guard var record = unregistered else { return current }
+        if let present = current?.settled(at: context.now), !present.isAvailable(at: context.now) {
+            // The block may have changed hands since an earlier request failed.
+            guard present.state == .reserved, present.port?.isOpen == false, present.ocn != record.ocn else {
+                return current
+            }
+        }
+        record.provenance = context.provenance(of: .requestPort, after: current?.provenance)
+        record.requests = current?.requests ?? RequestRing()
+        return record
     }
 
     private func decide(
@@ -166,16 +186,18 @@ public struct RequestPort: Sendable {
         record.begin(requested, gainingRecord: gainingRecord)
         record.port?.isSimple = isSimple
         record.port?.routing = routing.applied(to: .none)
-        record.port?.setDeadlines(policy, calendar, at: time)
+        record.port?.setDeadlines(policy, calendar, isIdle: current.isIdle, at: time)
         return record
     }
 }
 
 extension NumberPort {
     /// Sets the deadlines of a request that the losing carrier must answer, counted from `time`.
-    mutating func setDeadlines(_ policy: PortingPolicy, _ calendar: BusinessCalendar, at time: Timestamp) {
+    mutating func setDeadlines(_ policy: PortingPolicy, _ calendar: BusinessCalendar, isIdle: Bool, at time: Timestamp)
+    {
         let days = isSimple ? policy.simpleDays : policy.otherDays
-        silence = policy.silence
+        // An idle number has no subscriber who could be told, and who could stop the port.
+        silence = isIdle ? .refuses : policy.silence
         respondBy = calendar.end(ofBusinessDays: min(policy.responseDays, days), after: time)
         dueAt = calendar.end(ofBusinessDays: days, after: time)
         approvedAt = nil

@@ -1,7 +1,7 @@
 /// The blocks outside +1, in memory. Their ranges are arbitrary, so a number's block can't be found by its key.
 ///
-/// A block *occupies* its numbers unless it is free. Occupying blocks overlap only if two nodes granted them at once,
-/// and then the narrowest one decides.
+/// A block *occupies* its numbers unless it is free. Occupying blocks overlap only during a split or a join, or if an
+/// earlier release granted them at once. Then the narrowest one decides.
 package struct BlockMap<Value: Sendable>: Sendable {
     /// The occupying blocks that reach into one run of `bucketSize` numbers, in ascending order.
     private struct Bucket {

@@ -67,7 +67,7 @@ struct BusinessDays {
         return !daysOff.contains(day)
     }
 
-    private func isWeekend(_ day: Int) -> Bool { weekend.contains(Self.weekday(of: day)) }
+    func isWeekend(_ day: Int) -> Bool { weekend.contains(Self.weekday(of: day)) }
 
     /// January 1, 1970 was a Thursday.
     private static func weekday(of day: Int) -> Int { (day + 3) % 7 }

@@ -22,6 +22,8 @@ extension NumberingPlan {
                 ],
             ],
             "withheld": .list(areaCodeRules + serviceRules + exchangeRules(reserving: exchanges)),
+            "dialing": ["exitCodes": "011", "rewrites": [], "usual": "[2-9]XX[2-9]XXXXXX", "withoutTrunkPrefix": "X*"],
+            "porting": ["unregistered": "false"],
             "blocks": ["sizes": ["1000", "10000"], "openPool": "true"],
             "holidays": [
                 "01-01 nearest", "01 third mon", "02 third mon", "05 last mon", "06-19 nearest", "07-04 nearest",

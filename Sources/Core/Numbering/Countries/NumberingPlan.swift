@@ -25,6 +25,7 @@ public final class NumberingPlan: Sendable {
     public let hasOpenPool: Bool
     /// The aging periods, or `nil` if area codes and the cluster's policy set them.
     public let aging: AgingPolicy?
+    /// The forms of routing prefixes, followed by those that only existing routes can have.
     public let routingForms: [RoutingPrefixForm]
     /// What the country calls a porting PIN, such as `PAC`.
     public let pinWord: String
@@ -32,9 +33,12 @@ public final class NumberingPlan: Sendable {
     public let postalCodeWord: String
     package let blockLists: [BlockListLayout]
     package let areaCodeLists: [AreaCodeListLayout]
+    let dialing: DialingRules
+    let routing: RoutingForms
     let forms: PrefixTable<NumberForm>
     let withheld: PrefixTable<Withholding>
-    let deadlines: PortingDeadlines
+    private let porting: PortingRules
+    private let portingByKind: [Kind: PortingRules]
     let businessDays: BusinessDays
     private let mainTimeZone: String
     private let otherTimeZones: PrefixTable<String>
@@ -42,7 +46,7 @@ public final class NumberingPlan: Sendable {
     public static let keys = [
         "country", "name", "code", "trunkPrefix", "timeZone", "otherTimeZones", "numbers", "withheld", "fictional",
         "blocks", "aging", "porting", "weekend", "holidays", "routing", "words", "blockLists", "areaCodeLists",
-        "sources",
+        "sources", "kinds", "formerRouting", "dialing",
     ]
     /// The maximum size of a plan's keys and values, which keeps it within one record and one request.
     public static let byteLimit = 20_000
@@ -58,27 +62,34 @@ public final class NumberingPlan: Sendable {
             $0.utf8.count == 2 && $0.utf8.allSatisfy(FieldText.isLetter) ? $0.uppercased() : nil
         }
         name = try plan["name"]?.text() ?? country
-        code = try plan.required("code").countryCode()
+        let code = try plan.required("code").countryCode()
+        self.code = code
         trunkPrefix = try plan["trunkPrefix"]?.one("must be 1 to 4 digits, such as \"0\"") {
             $0.utf8.count <= 4 && $0.utf8.allSatisfy(FieldText.isDigit) ? $0 : nil
         }
+        dialing = try DialingRules(
+            plan["dialing"],
+            defaults: CallingCode.of(code)?.rules ?? ["exitCodes": "00"],
+            trunkPrefix: trunkPrefix
+        )
         mainTimeZone = try plan.required("timeZone").one(Self.zoneRule) { isTimeZone($0) ? $0 : nil }
         otherTimeZones = try Self.timeZones(plan["otherTimeZones"], isTimeZone)
         forms = try Self.forms(plan.required("numbers"), code: code, trunkPrefix: trunkPrefix)
         withheld = try Withholding.table(of: plan)
         let blocks = try plan["blocks"]?.limited(to: ["sizes", "openPool"])
         blockSizes = try blocks?["sizes"]?.integers(in: 1...BlockPrefix.maximumSize) ?? []
-        hasOpenPool = try blocks?["openPool"]?.one("must be true or false") { Bool($0.lowercased()) } ?? false
+        hasOpenPool = try blocks?["openPool"]?.flag() ?? false
         aging = try plan["aging"].map(AgingPolicy.init)
-        deadlines = try PortingDeadlines(plan["porting"])
+        porting = try PortingRules([plan])
+        var byKind: [Kind: PortingRules] = [:]
+        for (kind, rules) in try plan.kinds() { byKind[kind] = try PortingRules([rules, plan]) }
+        portingByKind = byKind
         businessDays = try BusinessDays(weekend: plan["weekend"], holidays: plan["holidays"])
-        routingForms = try plan["routing"]?.all(RoutingPrefixForm.rule, RoutingPrefixForm.init) ?? []
+        routing = try RoutingForms(plan)
+        routingForms = routing.current + routing.former
         let words = try plan["words"]?.limited(to: ["pin", "postalCode"])
-        let word = { (text: String) in
-            text.count <= 30 && text.allSatisfy { $0.isLetter || " -".contains($0) } ? text : nil
-        }
-        pinWord = try words?["pin"]?.one("must be up to 30 letters", word) ?? "PIN"
-        postalCodeWord = try words?["postalCode"]?.one("must be up to 30 letters", word) ?? "postal code"
+        pinWord = porting.pinWord
+        postalCodeWord = try words?["postalCode"]?.word() ?? "postal code"
         blockLists = try plan["blockLists"]?.items.map(BlockListLayout.init) ?? []
         areaCodeLists = try plan["areaCodeLists"]?.items.map(AreaCodeListLayout.init) ?? []
         _ = try plan["sources"]?.texts()
@@ -105,6 +116,14 @@ public final class NumberingPlan: Sendable {
     public func timeZone(of number: TelephoneNumber) -> String {
         otherTimeZones.first(for: digits(of: number)).value ?? mainTimeZone
     }
+
+    func porting(of kind: Kind?) -> PortingRules { kind.flatMap { portingByKind[$0] } ?? porting }
+
+    /// What the country calls the porting PIN of a number.
+    package func pinWord(of number: TelephoneNumber?) -> String { porting(of: number.flatMap(kind)).pinWord }
+
+    /// Whether any rule differs by the kind of number.
+    package var hasRulesByKind: Bool { !portingByKind.isEmpty }
 
     func digits(of number: TelephoneNumber) -> NationalDigits { NationalDigits(number, countryCode: code) }
 
@@ -156,8 +175,9 @@ extension NumberingPlan: Hashable {
 }
 
 extension [NumberingPlan] {
-    /// Returns the plan that people call `GB`, `gb`, `44` or `+44`.
+    /// Returns the plan that people call `GB`, `gb`, `44` or `+44`, or by another region with its code, such as `JE`.
     public func named(_ text: String) -> NumberingPlan? {
         first { $0.country == text.uppercased() || $0.code == UInt16(text) }
+            ?? CallingCode.of(region: text.uppercased()).flatMap { known in first { $0.code == known.code } }
     }
 }

@@ -15,6 +15,8 @@ package enum PlanFeature: CaseIterable, Sendable {
     case issuedOCNs
     /// The FCC's limits on utilization and on toll-free reservations apply.
     case fccRules
+    /// People use the American trade's terms, billing fields and date format.
+    case americanTerms
 }
 
 extension NumberingPlan {

@@ -88,6 +88,24 @@ struct PlanReader {
         }
     }
 
+    func flag() throws(PlanError) -> Bool { try one("must be true or false") { Bool($0.lowercased()) } }
+
+    func word() throws(PlanError) -> String {
+        try one("must be up to 30 letters") {
+            $0.count <= 30 && $0.allSatisfy { $0.isLetter || " -".contains($0) } ? $0 : nil
+        }
+    }
+
+    /// The sections of a plan that apply to one kind of number.
+    func kinds() throws(PlanError) -> [(kind: NumberingPlan.Kind, rules: PlanReader)] {
+        let kinds = try self["kinds"]?.limited(to: NumberingPlan.Kind.allCases.map(\.rawValue))
+        let sections = NumberingPlan.Kind.allCases.compactMap { kind in kinds?[kind.rawValue].map { (kind, $0) } }
+        for (_, rules) in sections {
+            try rules.limited(to: ["porting", "routing", "words"])["words"]?.limited(to: ["pin"])
+        }
+        return sections
+    }
+
     func countryCode() throws(PlanError) -> UInt16 {
         try one("must be a country calling code, such as 44") { text in
             UInt16(text).flatMap { TelephoneNumber.isCallingCode($0) ? $0 : nil }

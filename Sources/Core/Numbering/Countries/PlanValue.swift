@@ -23,6 +23,15 @@ public enum PlanValue: Hashable, Sendable {
         guard case .map(let members) = self else { return nil }
         return members.first { $0.key == key }?.value
     }
+
+    /// The keys and values of a map.
+    package var members: [Member] { if case .map(let members) = self { members } else { [] } }
+
+    /// Returns this map with another value for a key, which keeps its place.
+    package func setting(_ key: String, _ value: PlanValue) -> PlanValue {
+        let new = Member(key, value)
+        return .map(self[key] == nil ? members + [new] : members.map { $0.key == key ? new : $0 })
+    }
 }
 
 extension PlanValue: CustomStringConvertible {

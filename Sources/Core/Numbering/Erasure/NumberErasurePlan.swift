@@ -41,7 +41,8 @@ public struct NumberErasurePlan: Sendable {
     /// If the number's current reservation expired by `time`, treats the reservation's data as belonging to a former
     /// owner.
     public mutating func expireReservation(by time: Timestamp) {
-        guard let (version, record) = tenures.last, record.state == .reserved, let end = record.stateUntil, end <= time
+        guard let (version, record) = tenures.last, record.state == .reserved, let end = record.stateUntil, end <= time,
+            record.port?.isOpen != true
         else { return }
         tenures.endOpenSpans(version, end)
     }
@@ -95,6 +96,10 @@ public struct NumberErasurePlan: Sendable {
             } else if carrier == nil || span.carrier == carrier || span.tenure == nil {
                 break
             }
+        }
+        // A released number's port has its details and routing in versions that have no owner.
+        if let last = tenures.last?.record, last.isIdle, let port = last.port, port.isOpen || keepsLatestPort {
+            through = min(through, beforeLatestPort)
         }
         return ErasureRule(.formerSubscribers, through: through, carrier: carrier)
     }

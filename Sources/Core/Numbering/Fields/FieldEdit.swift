@@ -36,8 +36,13 @@ public struct FieldEdit: Hashable, Sendable {
     /// - Throws: `FieldError` if the text breaks the field's rule or the field cannot be updated.
     init(_ field: NumberField, text: String, plan: NumberingPlan?) throws(FieldError) {
         self.field = field
-        self.text = text
         value = try FieldParser(field: field, text: text).parse(plan: plan)
+        // A stored job reads the text again, without a plan.
+        if case .routingNumber(let lrn?) = value, !plan.has(.builtIn), TelephoneNumber(routing: text) != lrn {
+            self.text = lrn.description
+        } else {
+            self.text = text
+        }
         isDerived = false
     }
 

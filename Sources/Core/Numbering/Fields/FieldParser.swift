@@ -9,10 +9,7 @@ struct FieldParser {
     }
 
     func parse(plan: NumberingPlan?) throws(FieldError) -> FieldEdit.Value {
-        if field == .routingNumber {
-            try TelephoneNumber.requireCountryCode(inLRN: text, for: plan?.code, field: field.name)
-        }
-        return switch field {
+        switch field {
         case .cnam: .cnam(try cnam())
         case .certificate: .certificate(try noCertificate())
         case .locationZIP: .locationZIP(try plan.has(.places) ? locationZIP() : postalCode())
@@ -31,7 +28,7 @@ struct FieldParser {
         case .tags: .tags(try tags())
         case .reference: .reference(try plainText(upTo: 64))
         case .routingNumber:
-            .routingNumber(try optional(TelephoneNumber.routingRule) { TelephoneNumber(routing: $0) })
+            .routingNumber(text.isEmpty ? nil : try TelephoneNumber(routing: text, in: plan))
         case .customer: .customer(try plainText(upTo: 64).map { CustomerName($0) })
         case .pin, .password, .accessCode:
             // Never include a secret in an error.

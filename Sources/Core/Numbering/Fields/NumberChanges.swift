@@ -26,10 +26,11 @@ public struct NumberChanges: Hashable, Sendable {
         self.edits = edits + (try Self.tagEdits(values))
     }
 
-    /// Validates values whose country is checked elsewhere.
-    package init(anywhere values: [String: String]) throws(FieldError) {
-        let builtIn = NumberingPlan.builtIn.compactMap { try? NumberChanges(values, plan: $0) }.first
-        if let builtIn { self = builtIn } else { try self.init(values, plan: nil) }
+    /// Validates values whose country is checked elsewhere. `plan` is that of the likeliest country.
+    package init(anywhere values: [String: String], preferring plan: NumberingPlan? = nil) throws(FieldError) {
+        let plans = [plan].compactMap(\.self) + NumberingPlan.builtIn
+        let valid = plans.compactMap { try? NumberChanges(values, plan: $0) }.first
+        if let valid { self = valid } else { try self.init(values, plan: plan) }
     }
 
     private static func tagEdits(_ values: [String: String]) throws(FieldError) -> [FieldEdit] {

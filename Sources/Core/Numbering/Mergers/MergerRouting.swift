@@ -14,6 +14,7 @@ public struct MergerRouting: Sendable {
     private(set) var after: Blocks
     /// The LRNs that the blocks around the numbers keep.
     package var kept: [KeptLRN] = []
+    package var plan: NumberingPlan?
     /// Whether every node can read a port with an LRN.
     package var pinsPorts = true
     private let scope: MergerScope
@@ -67,6 +68,7 @@ public struct MergerRouting: Sendable {
             thousandsBlock: blocks.thousands,
             coCode: blocks.code,
             kept: kept.entry(for: number, at: own?.ocn),
+            plan: plan,
             routesByBlock: true
         ) {
             carrierLRN($0, number)

@@ -25,6 +25,9 @@ extension TelephoneNumber {
         TelephoneNumber(digits: "\(code)000")?.callingCode == code
     }
 
+    /// The digits after the country code.
+    package var nationalDigits: String { String(digits.dropFirst(countryCode.utf8.count)) }
+
     /// The country code as an integer.
     public var callingCode: UInt16 {
         guard nanp == nil else { return 1 }

@@ -3,7 +3,7 @@
 /// This type parses the forms produced by people, spreadsheets and phones: `(212) 555-0123`, `212•555•0123`,
 /// `212-555-O1OO` with letters in place of digits, `1-800-FLOWERS`, `12125550123.0`, `011 44 20 7946 0958` and
 /// `tel:+1-212-555-0123`. This type does not check whether a number is valid in its country, which is left to
-/// libphonenumber.
+/// `NumberReader`.
 public struct NumberText: Hashable, Sendable {
     /// The ASCII digits, at least one. The digits begin with the country code if `hasCountryCode` is true.
     public let digits: String
@@ -45,12 +45,14 @@ public struct NumberText: Hashable, Sendable {
         hasCountryCode = number.hasCountryCode
     }
 
+    /// Parses a number as it is written in a plan's country, or with `nil`, without any country's dialing rules.
+    package init(_ text: String, in plan: NumberingPlan?, allowsExtension: Bool = false) throws(PhoneNumberError) {
+        try self.init(text, isNorthAmerican: plan?.code == 1, allowsExtension: allowsExtension)
+    }
+
     /// Parses a number that may be written in any country's national format.
-    package init?(anywhere text: String, allowsExtension: Bool = false) {
-        guard
-            let number = (try? Self(text, allowsExtension: allowsExtension))
-                ?? (try? Self(text, isNorthAmerican: false, allowsExtension: allowsExtension))
-        else { return nil }
+    package init?(anywhere text: String) {
+        guard let number = (try? Self(text)) ?? (try? Self(text, in: nil)) else { return nil }
         self = number
     }
 

@@ -13,7 +13,7 @@ public enum PhoneNumberError: Error, Hashable, Sendable {
     case letters
     /// The text contains no number.
     case notANumber
-    /// The country code does not exist, or the number has no country code and the default region is unknown.
+    /// The country code does not exist.
     case invalidCountryCode
     /// A North American number lacks the 1 after the plus sign ("+201 555 0123"), or a foreign number lacks its country
     /// code ("(021) 555 0123").
@@ -36,7 +36,7 @@ public enum PhoneNumberError: Error, Hashable, Sendable {
     case notNational(country: String)
     /// A number without a country code or trunk prefix has more than one reading.
     case ambiguous(country: String)
-    /// libphonenumber failed, for example because it ran out of memory. The text may be valid.
+    /// The home country's plan has not arrived yet. The text may be valid.
     case unavailable
 }
 
@@ -76,7 +76,7 @@ extension PhoneNumberError: CustomStringConvertible {
         case .ambiguous(let country):
             "The number can be read in more than one way in \(country). Begin with + and the country code."
         case .unavailable:
-            "The number could not be parsed because of a temporary error. Try again."
+            "The home country's numbering plan has not arrived here yet. Begin with + and the country code."
         }
     }
 

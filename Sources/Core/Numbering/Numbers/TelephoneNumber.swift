@@ -43,7 +43,7 @@ public struct TelephoneNumber: Hashable, Sendable {
 
     /// Parses the canonical form, a plus sign followed by the digits, such as `"+12125550123"`.
     ///
-    /// User input with parentheses, spaces or `tel:` is normalized in the edge layer by libphonenumber.
+    /// User input with parentheses, spaces or `tel:` is read by `NumberReader`.
     @inlinable
     public init?(e164: some StringProtocol) {
         guard e164.utf8.first == 0x2B else {

@@ -170,6 +170,8 @@ public struct Tenures: Sendable {
             // Any value will do that is not the start of the resumed tenure or of a later one.
             if spans[index].tenure != nil { spans[index].tenure = version - 1 }
         }
+        // The versions in which the number was aging have the data of an owner who had left.
+        if restorable?.state == .aging { beforePort?.tenure = Tenure(start: version) }
         tenure = beforePort?.tenure ?? Tenure(start: version, isCertain: false)
         ports[ports.count - 1].reversedIn = version
         beforePort = nil

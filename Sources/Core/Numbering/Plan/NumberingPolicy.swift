@@ -52,7 +52,7 @@ public struct NumberingPolicy: Hashable, Sendable {
     public func plan(of number: TelephoneNumber) -> NumberingPlan? { plan(code: number.callingCode) }
 
     /// The plan of the home country, or `nil` if it has not reached this node yet.
-    public var homePlan: NumberingPlan? { plans.first { $0.country == homeCountry } }
+    public var homePlan: NumberingPlan? { plans.first { $0.country == homeCountry } ?? plans.named(homeCountry) }
 
     /// Returns the plan whose calendar and words apply to a country code. Earlier releases allocated numbers in countries
     /// without a plan, and gave them those of +1.

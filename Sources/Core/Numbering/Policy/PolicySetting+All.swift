@@ -56,7 +56,7 @@ extension PolicySetting {
         .dates(
             "porting.holidays",
             \.porting.holidays,
-            ("Extra holidays", "Non-business days besides weekends and federal holidays")
+            ("Extra holidays", "Non-business days for +1 numbers, besides weekends and public holidays")
         ),
     ]
 

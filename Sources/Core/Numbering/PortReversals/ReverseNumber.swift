@@ -50,6 +50,8 @@ public struct ReverseNumber: Sendable {
     private func restored(_ current: NumberRecord) -> NumberRecord {
         var record = former
         record.ocn = losingRecord?.ocn ?? port.losing
+        // A number that was released or unregistered is in service now, and must not expire.
+        record.enterService()
         // The PIN, password and sessions may be known to the number's owner in the meantime, and the port put the
         // certificate on the revocation list.
         let contacts = record.contacts

@@ -2,6 +2,9 @@
 public struct BusinessCalendar: Hashable, Sendable {
     public let zone: CivilZone
     let plan: NumberingPlan
+    /// The kind of number whose rules apply.
+    package var kind: NumberingPlan.Kind?
+    var rules: PortingRules { plan.porting(of: kind) }
     /// Additional holidays, as days since 1970-01-01, in ascending order.
     private let holidays: [Int]
 
@@ -18,7 +21,7 @@ public struct BusinessCalendar: Hashable, Sendable {
     /// plan's cutoff hour.
     public func end(ofBusinessDays count: Int, after time: Timestamp) -> Timestamp {
         let local = zone.local(time)
-        var day = local.hour < plan.deadlines.cutoffHour ? local.day : local.day + 1
+        var day = local.hour < rules.cutoffHour ? local.day : local.day + 1
         var remaining = max(count, 1)
         while true {
             if isBusinessDay(day) {
@@ -35,6 +38,14 @@ public struct BusinessCalendar: Hashable, Sendable {
         var day = zone.local(due.adding(milliseconds: -1)).day - 1
         while !isBusinessDay(day) { day -= 1 }
         return zone.instant(day: day, hour: 12)
+    }
+
+    /// Noon of each public holiday, or day off in its place, in the year that starts at `time`.
+    package func holidays(from time: Timestamp) -> [Timestamp] {
+        let today = zone.local(time).day
+        return (today..<today + 365).filter { !plan.businessDays.isWeekend($0) && !isBusinessDay($0) }.map {
+            zone.instant(day: $0, hour: 12)
+        }
     }
 
     /// Whether a day, counted from 1970-01-01, is a business day.

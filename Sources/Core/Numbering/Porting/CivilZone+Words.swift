@@ -1,15 +1,25 @@
 /// The one format of times in the console and in notices. `console.js` has its counterpart for the browser's zone.
 extension CivilZone {
+    /// Returns this zone, writing its times as a plan's country does.
+    package func written(for plan: NumberingPlan) -> CivilZone {
+        var zone = self
+        zone.isDayFirst = !plan.has(.americanTerms)
+        return zone
+    }
+
     /// The local date and time, such as `Sat, Jan 9, 10:00 PM ET`.
     package func words(_ time: Timestamp, showsYear: Bool = false) -> String {
         let (days, hour) = local(time)
         let minutes = reading(time).description.dropFirst(13).prefix(3)
         // January 1, 1970 was a Thursday.
         let weekday = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"][max(0, days) % 7]
-        let clock = "\((hour + 11) % 12 + 1)\(minutes) \(hour < 12 ? "AM" : "PM")"
+        let clock =
+            isDayFirst
+            ? "\(hour < 10 ? "0" : "")\(hour)\(minutes)"
+            : "\((hour + 11) % 12 + 1)\(minutes) \(hour < 12 ? "AM" : "PM")"
         let offset = distinguishingOffset(at: time).map { " (UTC\($0))" } ?? ""
         let zone = (Self.abbreviations[name] ?? longName) + offset
-        return "\(weekday), \(day(time, showsYear: showsYear)), \(clock) \(zone)"
+        return "\(weekday)\(isDayFirst ? "" : ",") \(day(time, showsYear: showsYear)), \(clock) \(zone)"
     }
 
     /// The local date, such as `Jan 9` or `Jan 9, 2027`.
@@ -18,6 +28,7 @@ extension CivilZone {
         let parts = text.prefix(10).split(separator: "-").compactMap { Int($0) }
         guard parts.count == 3 else { return text }
         let months = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"]
+        if isDayFirst { return "\(parts[2]) \(months[parts[1] - 1])" + (showsYear ? " \(parts[0])" : "") }
         return "\(months[parts[1] - 1]) \(parts[2])" + (showsYear ? ", \(parts[0])" : "")
     }
 

@@ -18,6 +18,9 @@ public struct CivilZone: Hashable, Sendable {
     /// The offset changes, in chronological order.
     private let changes: [Change]
 
+    /// Whether times are written as in most of the world, such as `Sat 9 Jan, 22:00`.
+    var isDayFirst = false
+
     public static let utc = CivilZone(name: "UTC", offset: 0)
 
     /// `changes` must be in chronological order and cover all dates that will be queried.

@@ -40,7 +40,7 @@ extension NumberRecord {
     private mutating func settleNext(_ port: NumberPort, at time: Timestamp) {
         switch port.state {
         case .cooling, .approved:
-            guard Self.portableStates.contains(effectiveState(at: time)), !locks.contains(.registryPort) else {
+            guard Self.portableStates.contains(state) || isIdle, !locks.contains(.registryPort) else {
                 self.port?.move(to: .cancelled, at: time, by: .registry)
                 return
             }
@@ -61,6 +61,7 @@ extension NumberRecord {
         guard var moved = port else {
             return
         }
+        enterService()
         undergo(.port)
         moved.didSetCallerName = take(moved.routing, of: moved.gaining)
         moved.routing = .none
@@ -83,6 +84,16 @@ extension NumberRecord {
     /// This method does not check or reveal anything about the PIN. `gaining` is `nil` if the gaining carrier is not
     /// known yet, and `gainingRecord` is that carrier's record in the OCN table.
     public func obstaclesToPorting(to gaining: OCN?, _ gainingRecord: OCNRecord?, at now: Timestamp) -> [Refusal] {
+        obstaclesToPorting(to: gaining, gainingRecord, at: now, requestedUnder: nil)
+    }
+
+    /// With a `plan`, the port is a single request that the losing carrier answers, which can also take an idle number.
+    package func obstaclesToPorting(
+        to gaining: OCN?,
+        _ gainingRecord: OCNRecord?,
+        at now: Timestamp,
+        requestedUnder plan: NumberingPlan?
+    ) -> [Refusal] {
         let record = settled(at: now)
         let state = record.effectiveState(at: now)
         guard state != .available else {
@@ -90,7 +101,9 @@ extension NumberRecord {
         }
         var obstacles: [Refusal] = []
         if let gaining, let refusal = gainingRecord.refusalAsHolder(gaining) { obstacles.append(refusal) }
-        if !Self.portableStates.contains(state) || record.ocn == nil {
+        let isPortable =
+            Self.portableStates.contains(state) || plan.map { record.isPortableWhileIdle(under: $0, at: now) } ?? false
+        if !isPortable || record.ocn == nil {
             obstacles.append(state == .aging ? .aging(until: record.stateUntil ?? .latest) : .state(state))
         }
         if let gaining, gaining == record.ocn {

@@ -38,6 +38,9 @@ public struct BlockRecord: DeactivatableRecord {
         self.provenance = provenance
         self.requests = requests
     }
+
+    /// Whether the block is neither held nor withheld.
+    package var isFree: Bool { holder == nil && availability == .open }
 }
 
 /// Whether numbers are allocated from a block. Under +1, every block is open.

@@ -5,7 +5,8 @@ extension NumberRecord {
     public func effectiveState(at now: Timestamp) -> NumberState {
         switch state {
         case .reserved, .aging:
-            guard let stateUntil, stateUntil <= now else {
+            // A pending port outlasts the period in which it was requested.
+            guard let stateUntil, stateUntil <= now, port?.isOpen != true else {
                 return state
             }
             return .available

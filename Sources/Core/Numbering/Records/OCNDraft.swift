@@ -32,20 +32,17 @@ public struct OCNDraft: Hashable, Sendable {
     }
 
     /// Sets the LRN of an area code, or of a country code such as `+44`, as people write them. An empty LRN clears it.
-    package mutating func route(_ area: String, to text: String) throws(FieldError) {
-        func wrong(_ rule: String, value: String) -> FieldError {
-            FieldError(field: "routingNumbers." + area, value: value, rule: rule)
-        }
+    package mutating func route(_ area: String, to text: String, under policy: NumberingPolicy) throws(FieldError) {
+        let field = "routingNumbers." + area
         guard let areaCodes = CarrierRouting.areas(written: area) else {
-            throw wrong("must be an area code, such as 212, or a country code, such as +44", value: "")
+            throw FieldError(
+                field: field,
+                value: "",
+                rule: "must be an area code, such as 212, or a country code, such as +44"
+            )
         }
-        do {
-            try TelephoneNumber.requireCountryCode(inLRN: text, for: areaCodes[0].countryCode)
-        } catch {
-            throw wrong(error.rule, value: text)
-        }
-        let lrn = TelephoneNumber(routing: text)
-        guard lrn != nil || text.isEmpty else { throw wrong(TelephoneNumber.routingRule, value: text) }
+        let plan = policy.plan(code: areaCodes[0].countryCode)
+        let lrn = text.isEmpty ? nil : try TelephoneNumber(routing: text, in: plan, field: field)
         for areaCode in areaCodes { areaRouting[areaCode] = .some(lrn) }
     }
 

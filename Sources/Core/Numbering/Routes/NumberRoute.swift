@@ -63,24 +63,30 @@ public struct NumberRoute: Hashable, Sendable {
             thousandsBlock: thousandsBlock,
             coCode: coCode,
             kept: nil,
+            plan: nil,
             routesByBlock: routesByBlock,
             carrierLRN: carrierLRN
         )
     }
 
-    /// `kept` is the LRN that the number's carrier has kept in a block around the number.
+    /// `kept` is the LRN that the number's carrier has kept in a block around the number. With a `plan`, a carrier's
+    /// default doesn't apply if it is a prefix for other kinds of number.
     package init(
         of number: TelephoneNumber,
         own: OwnRoute?,
         thousandsBlock: BlockRoute?,
         coCode: BlockRoute?,
         kept: KeptLRN?,
+        plan: NumberingPlan?,
         routesByBlock: Bool,
         carrierLRN: (OCN) -> TelephoneNumber?
     ) {
         func blockLRN(_ carrier: OCN) -> TelephoneNumber? {
             if let lrn = thousandsBlock?.routingNumber(of: carrier) { return lrn }
             return kept?.block.thousandsDigit == nil ? coCode?.routingNumber(of: carrier) ?? kept?.lrn : kept?.lrn
+        }
+        func suited(_ lrn: TelephoneNumber?) -> TelephoneNumber? {
+            lrn.flatMap { plan?.allows(lrn: $0, for: number) ?? true ? $0 : nil }
         }
         let holder = (thousandsBlock ?? coCode)?.holder
         self.number = number
@@ -92,8 +98,8 @@ public struct NumberRoute: Hashable, Sendable {
             routedBy = .number
             isPorted = (holder ?? own.originalOCN ?? own.ocn) != own.ocn
             lrn =
-                own.routingNumber ?? blockLRN(own.ocn) ?? carrierLRN(own.ocn)
-                ?? own.portRoutingNumber?.asDefault(for: number)
+                own.routingNumber ?? blockLRN(own.ocn) ?? suited(carrierLRN(own.ocn))
+                ?? suited(own.portRoutingNumber?.asDefault(for: number))
         } else if routesByBlock, let holder {
             routedBy = thousandsBlock != nil ? .thousandsBlock : number.nanp == nil ? .block : .coCode
             isPorted = false
@@ -124,12 +130,24 @@ public struct NumberRoute: Hashable, Sendable {
         carrier: (OCN) -> OCNRecord?
     ) {
         let own = record.flatMap { OwnRoute($0.settled(at: now)) }
+        self.init(of: number, own: own, blocks: blocks, plan: nil, routesByBlock: routesByBlock, carrier: carrier)
+    }
+
+    package init(
+        of number: TelephoneNumber,
+        own: OwnRoute?,
+        blocks: [BlockRecord],
+        plan: NumberingPlan?,
+        routesByBlock: Bool,
+        carrier: (OCN) -> OCNRecord?
+    ) {
         self.init(
             of: number,
             own: own,
             thousandsBlock: blocks.first { $0.prefix.thousandsDigit != nil }.map(BlockRoute.init),
             coCode: blocks.first { $0.prefix.thousandsDigit == nil }.map(BlockRoute.init),
             kept: blocks.flatMap(\.keptLRNs).entry(for: number, at: own?.ocn),
+            plan: plan,
             routesByBlock: routesByBlock
         ) { carrier($0)?.routing.routingNumber(for: number) }
     }

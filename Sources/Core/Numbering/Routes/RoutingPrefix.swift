@@ -5,7 +5,7 @@
 public struct RoutingPrefixForm: Hashable, Sendable, CustomStringConvertible {
     public let description: String
     fileprivate let letter: UInt8?
-    fileprivate let places: [DigitPlace]
+    private let places: [DigitPlace]
 
     static let rule = "must be the form of a routing prefix with at least 3 digits, such as 5XXXXX or DXXX"
 
@@ -17,6 +17,10 @@ public struct RoutingPrefixForm: Hashable, Sendable, CustomStringConvertible {
         self.places = places
         description = text
     }
+
+    func matches(_ digits: NationalDigits) -> Bool {
+        places.count == digits.count && places.enumerated().allSatisfy { $1.admits(digits[$0]) }
+    }
 }
 
 /// An LRN in the local form of RFC 4694, section 4, such as `rn=D451;rn-context=+49`.
@@ -27,16 +31,13 @@ public struct RoutingPrefix: Hashable, Sendable {
     /// Returns `nil` unless the LRN has one of its country's forms.
     public init?(_ lrn: TelephoneNumber, forms: [RoutingPrefixForm]) {
         let digits = NationalDigits(lrn, countryCode: lrn.callingCode)
-        let form = forms.first { form in
-            form.places.count == digits.count && form.places.enumerated().allSatisfy { $1.admits(digits[$0]) }
-        }
-        guard let form else { return nil }
+        guard let form = forms.first(where: { $0.matches(digits) }) else { return nil }
         (self.lrn, letter) = (lrn, form.letter)
     }
 
     /// The value of `rn`.
     public var text: String {
-        (letter.map { String(Unicode.Scalar($0)) } ?? "") + lrn.digits.dropFirst(lrn.countryCode.utf8.count)
+        (letter.map { String(Unicode.Scalar($0)) } ?? "") + lrn.nationalDigits
     }
 
     /// The value of `rn-context`.

@@ -169,7 +169,7 @@ public struct BlockList: NumberingList {
             ocn: holder,
             companyType: companyType,
             company: places.text(company, record),
-            routingNumber: try places.routingNumber(routingNumber, record),
+            routingNumber: try places.routingNumber(routingNumber, record, in: NumberingPlan.builtIn[0]),
             rateCenter: RateCenter(places.text(rateCenter, record), state: places.text(state, record))
         )
     }

@@ -75,7 +75,7 @@ public struct CarrierList: NumberingList {
             state: state.isEmpty ? nil : state,
             companyType: companyType,
             isActive: try isActive(record),
-            routingNumber: try places.routingNumber(routingNumber, record)
+            routingNumber: try places.routingNumber(routingNumber, record, in: NumberingPlan.builtIn[0])
         )
     }
 

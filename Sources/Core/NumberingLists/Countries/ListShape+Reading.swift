@@ -5,18 +5,26 @@ extension ListShape {
     /// Returns the meaning of a record's status, or `nil` if the list has no status column.
     func status(_ place: Int?, _ record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> Status? {
         guard let place else { return nil }
-        let cell = places.text(place, record)
-        let found =
-            statuses.first { $0.text == cell } ?? statuses.first { $0.text.listKey == cell.listKey }
-            ?? statuses.first { $0.text.hasSuffix("*") && cell.listKey.hasPrefix($0.text.listKey) }
-        guard let found else {
+        guard let found = meaning(of: places.text(place, record)) else {
             throw places.problem(
                 place,
                 record,
                 "must be a status that the plan lists: " + statuses.map(\.text).joined(separator: ", ")
             )
         }
-        return found.meaning
+        return found
+    }
+
+    private func meaning(of cell: String) -> Status? {
+        let found =
+            statuses.first { $0.text == cell } ?? statuses.first { $0.text.listKey == cell.listKey }
+            ?? statuses.first { $0.text.hasSuffix("*") && cell.listKey.hasPrefix($0.text.listKey) }
+        return found?.meaning
+    }
+
+    /// Whether a row of a file without a header has a known status where this shape expects one.
+    fileprivate func hasStatus(in fields: [String]) -> Bool {
+        zip(columns ?? [], fields).contains { $0.listKey == status?.listKey && meaning(of: $1) != nil }
     }
 }
 
@@ -24,8 +32,16 @@ extension TableVocabulary {
     /// Expects any of a plan's layouts, or else the columns `others`.
     init<Status>(_ layouts: [(shape: ListShape<Status>, headings: [String])], others: [String] = []) {
         let names = Set((layouts.flatMap(\.headings) + others).map(\.listKey))
-        self.init(columnsWithoutHeading: layouts.lazy.compactMap(\.shape.columns).first) { names.contains($0.listKey) }
-        otherSeparators = layouts.compactMap(\.shape.separator)
+        let shapes = layouts.map(\.shape)
+        self.init { names.contains($0.listKey) }
+        otherSeparators = shapes.compactMap(\.separator)
+        codePage = shapes.compactMap(\.encoding).first.flatMap(CodePage.init(named:))
+        columnsOfRow = { fields in
+            let wideEnough = shapes.filter { $0.columns?.count == fields.count }
+            let fitting =
+                wideEnough.count == 1 ? wideEnough : wideEnough.filter { $0.status == nil || $0.hasStatus(in: fields) }
+            return Set(fitting.map(\.columns)).count == 1 ? fitting[0].columns : nil
+        }
     }
 }
 
@@ -51,19 +67,6 @@ extension ColumnPlaces {
             found[heading] = place
         }
         return found
-    }
-
-    /// Returns a cell's digits, without separators. The result is empty if the column is missing.
-    func digits(_ place: Int?, _ record: CSVRecord) throws(FieldError) -> String {
-        guard let place else { return "" }
-        let cell = word(place, record)
-        let digits = cell.utf8.dropLast(cell.hasSuffix(".0") ? 2 : 0).filter { !" -.()/".utf8.contains($0) }
-        guard digits.count <= 16,
-            digits.dropFirst(digits.first == UInt8(ascii: "+") ? 1 : 0).allSatisfy({ (0x30...0x39).contains($0) })
-        else {
-            throw problem(place, record, "must be digits; if a spreadsheet changed them, use the original file")
-        }
-        return String(decoding: digits, as: UTF8.self)
     }
 }
 

@@ -186,7 +186,7 @@ public struct InventoryList: MappableList {
                 portedFrom: try carrier(columns[.portedFrom], record),
                 originalOCN: try carrier(columns[.originalOCN], record),
                 locks: try value(.locks, record, InventoryLocks.rule, InventoryLocks.read),
-                changes: try changes(record, plan: mapping.plan(of: number))
+                changes: try changes(record, plan: mapping.reader.plan(of: number))
             )
         )
     }
@@ -258,8 +258,19 @@ public struct InventoryList: MappableList {
 
     private func carrier(_ place: Int?, _ record: CSVRecord) throws(FieldError) -> OCN? {
         guard let place, let word = Self.said(places.word(place, record)) else { return nil }
-        guard let ocn = OCN(written: SpreadsheetDigits.padded(word, as: .ocn) ?? word) else {
-            throw places.problem(place, record, OCN.rule(for: word))
+        let written = OCN(written: SpreadsheetDigits.padded(word, as: .ocn) ?? word)
+        // Only a column that is headed as OCNs can't mean a national code that looks like one.
+        if let written, places.name(place).lowercased().hasSuffix("ocn"), mapping.carriers?.has(written) ?? true {
+            return written
+        }
+        let known = mapping.carriers?.carriers(writtenAs: word, or: written) ?? []
+        guard known.count <= 1 else { throw places.problem(place, record, CarrierNames.rule(among: known)) }
+        guard let ocn = known.first ?? written else {
+            throw places.problem(
+                place,
+                record,
+                OCN.rule(for: word) + (mapping.carriers == nil ? "" : ", or a known carrier's name")
+            )
         }
         return ocn
     }
@@ -267,7 +278,7 @@ public struct InventoryList: MappableList {
     /// Whether the row marks the number as ported. Any row with an LNP type counts, because NPAC's file lists only
     /// numbers that are routed differently from the rest of their block.
     private func isPorted(_ record: CSVRecord) throws(FieldError) -> Bool {
-        let isSaid = try value(.isPorted, record, "must be yes or no", YesOrNo.read) ?? false
+        let isSaid = try value(.isPorted, record, "must be yes or no", YesOrNo.read) ?? mapping.isPorted
         return isSaid || word(.portingType, record) != nil
     }
 

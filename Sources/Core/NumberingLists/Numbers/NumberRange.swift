@@ -117,7 +117,7 @@ public struct NumberRange: RandomAccessCollection, Hashable, Sendable {
         init?(_ text: Substring) {
             // Keep the 011 of a short number, because only the node knows whether it is an area code at home.
             let text = String(text)
-            let asDialed = text.first(where: \.isNumber) == "0" ? try? NumberText(text, isNorthAmerican: false) : nil
+            let asDialed = text.first(where: \.isNumber) == "0" ? try? NumberText(text, in: nil) : nil
             guard let number = asDialed.flatMap({ $0.digits.count <= 12 ? $0 : nil }) ?? NumberText(anywhere: text),
                 number.digits.utf8.count <= TelephoneNumber.maximumDigitCount, let value = Int(number.digits)
             else { return nil }

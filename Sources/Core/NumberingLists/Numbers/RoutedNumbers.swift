@@ -58,7 +58,7 @@ public struct RoutedNumbers: Sendable {
         for row in rows {
             let group: Group
             do throws(FieldError) {
-                group = try columns.routing(in: row.record)
+                group = try columns.routing(in: row.record, of: row.text)
             } catch {
                 throw .invalid(error, line: row.record.line)
             }
@@ -67,7 +67,8 @@ public struct RoutedNumbers: Sendable {
                 positions[group.changes] = position
                 groups.append(group)
             }
-            if let earlier = seen.updateValue((position, row.record.line), forKey: identity(of: row.text)),
+            let number = (try? columns.reader.number(row.text))?.description ?? row.text
+            if let earlier = seen.updateValue((position, row.record.line), forKey: number),
                 earlier.position != position
             {
                 let rule = "has a different routing on line \(earlier.line)"
@@ -76,12 +77,6 @@ public struct RoutedNumbers: Sendable {
             groups[position].numbers.append(row.text)
         }
         return groups
-    }
-
-    /// A text that is equal for the spellings of one number.
-    private static func identity(of text: String) -> String {
-        guard let number = try? NumberText(text) else { return text }
-        return !number.hasCountryCode && number.digits.utf8.count == 10 ? "1" + number.digits : number.digits
     }
 
     /// Every number in a plain list is ported, so it must not be a table of LRNs in disguise.
@@ -104,15 +99,17 @@ private struct RoutingColumns {
     private static let targets = PortRouting.Changes.fields.map(\.name) + ["lrn"]
     /// In an import, these headings would overwrite stored values with whatever a PBX exports under them.
     private static let moreNames: [NumberField: Set<String>] = [
-        .routingNumber: ["newlrn"], .reachability: ["sipaddress", "sipaddresses", "sipuri"],
+        .routingNumber: ["newlrn", "routingprefix"], .reachability: ["sipaddress", "sipaddresses", "sipuri"],
     ]
 
     private(set) var fields: [(field: NumberField, place: Int)] = []
+    let reader: NumberReader
     private var places: ColumnPlaces
     private let numberPlaces: Set<Int>
 
     /// `row` is any row of the table, and `width` is the most cells that a row has.
     init(_ row: NumberTexts.TableRow, width: Int, _ mapping: ColumnMapping) throws(FieldError) {
+        reader = mapping.reader
         numberPlaces = Set((row.list.numberColumns?.targets ?? [:]).keys)
         for (place, heading) in row.headings.enumerated() where numberPlaces.contains(place) {
             let isLRN = ColumnPlaces.plainName(heading).hasAny(of: Array(NumberList.names(.routingNumber)))
@@ -136,14 +133,15 @@ private struct RoutingColumns {
         FieldError(field: heading, value: "", rule: "has LRNs, not numbers to port; head the numbers' column Number")
     }
 
-    func routing(in record: CSVRecord) throws(FieldError) -> RoutedNumbers.Group {
+    func routing(in record: CSVRecord, of number: String) throws(FieldError) -> RoutedNumbers.Group {
         var values: [NumberField: String] = [:]
         for (field, place) in fields {
             let isBlank = place >= record.fields.count || places.text(place, record).isEmpty
             values[field] = isBlank ? "" : try places.text(of: field, place, record)
         }
         // Two spellings of an LRN are the same routing.
-        if let lrn = values[.routingNumber].flatMap({ TelephoneNumber(routing: $0) }) {
+        if let lrn = values[.routingNumber].flatMap({ try? TelephoneNumber(routing: $0, in: reader.plan(of: number)) })
+        {
             values[.routingNumber] = lrn.description
         }
         do throws(FieldError) {

@@ -17,6 +17,7 @@ extension API {
         public let deactivation = Deactivation()
         public let version = Member("version", .version)
         public let updatedAt = Member("updatedAt", .time)
+        public let company = Member("company", optional: .text, "In a list, the holder's name.")
         public let availability = Member(
             "availability", optional: .text, "Outside +1: open, closed (no new numbers) or withheld (by the regulator)."
         )

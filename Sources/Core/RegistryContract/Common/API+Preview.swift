@@ -26,6 +26,7 @@ extension API {
         public let fields = Member("fields", .list(.object(PreviewField.self)))
         public let records = Member("records", .list(.object(PreviewRecord.self)))
         public let routes = Member("routes", optional: .object(RouteCounts.self))
+        public let warnings = Member("warnings", optional: .list(.text), "Whom else the change affects.")
     }
 
     /// How many records lose their value of one field.

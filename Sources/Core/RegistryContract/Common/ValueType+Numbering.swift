@@ -43,8 +43,13 @@ extension ValueType where Value == TelephoneNumber {
         parse: { TelephoneNumber(e164: $0) }
     )
 
-    /// An LRN, for requests.
-    package static let lrn = string(TelephoneNumber.routingRule, parse: { TelephoneNumber(routing: $0) })
+    /// An LRN, for requests. Only a plan can check it, so a handler reads its text with `APIConfiguration.lrn`.
+    package static let lrn: ValueType = {
+        let global = string(TelephoneNumber.routingRule, parse: { TelephoneNumber(routing: $0) })
+        return ValueType(
+            schema: global.syntax.schema, check: ValueType<String>.text.syntax.check, read: global.read,
+            write: global.write)
+    }()
 }
 
 extension ValueType where Value == Timestamp {

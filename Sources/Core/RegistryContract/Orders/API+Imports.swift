@@ -15,6 +15,11 @@ extension API {
         public let sheet = Member.sheet
         public let country = Member(
             "country", optional: .country, "The country whose plan describes the list, such as GB. Omit it under +1.")
+        public let layout = Member(
+            "layout", optional: .integer(1...100), "Which of the plan's layouts the list has, if several fit.")
+        public let moveInService = Member(
+            "moveInService", optional: .boolean,
+            "Let a block change hands although its holder has numbers in service there.")
         public let unknownOCNs = Member(
             "unknownOCNs", .choice(UnknownOCNs.self), default: .add,
             "How to handle rows whose OCN is not in the registry."
@@ -54,6 +59,8 @@ extension API {
         public let sheet = Member.sheet
         public let country = Member.importCountry
         public let ocn = Member("ocn", optional: .ocn, "The default carrier for rows without one.")
+        public let ported = Member(
+            "ported", optional: .boolean, "Whether numbers count as ported unless their row says otherwise.")
         public let source = Member(
             "source", optional: .text.stating("minLength", 1),
             "The source's name, such as a file name. Number history keeps 100 characters of it."

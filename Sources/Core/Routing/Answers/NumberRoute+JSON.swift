@@ -32,7 +32,8 @@ extension NumberRoute {
     /// number has no route. `state` is the state of the number's area code.
     ///
     /// Every value is a string, which is empty if unknown. If there is no LRN, `LRN` is the number itself, because
-    /// clients treat a missing LRN as an error.
+    /// clients treat a missing LRN as an error. A routing prefix stands between the country code and the number, because
+    /// alone it would read as an area code.
     ///
     /// Source: yeti-lnp-resolver, `HttpAlcazarDriver.cpp`.
     public func yetiJSON(type: LineType?, state: String?, company: (OCN) -> String?) -> JSONValue? {
@@ -44,8 +45,9 @@ extension NumberRoute {
             case .voip: "VOIP"
             case .tollfree, .nongeographic, nil: ""
             }
+        let prefixed = routingPrefix.map { String($0.context.dropFirst()) + $0.text + number.nationalDigits }
         return [
-            "LRN": .string((lrn ?? number).digits), "SPID": .string(carrier.description),
+            "LRN": .string(prefixed ?? (lrn ?? number).digits), "SPID": .string(carrier.description),
             "OCN": .string(carrier.description), "LATA": "", "CITY": "", "STATE": .string(state ?? ""),
             "JURISDICTION": "INDETERMINATE", "LEC": .string(company(carrier) ?? ""), "LINETYPE": .string(lineType),
         ]

@@ -40,7 +40,8 @@ private struct PageReader {
         }
         page.requiresCountryCode = try flag()
         page.omitsKeptLRNs = place == bytes.count
-        for _ in 0..<(page.omitsKeptLRNs ? 0 : try count()) {
+        guard !page.omitsKeptLRNs else { return page }
+        for _ in 0..<(try count()) {
             let (index, carrier, lrn) = try (Int(clamping: integer()), present(ocn()), present(number()))
             guard index < page.blocks.count else { throw MalformedRoutePage() }
             let since = Timestamp(millisecondsSinceEpoch: try integer())
@@ -48,7 +49,22 @@ private struct PageReader {
                 KeptLRN(block: page.blocks[index].prefix, carrier: carrier, lrn: lrn, since: since)
             )
         }
+        let home = UInt16(clamping: try integer())
+        page.homeCode = home == 0 ? nil : home
+        for index in page.countries.indices {
+            let document = try planValue(depth: 0)
+            page.countries[index].plan = try? NumberingPlan(document)
+        }
         return page
+    }
+
+    private mutating func planValue(depth: Int) throws(MalformedRoutePage) -> PlanValue {
+        let kind = try integer()
+        guard kind <= 2, depth <= PlanValue.maximumDepth else { throw MalformedRoutePage() }
+        guard kind > 0 else { return .text(try text()) }
+        var members: [PlanValue.Member] = []
+        for _ in 0..<(try count()) { members.append(try .init(kind == 2 ? text() : "", planValue(depth: depth + 1))) }
+        return kind == 2 ? .map(members) : .list(members.map(\.value))
     }
 
     private mutating func country() throws(MalformedRoutePage) -> RoutePage.Country {

@@ -45,6 +45,8 @@ extension RoutePage {
 /// 9. A flag for whether the home country is outside +1. The pages of release 0.4.0 end here.
 /// 10. A list of the LRNs that former holders have kept: the block's index among those of parts 4 and 8, the OCN, the
 ///    LRN and the time.
+/// 11. The home country's code, and a plan for each country of part 7. A plan's value is 0 and a text, 1 and a list of
+///    values, or 2 and a list of keys with their values.
 ///
 /// A destination starts with the number's OCN, and ends there if that is 0, for a number that is not in use. Otherwise
 /// it continues with the number's LRN, its original OCN, the LRN recorded with its last port, its line type (see
@@ -93,6 +95,27 @@ private struct PageWriter {
                 put(kept.carrier)
                 put(kept.lrn)
                 put(kept.since.millisecondsSinceEpoch)
+            }
+        }
+        put(UInt64(page.homeCode ?? 0))
+        for country in page.countries { put(plan: country.plan?.document ?? []) }
+    }
+
+    private mutating func put(plan value: PlanValue) {
+        switch value {
+        case .text(let text):
+            bytes.append(0)
+            put(text)
+        case .list(let items):
+            bytes.append(1)
+            put(UInt64(items.count))
+            for item in items { put(plan: item) }
+        case .map(let members):
+            bytes.append(2)
+            put(UInt64(members.count))
+            for member in members {
+                put(member.key)
+                put(plan: member.value)
             }
         }
     }

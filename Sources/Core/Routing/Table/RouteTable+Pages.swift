@@ -10,6 +10,7 @@ extension RouteTable {
         blank.cluster = cluster
         blank.routesByBlock = routesByBlock
         blank.requiresCountryCode = requiresCountryCode
+        blank.homeCode = homeCode
         blank.hasMore = true
         try writeBlocks(on: blank, write)
         try writeNumbers(on: blank, write)

@@ -45,6 +45,8 @@ public final class RouteTable {
     public private(set) var currentAt: Timestamp?
     public private(set) var routesByBlock = true
     public private(set) var requiresCountryCode = false
+    package private(set) var homeCode: UInt16?
+    package private(set) var plans = NumberingPlan.builtIn
     /// The count of numbers that have a record, in use or not.
     public private(set) var numberCount = 0
 
@@ -77,15 +79,8 @@ public final class RouteTable {
     // MARK: - Lookups
 
     public func entry(of number: TelephoneNumber, at now: Timestamp) -> Entry {
-        var destination: ProfileStore.Destination?
         let code = codes[Self.listKey(number)] ?? Code()
-        if let list = code.lines {
-            let line = Self.line(number)
-            let index = list.index(of: line)
-            if index < list.count, list[index].line == line {
-                destination = profiles.destination(list[index].profile, at: now)
-            }
-        }
+        let destination = profile(of: number, in: code).flatMap { profiles.destination($0, at: now) }
         let prefix = code.hasThousandsBlocks ? BlockPrefix.thousandsBlock(of: number) : nil
         var route = NumberRoute(
             of: number,
@@ -93,6 +88,7 @@ public final class RouteTable {
             thousandsBlock: prefix.flatMap { blocks[Self.blockKey($0)]?.route },
             coCode: code.block.version != 0 ? code.block.route : number.nanp == nil ? ranges[number] : nil,
             kept: code.hasKeptLRNs || number.nanp == nil ? keptLRN(of: number, destination?.route) : nil,
+            plan: number.nanp == nil ? countries[number.callingCode]?.plan : nil,
             routesByBlock: routesByBlock
         ) { carriers[UInt64($0.packed)]?.pointee.routing.routingNumber(for: number) }
         route.findRoutingPrefix { countries[$0]?.routingForms ?? [] }
@@ -103,6 +99,24 @@ public final class RouteTable {
     private func keptLRN(of number: TelephoneNumber, _ own: OwnRoute?) -> KeptLRN? {
         guard let own, own.routingNumber == nil, !keptLRNs.entries.isEmpty else { return nil }
         return keptLRNs.values(in: number...number).joined().entry(for: number, at: own.ocn)
+    }
+
+    /// Returns a reader that reads numbers as a node does, in `country` or else in the home country.
+    package func reader(in country: NumberingPlan?) -> NumberReader {
+        let home = requiresCountryCode ? plans.first { $0.code == homeCode } : plans[0]
+        return NumberReader(plans: plans, home: country ?? home) { [self] number in
+            // Nodes of an earlier release send no plans, and then a block shows that its numbers are valid.
+            profile(of: number, in: codes[Self.listKey(number)]) != nil
+                || countries[number.callingCode]?.plan == nil && ranges[number] != nil
+        }
+    }
+
+    @inline(__always)
+    private func profile(of number: TelephoneNumber, in code: Code?) -> Int? {
+        guard let list = code?.lines else { return nil }
+        let line = Self.line(number)
+        let index = list.index(of: line)
+        return index < list.count && list[index].line == line ? list[index].profile : nil
     }
 
     public func company(of ocn: OCN) -> String? { carriers[UInt64(ocn.packed)]?.pointee.company }
@@ -118,9 +132,7 @@ public final class RouteTable {
     /// change that another node delivered.
     public func apply(_ page: RoutePage) {
         for area in page.areas where area.version > areas[area.code]?.version ?? 0 { areas[area.code] = area }
-        for country in page.countries where country.version > countries[country.code]?.version ?? 0 {
-            countries[country.code] = country
-        }
+        for country in page.countries { apply(country) }
         for carrier in page.carriers { apply(carrier) }
         for block in page.blocks where block.version >= version(of: block.prefix) {
             // A node of an earlier release may have delivered the same version without its kept LRNs.
@@ -142,10 +154,18 @@ public final class RouteTable {
         cursor = omitsKeptLRNs && !page.omitsKeptLRNs ? "" : page.cursor
         omitsKeptLRNs = page.omitsKeptLRNs
         routesByBlock = page.routesByBlock
-        requiresCountryCode = page.requiresCountryCode
+        (requiresCountryCode, homeCode) = (page.requiresCountryCode, page.homeCode)
         guard !page.hasMore else { return }
         isComplete = true
         if page.isCurrent { currentAt = page.asOf }
+    }
+
+    private func apply(_ country: RoutePage.Country) {
+        // A node of an earlier release may have delivered the same version without its plan.
+        let known = countries[country.code]?.version ?? 0
+        guard country.version > known || country.version == known && country.plan != nil else { return }
+        countries[country.code] = country
+        plans = plans.filter { $0.code != country.code } + [country.plan].compactMap(\.self)
     }
 
     private func apply(_ carrier: RoutePage.Carrier) {

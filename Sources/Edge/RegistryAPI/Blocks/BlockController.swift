@@ -30,7 +30,11 @@ struct BlockController: Controller {
         wanted.areaCode = try registry.countries.policy.planned(query.areaCode)
         wanted.countryCode = try registry.countries.policy.plan(named: query.country)?.code
         wanted.after = query.cursor
-        return Reply(await blocks.list(wanted), cursor: \.description, item: model)
+        return Reply(await blocks.list(wanted), cursor: \.description) { entry in
+            var block = model(entry)
+            if let company = entry.record.holder.flatMap(records.tables.company) { block.company = company }
+            return block
+        }
     }
 
     private func show(_ call: APIRequest) throws(Problem) -> Reply<API.Block> {
@@ -51,11 +55,12 @@ struct BlockController: Controller {
 
     private func update(_ call: APIRequest, _ body: Model<API.BlockChange>) async throws(Problem) -> Reply<API.Block> {
         let block = try call.parameter("block", as: .blockInput)
-        switch (body.ocn, body.lrn) {
+        switch (body.ocn, body[json: \.lrn]) {
         case (let holder?, nil): return try await change(call, .correct(holder.value), of: block, mustExist: true)
-        case (nil, let lrn?):
-            try Problem.requireCountryCode(inLRN: body[text: \.lrn], for: block.numbers.lowerBound.callingCode)
-            return try Reply(await blocks.setRouting(of: block, to: lrn.value, try call.command()), to: call, model)
+        case (nil, .some):
+            let lrn = try call.configuration.reading(in: registry.countries.policy.plan(of: block.numbers.lowerBound))
+                .lrn(body[text: \.lrn])
+            return try Reply(await blocks.setRouting(of: block, to: lrn, try call.command()), to: call, model)
         case (.some, .some): throw .field("routingNumber", "cannot be changed in the same request as ocn")
         case (nil, nil):
             throw .field(

@@ -56,7 +56,7 @@ struct CountryController: Controller {
             $0.country = plan.country
             $0.name = plan.name
             $0.code = Int(plan.code)
-            $0.isHome = records.tables.policy.numbering.homeCountry == plan.country
+            $0.isHome = records.tables.policy.numbering.homePlan?.code == plan.code
             $0.version = entry.version
             $0.updatedAt = entry.record.updatedAt
             $0.plan = plan.document

@@ -157,4 +157,6 @@ struct APIRequest: Sendable {
 extension HTTPField.Name {
     /// The header that names the cluster that a version is from.
     static let cluster = HTTPField.Name.known("E164-Cluster")
+    /// The header that takes the place of the home country for one request.
+    static let country = HTTPField.Name.known("E164-Country")
 }

@@ -68,10 +68,11 @@ struct OCNController: Controller {
         draft.companyType = body.companyType
         draft.isActive = body.status.map { $0 == .active }
         draft.contacts = try body.contacts?.map(contact)
-        draft.routingNumber = body.lrn.map(\.value)
-        try Problem.requireCountryCode(inLRN: body[text: \.lrn], for: registry.countries.policy.homePlan?.code)
+        if body[json: \.lrn] != nil { draft.routingNumber = .some(try configuration.lrn(body[text: \.lrn])) }
         do throws(FieldError) {
-            for (area, text) in body.areaLRNs ?? [] { try draft.route(area, to: text ?? "") }
+            for (area, text) in body.areaLRNs ?? [] {
+                try draft.route(area, to: text ?? "", under: registry.countries.policy)
+            }
         } catch {
             throw Problem(error)
         }

@@ -46,7 +46,7 @@ struct ImportController: Controller {
                 firstLine: query.firstLine,
                 sheet: query.sheet,
                 plan: plan
-            )
+            ) { $0.layout = query.layout }
             let rows = ImportedRows(table)
             var report = try await write(rows.entries).get(command.id)
             if isDryRun { report.routes = report.routes ?? RouteImpact() }
@@ -61,7 +61,13 @@ struct ImportController: Controller {
         }
         if let plan, !plan.has(.builtIn) {
             return try await load(CountryBlockList.self) {
-                await blocks.importRows($0, country: plan.country, addsOCNs: addsOCNs, command)
+                await blocks.importRows(
+                    $0,
+                    country: plan.country,
+                    addsOCNs: addsOCNs,
+                    movesInService: query.moveInService ?? false,
+                    command
+                )
             }
         }
         return try await load(BlockList.self) { entries in
@@ -75,7 +81,12 @@ struct ImportController: Controller {
                     rateCenter: $1.rateCenter
                 )
             }
-            return await blocks.importRows(rows, addsOCNs: addsOCNs, command)
+            return await blocks.importRows(
+                rows,
+                addsOCNs: addsOCNs,
+                movesInService: query.moveInService ?? false,
+                command
+            )
         }
     }
 
@@ -132,8 +143,8 @@ struct ImportController: Controller {
             columns: query.columns,
             statuses: query.statuses,
             lineTypes: query.lineTypes,
-            plan: plan ?? registry.countries.policy.homePlan
-        )
+            plan: plan ?? configuration.numbering().homePlan
+        ) { ($0.carriers, $0.isPorted) = (records.carrierNames(in: $0.plan.country), query.ported ?? false) }
         let parser = InventoryParser(table, ocn: query.ocn, configuration: configuration.reading(in: plan))
         let answer = await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)
         let report = try answer.get(command.id)

@@ -16,7 +16,8 @@ enum ImportedTable {
         columns: String? = nil,
         statuses: String? = nil,
         lineTypes: String? = nil,
-        plan: NumberingPlan? = nil
+        plan: NumberingPlan? = nil,
+        adjust: (inout ColumnMapping) -> Void = { _ in }
     ) async throws(Problem) -> ListTable<List> {
         let pairs = { (text: String?) in text?.split(separator: ",").map(String.init) ?? [] }
         var mapping: ColumnMapping
@@ -26,6 +27,7 @@ enum ImportedTable {
             throw Problem(error)
         }
         (mapping.plan, mapping.otherPlans) = (plan ?? mapping.plan, call.records.tables.policy.numbering.plans)
+        adjust(&mapping)
         let body = try await call.csv()
         do {
             let limit = call.configuration.bulkBodyLimit

@@ -26,7 +26,7 @@ struct OrderController: Controller {
         }
         order.changes = try NumberFieldValues.changes(
             body[json: \.fields]?.members ?? [],
-            plan: order.selection.plan(under: registry.countries.policy)
+            plan: order.selection.plan(under: configuration.numbering())
         )
         order.locks = body.locks
         order.isDryRun = body.dryRun

@@ -40,7 +40,8 @@ struct PortOrderController: Controller {
         _ body: Model<API.PortOrderRoutingDraft>
     ) async throws(Problem) -> Status {
         let (id, command) = (try Self.id(call), try call.command())
-        let changes = try PortOrderRouting.Changes(body, configuration)
+        let plan = await portOrders.plan(of: id, for: command.caller)
+        let changes = try PortOrderRouting.Changes(body, in: plan, configuration)
         let answer = await portOrders.setRouting(of: id, changes, command)
         let ignored = await callRoutes.withoutLosingValues(changes, gaining: try answer.get(command.id).record.gaining)
             .ignoredFields
@@ -77,7 +78,14 @@ struct PortOrderController: Controller {
             if numbers.isEmpty, let first = unread.first { throw first.problem }
             draft.numbers = numbers
         }
-        draft.routing = try PortOrderRouting.Changes(.init(unchecked: body.json), skipping: invalid, configuration)
+        let numbering = configuration.numbering()
+        let plan = draft.numbers?.first.flatMap(numbering.plan(of:)) ?? numbering.homePlan
+        draft.routing = try PortOrderRouting.Changes(
+            .init(unchecked: body.json),
+            in: plan,
+            skipping: invalid,
+            configuration
+        )
         draft = try await portOrders.completing(draft, command).get(command.id)
         // An invalid phone number prevents the order from being placed, just as a number that is not portable does.
         let isTried = body.dryRun || !unread.isEmpty && !draft.leavesOut

@@ -74,7 +74,7 @@ struct PortController: Controller {
             pin: pin,
             isSimple: body.simple,
             details: details,
-            routing: try PortRouting.Changes(body.routing),
+            routing: try PortRouting.Changes(body.routing, in: records.tables.policy.plan(of: number)),
             command
         )
         return try reply(answer, to: call)
@@ -82,7 +82,7 @@ struct PortController: Controller {
 
     private func handOver(_ call: APIRequest, _ body: Model<API.HandOver>) async throws(Problem) -> Status {
         let (number, command) = (try call.number(), try call.command())
-        let routing = try PortRouting.Changes(body.routing)
+        let routing = try PortRouting.Changes(body.routing, in: records.tables.policy.plan(of: number))
         return try reply(await ports.handOver(number, to: body.ocn, routing: routing, command), to: call)
     }
 
@@ -90,7 +90,7 @@ struct PortController: Controller {
         let (number, command) = (try call.number(), try call.command())
         let details = try PortDetails(body.details)
         let corrected = details == .none ? nil : details
-        let routing = try PortRouting.Changes(body.routing)
+        let routing = try PortRouting.Changes(body.routing, in: records.tables.policy.plan(of: number))
         return try reply(
             await ports.move(of: number, .resubmit, details: corrected, routing: routing, command),
             to: call
@@ -99,7 +99,14 @@ struct PortController: Controller {
 
     private func setRouting(_ call: APIRequest, _ body: Model<API.PortRoutingDraft>) async throws(Problem) -> Status {
         let (number, command) = (try call.number(), try call.command())
-        return try reply(await ports.setRouting(of: number, try PortRouting.Changes(body), command), to: call)
+        return try reply(
+            await ports.setRouting(
+                of: number,
+                try PortRouting.Changes(body, in: records.tables.policy.plan(of: number)),
+                command
+            ),
+            to: call
+        )
     }
 
     // MARK: - Responses

@@ -41,7 +41,11 @@ struct PortListController: Controller {
         _ body: Model<API.PortBatch>
     ) async throws(Problem) -> Reply<API.PortReport> {
         let items = try body.ports.map { (port) throws(Problem) in
-            PortBatch.Item(number: port.number, pin: port.pin, routing: try PortRouting.Changes(port.routing))
+            PortBatch.Item(
+                number: port.number,
+                pin: port.pin,
+                routing: try PortRouting.Changes(port.routing, in: configuration.reader.plan(of: port.number))
+            )
         }
         let results = await PortBatch(ports: ports, configuration: configuration)
             .run(items, to: body.ocn, isSimple: body.simple, try call.command()).map(Self.model)

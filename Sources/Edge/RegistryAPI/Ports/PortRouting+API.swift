@@ -4,12 +4,12 @@ import RegistryContract
 import RegistryHTTP
 
 extension PortRouting.Changes {
-    /// Validates the routing in a request.
-    init(_ body: Model<API.PortRoutingDraft>?) throws(Problem) {
+    /// Validates the routing in a request about numbers of `plan`.
+    init(_ body: Model<API.PortRoutingDraft>?, in plan: NumberingPlan?) throws(Problem) {
         // The model of an included shape also has the members of the shape around it.
         let values = try NumberFieldValues.texts((body?.json.members ?? []).filter { $0.name != "numbers" })
         do throws(FieldError) {
-            try self.init(NumberChanges(anywhere: values))
+            try self.init(NumberChanges(anywhere: values, preferring: plan))
         } catch {
             throw Problem(error)
         }
@@ -21,17 +21,18 @@ extension PortOrderRouting.Changes {
     /// invalid numbers.
     init(
         _ body: Model<API.PortOrderRoutingDraft>,
+        in plan: NumberingPlan?,
         skipping unread: Set<String> = [],
         _ configuration: APIConfiguration
     ) throws(Problem) {
-        self.init(common: try PortRouting.Changes(body.routing), replacesAll: body.replaceRouting)
+        self.init(common: try PortRouting.Changes(body.routing, in: plan), replacesAll: body.replaceRouting)
         let limit = PortOrderRecord.maximumCount
         var count = 0
         for entry in body.numberRouting ?? [] {
             let texts = try configuration.expanded(entry.numbers, limit: limit)
             count += texts.count
             guard count <= limit else { throw .field("numberRouting", "can have at most \(limit) numbers") }
-            let changes = try PortRouting.Changes(entry.fields)
+            let changes = try PortRouting.Changes(entry.fields, in: plan)
             for text in texts where !unread.contains(text) {
                 let earlier = numbers.updateValue(changes, forKey: try configuration.number(text))
                 guard earlier ?? changes == changes else {

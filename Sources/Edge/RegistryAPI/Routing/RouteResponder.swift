@@ -27,6 +27,15 @@ struct RouteResponder: HTTPResponder {
     )
 
     func respond(to request: Request, context: APIRequestContext) async throws -> Response {
+        guard let country = request.headers.value(.country) else { return await answer(request, context) }
+        let plan = records.tables.policy.numbering.plans.named(country)
+        return await APIConfiguration.$pinnedCountry.withValue(plan) {
+            await answer(request, context, isCountryKnown: plan != nil)
+        }
+    }
+
+    private func answer(_ request: Request, _ context: APIRequestContext, isCountryKnown: Bool = true) async -> Response
+    {
         var madeKey: Numbering.RequestID?
         do throws(Problem) {
             // Until the reference tables are loaded, an existing OCN or API key could be wrongly reported as unknown.
@@ -37,6 +46,10 @@ struct RouteResponder: HTTPResponder {
                 )
             }
             let authentication = try await authentication(request)
+            guard isCountryKnown || route.endpoint.access == .ignored else {
+                let detail = "The country that the request names in E164-Country has no numbering plan."
+                throw Problem(.malformedHeader, detail, [.init("header", "E164-Country")])
+            }
             let sentKey = try idempotencyKey(request)
             if route.endpoint.isWrite, sentKey == nil { madeKey = records.identifiers.requestID() }
             let requestID = sentKey ?? madeKey

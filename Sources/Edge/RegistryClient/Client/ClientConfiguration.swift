@@ -23,6 +23,8 @@ public struct ClientConfiguration: Sendable {
     /// The ID of the cluster that the expected versions in your writes are from. After a restore, such writes then fail
     /// instead of matching a version number that was used again.
     public var cluster: String?
+    /// The country in which nodes read your numbers without a country code, such as `US`, whatever the home country is.
+    public var country: String?
     /// Whether writes are dry runs: the node responds as usual but writes nothing.
     public var isDryRun = false
     /// Called before a request that writes, or previews a write of, a number without a country code.

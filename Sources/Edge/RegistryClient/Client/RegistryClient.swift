@@ -190,6 +190,7 @@ public final class RegistryClient: Sendable {
         }
         if let id = request.requestID { outgoing.headers.add(name: "Idempotency-Key", value: id.text) }
         if let version = request.expectedVersion { outgoing.headers.add(name: "If-Match", value: "\"\(version)\"") }
+        if let country = configuration.country { outgoing.headers.add(name: "E164-Country", value: country) }
         if let cluster = configuration.cluster { outgoing.headers.add(name: "E164-Cluster", value: cluster) }
         if request.overridesHold { outgoing.headers.add(name: "Override-Hold", value: "true") }
         if let body = request.body {

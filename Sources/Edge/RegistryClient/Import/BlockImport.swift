@@ -12,6 +12,8 @@ package struct BlockImport: ImportFormat {
     package let plan: BlockPlan
     /// CO codes whose rows in the file contradict each other, so that none of those rows can be trusted.
     package let contested: ContestedCodes
+    /// Whether a block can change hands although its holder has numbers in service there.
+    package var movesInService = false
     /// In a preview, the blocks to compare the rows with.
     private var held: HeldBlocks?
 
@@ -62,6 +64,7 @@ package struct BlockImport: ImportFormat {
             client,
             client.v1.orders.importBlocks.request((), id: id) {
                 $0.dryRun = id == nil ? true : nil
+                $0.moveInService = movesInService ? true : nil
                 $0.unknownOCNs = addsOCNs ? .add : .reject
             },
             header: more.isEmpty ? nil : (BlockList.columnsWithoutHeading ?? []) + more.map(\.name),

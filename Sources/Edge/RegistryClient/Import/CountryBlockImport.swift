@@ -10,12 +10,19 @@ package struct CountryBlockImport: ImportFormat {
     private let client: RegistryClient
     private let plan: NumberingPlan
     private let addsOCNs: Bool
-    private let survey: CountryBlockSurvey
-    /// In a preview, the blocks to compare the rows with.
-    private var stored: Task<StoredBlocks, any Error>?
+    private let movesInService: Bool
+    private let comparison: BlockComparison
+    private var isPreview = false
 
-    package init(client: RegistryClient, plan: NumberingPlan, addsOCNs: Bool, survey: CountryBlockSurvey) {
-        (self.client, self.plan, self.addsOCNs, self.survey) = (client, plan, addsOCNs, survey)
+    package init(
+        client: RegistryClient,
+        plan: NumberingPlan,
+        addsOCNs: Bool,
+        movesInService: Bool,
+        comparison: BlockComparison
+    ) {
+        (self.client, self.plan, self.comparison) = (client, plan, comparison)
+        (self.addsOCNs, self.movesInService) = (addsOCNs, movesInService)
     }
 
     package var noun: String { "blocks" }
@@ -25,26 +32,42 @@ package struct CountryBlockImport: ImportFormat {
 
     package var preview: Self? {
         var preview = self
-        preview.stored = Task { try await StoredBlocks(client, country: plan.country, codes: survey.countryCodes) }
+        preview.isPreview = true
         return preview
     }
 
     package func send(_ rows: [ListedBlock], requestID: RequestID, node: Int) async throws -> SentRows {
-        var sent = SentRows(rows.map { survey.problem($0).map(RowOutcome.rejected) ?? .notTried })
-        let written = try await sent.complete(isPreview: stored != nil) {
-            try await post($0.map { rows[$0] }, id: stored == nil ? requestID : nil, node: node)
+        var sent = SentRows(rows.map { comparison.survey.problem($0).map(RowOutcome.rejected) ?? .notTried })
+        let written = try await sent.complete(isPreview: isPreview) {
+            try await post($0.map { comparison.renaming(rows[$0]) }, id: isPreview ? nil : requestID, node: node)
         }
-        if let stored = try await stored?.value {
-            sent.overwrites = written.compactMap { stored.overwrite(by: rows[$0]) }
-        }
+        if isPreview { sent.overwrites = written.compactMap { comparison.overwrite(by: rows[$0]) } }
         return sent
+    }
+
+    /// Frees blocks that the list omits, and returns the lines of a report.
+    package func free(_ blocks: [BlockPrefix], isDryRun: Bool) async throws -> [String] {
+        var (freed, reasons, routes) = ([BlockPrefix](), [String](), RouteImpact())
+        for start in stride(from: 0, to: blocks.count, by: chunkLimit) {
+            let chunk = blocks[start...].prefix(chunkLimit)
+            let sent = try await post(chunk.map(ListedBlock.init), id: isDryRun ? nil : .random(), node: 0)
+            routes.add(sent.routes)
+            for (block, outcome) in zip(chunk, sent.outcomes) {
+                guard !outcome.isOpen else {
+                    throw FileProblem("\(block.written) may not be free yet. Run the same command again.")
+                }
+                if case .rejected(let problem) = outcome { reasons.append(problem.reason) } else { freed.append(block) }
+            }
+        }
+        return freed.map(\.written).listed(as: "Omitted blocks that " + (isDryRun ? "would be freed" : "were freed"))
+            + reasons.listed(as: "Omitted blocks that stay") + routes.sentences
     }
 
     /// Without an `id`, this is a dry run.
     private func post(_ rows: [ListedBlock], id: RequestID?, node: Int) async throws -> SentRows {
         let request = client.v1.orders.importBlocks.request((), id: id) {
             $0.country = "\(plan.code)"
-
+            $0.moveInService = movesInService ? true : nil
             $0.dryRun = id == nil ? true : nil
             $0.unknownOCNs = addsOCNs ? .add : .reject
         }
@@ -55,38 +78,5 @@ package struct CountryBlockImport: ImportFormat {
             rows: rows.map(\.fields),
             node: node
         )
-    }
-}
-
-/// The held and withheld blocks of some countries, for the preview of an import.
-private struct StoredBlocks: Sendable {
-    private var blocks: [BlockPrefix: ListedBlock] = [:]
-    private var names: CarrierNames
-
-    init(_ client: RegistryClient, country: String, codes: Set<UInt16>) async throws {
-        names = CarrierNames(country: country)
-        for try await carrier in client.v1.carriers.list.items() {
-            names.add(carrier.ocn, company: carrier.company, listedAs: carrier.listedAs ?? [])
-        }
-        for code in codes {
-            for try await item in client.v1.blocks.list.items({ $0.country = "\(code)" }) {
-                var block = ListedBlock(item.block)
-                (block.ocn, block.routingNumber) = (item.ocn, item.lrn)
-                block.availability = item.availability.flatMap(BlockAvailability.init) ?? .open
-                if block.isHeld || block.availability != .open { blocks[item.block] = block }
-            }
-        }
-    }
-
-    func overwrite(by row: ListedBlock) -> RowOverwrite? {
-        guard let old = blocks[row.prefix] else { return nil }
-        let holder = row.ocn ?? row.holderName.flatMap { names.carriers(named: $0).first }
-        let routingNumber = row.routingNumber ?? (holder == old.ocn ? old.routingNumber : nil)
-        let changes = [
-            RowOverwrite.Change(field: "ocn", old: old.ocn?.description, new: holder?.description ?? row.holderName),
-            .init(field: "availability", old: old.availability.rawValue, new: row.availability.rawValue),
-            .init(field: "routingNumber", old: old.routingNumber?.description, new: routingNumber?.description),
-        ].filter { $0.old != nil && $0.old != $0.new }
-        return changes.isEmpty ? nil : RowOverwrite(key: row.prefix.written, changes: changes)
     }
 }

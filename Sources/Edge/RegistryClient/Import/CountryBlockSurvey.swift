@@ -5,6 +5,9 @@ import NumberingLists
 package struct CountryBlockSurvey: Sendable {
     /// The counts, for comparison with the regulator's own.
     package let sentence: String
+    let blocks: Set<ListedBlock>
+    /// Whether every row could be read, so that a block that is missing was really omitted.
+    package private(set) var isComplete = true
     let countryCodes: Set<UInt16>
     /// For each block that the file contradicts, a block that it overlaps. Chunks go to several nodes at once, so no
     /// node could notice.
@@ -14,8 +17,14 @@ package struct CountryBlockSurvey: Sendable {
         let table = try TableFile<CountryBlockList>(path: path, mapping: mapping)
         var blocks: Set<ListedBlock> = []
         while let record = try table.next() {
-            if case .entry(let block) = table.list.read(record) { blocks.insert(block) }
+            switch table.list.read(record) {
+            case .entry(let block): blocks.insert(block)
+            case .nothing: break
+            case .malformed, .wrong: isComplete = false
+            }
         }
+        self.blocks = blocks
+        if table.end != .complete || blocks.isEmpty { isComplete = false }
         var furthest: BlockPrefix?
         for block in blocks.map(\.prefix).sorted() {
             if let other = furthest, other.numbers.overlaps(block.numbers) {

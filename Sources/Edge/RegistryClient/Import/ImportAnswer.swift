@@ -100,6 +100,9 @@ enum ImportAnswer {
         case "no-quorum", "overloaded", "disk-full", "no-storage", "clock-off", "stopping": return .notTried
         // The node's message cites line numbers within the chunk, which would mislead the user.
         case "duplicate-row": return .rejected(.duplicate)
+        case "field" where problem.field == "moveInService":
+            let reason = problem.detail.replacing("moveInService", with: "--move-in-service")
+            return .rejected(RowProblem(code: code, kind: "in service", reason: reason))
         default:
             // Group by code, field and rule, so that many rows with the same problem count as one reason.
             let kind = [code, problem.field, problem.rule].compactMap(\.self).joined(separator: " ")

@@ -58,7 +58,8 @@ package final class TableFile<List: NumberingList> {
                 switch List.self {
                 case is BlockList.Type, is AreaCodeList.Type:
                     ". If the list is not from North America, name its country with --country."
-                case is CountryBlockList.Type: ". Describe its columns under blockLists in the country's plan."
+                case is CountryBlockList.Type:
+                    ". Describe its columns and encoding under blockLists in the country's plan. If several layouts fit it, choose one with --layout."
                 case is CountryAreaCodeList.Type: ". Describe its columns under areaCodeLists in the country's plan."
                 default: Self.mappingAdvice
                 }
@@ -79,7 +80,7 @@ package final class TableFile<List: NumberingList> {
     }
 
     /// The text encoding, if it had to be guessed.
-    package var guessedEncoding: TextEncoding? { reader.encoding == .windows1252 ? .windows1252 : nil }
+    package var guessedEncoding: TextEncoding? { reader.isEncodingGuessed ? .windows1252 : nil }
 
     /// Returns the next nonempty record, or `nil` at the end. A truncated record is not returned. A range has one
     /// record for each of its numbers.

@@ -42,14 +42,3 @@ extension Countries {
         return try policy.plan(named: name)
     }
 }
-
-extension Problem {
-    /// Refuses an LRN that would silently be read as another country's.
-    package static func requireCountryCode(inLRN text: String?, for code: UInt16?) throws(Problem) {
-        do throws(FieldError) {
-            try TelephoneNumber.requireCountryCode(inLRN: text, for: code)
-        } catch {
-            throw Problem(error)
-        }
-    }
-}

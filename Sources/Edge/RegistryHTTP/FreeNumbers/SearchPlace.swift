@@ -87,7 +87,8 @@ package struct SearchPlace {
         let local = [
             ("near", near != nil), ("zip", zip != nil), ("place", place != nil), ("rateCentre", rateCenter != nil),
         ].first(where: \.1)?.0
-        guard let code = named.first ?? (local == nil ? policy.homePlan?.code : nil),
+        guard
+            let code = named.first ?? (local == nil ? (APIConfiguration.pinnedCountry ?? policy.homePlan)?.code : nil),
             !policy.plan(code: code).has(.places),
             let start = TelephoneNumber(
                 digits: try policy.planned(areaCode, field: path + "areaCode")?.prefix ?? "\(code)"

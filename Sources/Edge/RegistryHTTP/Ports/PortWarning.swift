@@ -9,13 +9,16 @@ package struct PortWarning: Sendable {
     package var model: Model<API.Warning> { Model(code: code, detail) }
 
     /// Returns `nil` if there are no numbers.
-    package static func noRoute(_ numbers: [TelephoneNumber], at carrier: String) -> Self? {
+    package static func noRoute(_ numbers: [TelephoneNumber], at carrier: String, terms: (String) -> String = { $0 })
+        -> Self?
+    {
         guard let first = numbers.first else { return nil }
         let (which, them) = numbers.count == 1 ? ("\(first)", "it") : ("\(first) and \(numbers.count - 1) more", "them")
         return Self(
             code: "no-route",
             detail:
-                "Calls to \(which) have no route after the port. They fail until \(carrier) gives \(them) an LRN or a SIP address, or sets a default LRN for +\(first.callingCode)."
+                "Calls to \(which) have no route after the port. They fail until \(carrier) "
+                + terms("gives \(them) an LRN or a SIP address, or sets a default LRN for +\(first.callingCode).")
         )
     }
 

@@ -27,14 +27,14 @@ struct KeyPages: Sendable {
         var model: Model = [
             "isAdministrator": role == .systemAdministrator, "name": request.form["name"] ?? "",
             "ocn": request.form["ocn"] ?? "", "isEmpty": keys.isEmpty,
-            "roles": Choices.model(granted.map { ($0.rawValue, $0.words) }, chosen: request.form["role"]),
+            "roles": Choices.model(granted.map { ($0.rawValue, $0.label) }, chosen: request.form["role"]),
             "scopes": Numbering.Operation.allCases.filter { operation in
                 operation.isForAPIKeys && AuthorizationTable.permission(for: operation, role: role) != .denied
             }.map { ["name": $0.rawValue, "text": $0.words] as Model },
             "rows": keys.sorted { $0.record.createdAt > $1.record.createdAt }.map { entry -> Model in
                 let key = entry.record
                 var row: Model = [
-                    "id": key.id, "name": key.name, "role": key.role.words,
+                    "id": key.id, "name": key.name, "role": key.role.label,
                     "created": request.site.timeModel(key.createdAt),
                     "isUsable": key.isUsable(at: now),
                     "status": key.revokedAt != nil ? "revoked" : key.isUsable(at: now) ? "good" : "expired",

@@ -30,7 +30,7 @@ struct AccountPages: Sendable {
         let accounts = try accounts.list(visibleTo: request.person()).value(request.site).filter { entry in
             let account = entry.record
             let texts = [
-                account.name, account.mail.text, account.role.words, account.ocn.map(request.site.carrier) ?? "",
+                account.name, account.mail.text, account.role.label, account.ocn.map(request.site.carrier) ?? "",
             ]
             let text = texts.joined(separator: " ").lowercased()
             return words.allSatisfy { text.contains($0) }
@@ -44,14 +44,14 @@ struct AccountPages: Sendable {
         var model: Model = [
             "isAdministrator": role == .systemAdministrator, "mail": request.form["mail"] ?? "",
             "name": request.form["name"] ?? "", "ocn": request.form["ocn"] ?? "", "isEmpty": accounts.isEmpty,
-            "roles": Choices.model(roles.map { ($0.rawValue, $0.words) }, chosen: request.form["role"]),
+            "roles": Choices.model(roles.map { ($0.rawValue, $0.label) }, chosen: request.form["role"]),
             "list": list,
             "rows": shown.map { entry -> Model in
                 let account = entry.record
                 let (status, kind) = Self.status(account, at: now)
                 var row: Model = [
                     "mail": account.mail.text, "path": "/people/" + account.mail.text.percentEncoded,
-                    "name": account.name, "role": account.role.words, "status": status, "class": kind,
+                    "name": account.name, "role": account.role.label, "status": status, "class": kind,
                     "isDisabled": account.isDisabled, "hasPasskeys": !account.passkeys.isEmpty,
                     "hasIdentity": account.providerName != nil,
                     "isOwn": account.mail == request.caller?.account,
@@ -60,7 +60,7 @@ struct AccountPages: Sendable {
                 ]
                 // A role can change within a carrier's staff or within the registry's, but not from one to the other.
                 let others = roles.filter { $0.isForAllCarriers == account.role.isForAllCarriers }
-                row["choices"] = Choices.model(others.map { ($0.rawValue, $0.words) }, chosen: account.role.rawValue)
+                row["choices"] = Choices.model(others.map { ($0.rawValue, $0.label) }, chosen: account.role.rawValue)
                 row["canChangeRole"] =
                     others.count > 1 && others.contains(account.role) && account.mail != request.caller?.account
                 if let carrier = request.site.carrierModel(account.ocn) { row["carrier"] = carrier }
@@ -78,7 +78,7 @@ struct AccountPages: Sendable {
             columns: [
                 .init(key: "name", title: "User") { $0.record.name },
                 .init(key: "email", title: "") { $0.record.mail.text },
-                .init(key: "role", title: "Role") { $0.record.role.words },
+                .init(key: "role", title: "Role") { $0.record.role.label },
                 .init(key: "carrier", title: "") { $0.record.ocn.map(site.carrier) ?? "" },
                 .init(key: "status", title: "Status") { status($0.record, at: site.records.now).text },
                 .init(key: "updated", title: "Updated") { $0.record.updatedAt.description },
@@ -145,7 +145,7 @@ struct AccountPages: Sendable {
             guard let role = draft.role else { throw Explanation.field("newRole", "is required") }
             let mail = try mail(request)
             _ = try await accounts.change(mail, draft, request.command()).value(request.site)
-            return request.redirect("/people", notice: "The role of \(mail.text) is now \(role.words).")
+            return request.redirect("/people", notice: "The role of \(mail.text) is now \(role.label).")
         }
     }
 

@@ -81,7 +81,9 @@ extension PageRequest {
             let number = try site.configuration.api.number(text)
             return isVoice ? .voice(number) : .sms(number)
         } catch {
-            throw Explanation(error)
+            var explanation = Explanation(error)
+            explanation.field = field
+            throw explanation
         }
     }
 }

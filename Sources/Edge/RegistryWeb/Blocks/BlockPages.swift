@@ -137,8 +137,12 @@ struct BlockPages: Sendable {
             default: throw Explanation.field("change", "must be transfer, donate or reclaim")
             }
             let start = ContinuousClock.now
-            let grant = try await blocks.change(prefix, change, request.command()).value(request.site)
-            return request.redirect("/blocks/\(prefix)", notice: Self.notice(grant, start, request))
+            let part =
+                try request.form.read("part", "must be a block inside \(prefix.written), and written like it") {
+                    BlockPrefix(written: $0).flatMap { prefix.encloses($0) ? $0 : nil }
+                } ?? prefix
+            let grant = try await blocks.change(part, change, request.command()).value(request.site)
+            return request.redirect("/blocks/\(part)", notice: Self.notice(grant, start, request))
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await show(request, problem: explanation)
         }

@@ -127,7 +127,7 @@ struct ExperimentPages: Sendable {
             absent: Set(before.filter(\.isAbsent).map(\.id)).intersection(nodes.filter(\.isAbsent).map(\.id))
         )
         let runners = attempts.map { attempt in
-            let company = request.records.tables.company(of: attempt.ocn) ?? "OCN \(attempt.ocn)"
+            let company = request.records.tables.company(of: attempt.ocn) ?? "\(FieldWords.label("ocn")) \(attempt.ocn)"
             return RaceTrace.Runner(company: company, node: attempt.node, outcome: attempt.outcome)
         }
         let verdict = trace.verdict(on: runners, size: nodes.count)

@@ -28,7 +28,13 @@ struct CountryPages: Sendable {
         }
         request.country.follow(plan.code)
         var model = summary(plan, request)
-        for key in ["trunkPrefix", "holidays", "routing", "fictional"] { model[key] = text(plan.document[key]) }
+        for key in ["trunkPrefix", "fictional"] { model[key] = text(plan.document[key]) }
+        model["holidays"] = BusinessCalendar(zone: .utc, plan: plan).holidays(from: request.now).map(TimeWords.date)
+            .joined(separator: " · ")
+        let kinds = (plan.document["kinds"]?.members ?? []).compactMap { NumberingPlan.Kind(rawValue: $0.key) }
+        model["kinds"] = (kinds + (kinds.count < NumberingPlan.Kind.allCases.count ? [nil] : [])).map {
+            porting(of: $0, plan, request)
+        }
         model["aging"] = plan.aging.map { "\($0.residentialDays) days, business \($0.businessDays) days" }
         for key in ["numbers", "withheld"] {
             model[key] = items(plan.document[key]).map { entry -> Model in
@@ -44,6 +50,24 @@ struct CountryPages: Sendable {
         model["hasSources"] = !items(plan.document["sources"]).isEmpty
         model["sources"] = items(plan.document["sources"]).map { ["text": $0.description] as Model }
         return request.page("country", title: plan.title, model)
+    }
+
+    /// One row of the table of porting rules. Without a `kind`, it is for all other numbers.
+    private static func porting(of kind: NumberingPlan.Kind?, _ plan: NumberingPlan, _ request: PageRequest) -> Model {
+        var calendar = BusinessCalendar(zone: .utc, plan: plan)
+        calendar.kind = kind
+        let (rules, own) = (
+            request.site.ports.policy.following(calendar), plan.document["kinds"]?[kind?.rawValue ?? ""]
+        )
+        let afterRelease = own?["porting"]?["afterReleaseDays"] ?? plan.document["porting"]?["afterReleaseDays"] ?? "0"
+        return [
+            "kind": kind?.rawValue.replacing("tollFree", with: "toll-free")
+                ?? (plan.hasRulesByKind ? "all others" : "all"),
+            "response": "\(rules.responseDays)", "simple": "\(rules.simpleDays)", "other": "\(rules.otherDays)",
+            "pin": "\(own?["words"]?["pin"] ?? .text(plan.pinWord)), \(rules.pinDays) days",
+            "afterRelease": afterRelease == "0" ? "No" : "For \(afterRelease) days",
+            "routing": text(.list(items(own?["routing"]) + items(plan.document["routing"]))),
+        ]
     }
 
     private static let exceptions = [

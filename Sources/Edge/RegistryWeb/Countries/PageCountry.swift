@@ -9,15 +9,24 @@ final class PageCountry: Sendable {
     @TaskLocal static var current = PageCountry(NumberingPolicy())
 
     let policy: NumberingPolicy
-    private let state: Mutex<(code: UInt16?, reading: NationalReading?)> = Mutex((nil, nil))
+    private let state: Mutex<(code: UInt16?, number: TelephoneNumber?, reading: NationalReading?)> = Mutex(
+        (nil, nil, nil)
+    )
 
     init(_ policy: NumberingPolicy) { self.policy = policy }
 
-    static var pin: String { current.plan.pinWord }
+    static var pin: String { current.pin }
+
+    /// Returns one of the console's own texts in the terms of the page's country.
+    static func terms(_ text: String) -> String {
+        current.plan.has(.americanTerms) ? text : NeutralTerms.applied(to: text)
+    }
 
     var home: NumberingPlan { policy.customs(of: policy.homePlan?.code) }
     private var code: UInt16 { state.withLock { $0.code } ?? home.code }
     var plan: NumberingPlan { policy.customs(of: code) }
+    private var number: TelephoneNumber? { state.withLock { $0.number?.callingCode == $0.code ? $0.number : nil } }
+    private var pin: String { plan.pinWord(of: number) }
     var hasSeveral: Bool { policy.plans.count > 1 }
 
     /// How the form's numbers without a country code were read, if it had any.
@@ -37,26 +46,38 @@ final class PageCountry: Sendable {
         state.withLock { $0.code = code }
     }
 
+    /// Makes the page one about a number's country and kind.
+    func follow(number: TelephoneNumber?) {
+        guard let number else { return }
+        state.withLock { ($0.code, $0.number) = (number.callingCode, number) }
+    }
+
+    /// Whether the country has a use for a field.
+    func uses(_ field: NumberField) -> Bool {
+        plan.has(.americanTerms) || ![.otc, .rao, .bsp, .collect, .altSPID].contains(field)
+    }
+
     /// Rewords one of the console's own texts. It must not contain anything that a user entered.
     func reworded(_ text: String) -> String {
         let plan = plan
-        let reworded = text.replacing("PIN", with: plan.pinWord).replacing("ZIP code", with: plan.postalCodeWord)
+        let reworded = Self.terms(text).replacing("PIN", with: pin).replacing("ZIP code", with: plan.postalCodeWord)
         return text.first?.isUppercase == true ? reworded.capitalizedFirst : reworded
     }
 
     /// The values that templates have under `local`.
     func model(porting: PortingPolicy, chosen: String?) -> Model {
         let plan = plan
-        let porting = porting.following(BusinessCalendar(zone: .utc, plan: plan))
+        let porting = porting.following(plan, for: number)
         let days = { (count: Int) in (1...5).contains(count) ? Self.counts[count - 1] : "\(count)" }
         let period = { (count: Int) in days(count) + (count == 1 ? " business day" : " business days") }
         let countries = policy.plans.map { ($0.country, $0.title) }
         return [
-            "pin": plan.pinWord, "postalCode": plan.postalCodeWord, "code": "\(code)",
+            "pin": pin, "hasAmericanTerms": plan.has(.americanTerms), "postalCode": plan.postalCodeWord,
+            "code": "\(code)",
             "hint": PageHints.hints(code: code, plan: plan), "hasPlaces": plan.has(.places),
             "hasCOCodes": plan.has(.coCodes), "hasFCCRules": plan.has(.fccRules), "hasPool": plan.hasOpenPool,
             "hasSeveral": hasSeveral, "homeHasPlaces": home.has(.places), "hasMask": home.has(.fixedNotation),
-            "reading": reading?.sentence ?? "",
+            "reading": reading?.warning ?? "",
             "countries": Choices.model(countries, chosen: plan.country),
             "filter": Choices.model([("", "All countries")] + countries, chosen: chosen),
             "responsePeriod": period(porting.responseDays), "otherPeriod": period(porting.otherDays),
@@ -101,4 +122,8 @@ extension PageRequest {
 extension AreaCode {
     /// The area code for a link, which must not depend on the country of the page that it leads to.
     var linked: String { PageCountry.current.hasSeveral ? description : written }
+}
+
+extension Role {
+    var label: String { self == .ocnManager && !PageCountry.current.plan.has(.americanTerms) ? "manager" : words }
 }

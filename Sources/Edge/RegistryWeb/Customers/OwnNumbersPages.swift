@@ -56,7 +56,7 @@ struct OwnNumbersPages: Sendable {
                 return row
             },
             "operations": Order.Operation.menu(Self.operations, chosen: nil),
-            "pinDays": "\(ports.policy.pinDays)", "back": "/my-numbers",
+            "pinDays": "\(ports.policy.following(request.country.plan, for: nil).pinDays)", "back": "/my-numbers",
         ]
         model["list"] = list.merging(["csv": "/my-numbers/export?format=csv", "xlsx": "/my-numbers/export?format=xlsx"])
         { $1 }

@@ -26,7 +26,7 @@ extension Explanation {
                 "The number is in a block held by \(site.carrier(holder)).",
                 "Only that carrier can allocate numbers from the block."
             )
-        case .ocnUnknown(let ocn): say("The registry has no carrier with OCN \(ocn).")
+        case .ocnUnknown(let ocn): say(PageCountry.terms("The registry has no carrier with OCN \(ocn)."))
         case .ocnInactive(let ocn): say("\(site.carrier(ocn)) is inactive and can't receive numbers.")
         case .lockedOut(let until), .rateLimited(let until): detail = "Try again \(TimeWords.ahead(until, now: now))."
         case .tooManyChanges(let until):
@@ -82,7 +82,7 @@ extension Explanation {
         case .notHolder: say("Only the number's holder can do this.", "Check that you are using the right account.")
         case .denied(let error):
             title = "You don't have permission to do this."
-            if case .roleNotPermitted(let role, _) = error { detail = "You are logged in as \(role.words)." }
+            if case .roleNotPermitted(let role, _) = error { detail = "You are logged in as \(role.label)." }
             if case .otherLock = error { detail = "Only the party that set the lock can remove it." }
         default: break
         }

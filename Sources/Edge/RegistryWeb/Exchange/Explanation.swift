@@ -37,7 +37,7 @@ package struct Explanation: Error, Sendable {
 
     /// An invalid form field and the rule that its value breaks.
     static func field(_ name: String, _ rule: String) -> Explanation {
-        let title = "\(FieldWords.label(name)) \(rule)".asSentence
+        let title = "\(FieldWords.label(name)) \(name == "routingNumber" ? PageCountry.terms(rule) : rule)".asSentence
         var explanation = Explanation(.unprocessableContent, "field", title, advice: "Nothing was changed.")
         explanation.field = name
         return explanation

@@ -6,11 +6,11 @@ import Registry
 extension Site {
     /// A carrier's name and OCN, such as `Telnyx LLC (073H)`.
     func carrier(_ ocn: OCN) -> String {
-        records.tables.company(of: ocn).map { "\($0) (\(ocn))" } ?? "OCN \(ocn)"
+        records.tables.company(of: ocn).map { "\($0) (\(ocn))" } ?? "\(FieldWords.label("ocn")) \(ocn)"
     }
 
     /// A carrier's name alone, for sentences.
-    func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "OCN \(ocn)" }
+    func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "\(FieldWords.label("ocn")) \(ocn)" }
 
     func carrierModel(_ ocn: OCN?) -> Model? {
         guard let ocn else { return nil }

@@ -58,7 +58,7 @@ package struct PageRequest: Sendable {
         let made = site.records.identifiers.gusi().uuid
         newVisitor = authentication == nil && visitor == nil ? made : nil
         formToken = FormToken.make(sessionToken ?? visitor ?? made)
-        country.follow(caller?.number?.callingCode)
+        country.follow(number: caller?.number)
         keptForm = await formToRestore()
     }
 
@@ -95,7 +95,7 @@ package struct PageRequest: Sendable {
     func number() throws -> TelephoneNumber {
         do {
             let number = try site.configuration.api.number(try parameter("number"))
-            country.follow(number.callingCode)
+            country.follow(number: number)
             return number
         } catch let problem as Problem {
             throw Explanation(problem)
@@ -164,7 +164,8 @@ package struct PageRequest: Sendable {
     func html(_ template: String, title: String, _ model: Model) -> String {
         var model = model.merging(FrameModel.make(self, title: title)) { own, _ in own }
         model["page"] = title
-        return site.templates.render(Blank.replacing(model), withTemplate: template) ?? ""
+        let templates = country.plan.has(.americanTerms) ? site.templates : TemplateLibrary.neutral ?? site.templates
+        return templates.render(Blank.replacing(model), withTemplate: template) ?? ""
     }
 
     func respond(_ text: String, status: HTTPResponse.Status) -> Response {

@@ -49,10 +49,14 @@ enum TimeWords {
     }
 
     /// The date in UTC, such as `Mar 12, 2026`.
-    static func date(_ time: Timestamp) -> String { CivilZone.utc.day(time, showsYear: true) }
+    static func date(_ time: Timestamp) -> String {
+        CivilZone.utc.written(for: PageCountry.current.plan).day(time, showsYear: true)
+    }
 
     /// The date and time in UTC with the year, such as `Thu, Mar 12, 2026, 12:00 PM UTC`.
-    static func exact(_ time: Timestamp) -> String { CivilZone.utc.words(time, showsYear: true) }
+    static func exact(_ time: Timestamp) -> String {
+        CivilZone.utc.written(for: PageCountry.current.plan).words(time, showsYear: true)
+    }
 }
 
 extension Site {
@@ -60,7 +64,10 @@ extension Site {
     /// the same for every party. The year appears only if the time is more than half a year away.
     func clock(_ time: Timestamp, _ zone: CivilZone) -> String {
         let now = records.now
-        return zone.words(time, showsYear: time < now.adding(days: -183) || time > now.adding(days: 183))
+        return zone.written(for: PageCountry.current.plan).words(
+            time,
+            showsYear: time < now.adding(days: -183) || time > now.adding(days: 183)
+        )
     }
 
     /// Formats the RFC 3339 times in a text that was written for programs.

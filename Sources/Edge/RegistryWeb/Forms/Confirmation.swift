@@ -91,7 +91,8 @@ enum Confirmation {
         }
         let impact = await request.site.routes.impact(of: preview)
         guard !isRerouting else { return RouteImpact(lost: impact.lost).sentences }
-        return impact.sentences(losing: preview.entries.lossCounts.map(\.field))
+        return await request.site.routes.warnings(aboutCountriesIn: preview)
+            + impact.sentences(losing: preview.entries.lossCounts.map(\.field))
             + LossWords(request: request).lines(preview.entries)
     }
 }

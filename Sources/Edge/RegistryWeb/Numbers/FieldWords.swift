@@ -31,9 +31,17 @@ enum FieldWords {
 
     static func help(_ name: String) -> String {
         let country = PageCountry.current
-        if name == NumberField.locationZIP.name, !country.plan.has(.places) {
-            return "The \(country.plan.postalCodeWord) where the number is used."
-        }
-        return country.reworded(byName[name]?.help ?? "")
+        let neutral = country.plan.has(.americanTerms) ? nil : neutralHelp[name]
+        return country.reworded(neutral ?? byName[name]?.help ?? "")
     }
+
+    /// The help that would be wrong in other countries even with other terms.
+    private static let neutralHelp = [
+        "location_zip": "The ZIP code where the number is used.",
+        "ocn": "Four digits or uppercase letters that identify the carrier in this registry.",
+        "routingNumber":
+            "Identifies the network that receives calls. Leave it blank to use the block's or carrier's routing.",
+        "routing": "One line for each area code that uses a different routing prefix, such as 44-7 7612.",
+        "areaCode": "The country code and the first digits of a number, as in 44-20.",
+    ]
 }

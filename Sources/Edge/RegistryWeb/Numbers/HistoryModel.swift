@@ -59,7 +59,7 @@ enum HistoryModel {
         var model: Model = [
             "operation": outcome?.eventName ?? provenance.operation.eventName,
             "actor": isOwn ? "the registry" : carrier.map(site.carrier) ?? name(ofActor: author.actor),
-            "role": isOwn || author.actor == author.role.words ? "" : author.role.words,
+            "role": isOwn || author.actor == author.role.words ? "" : author.role.label,
             "node": "n\(provenance.node)", "time": site.timeModel(provenance.time),
             "requestID": provenance.requestID.text,
         ]
@@ -175,9 +175,14 @@ extension Numbering.Operation {
 
 extension String {
     fileprivate var replacingOCN: String {
-        split(separator: " ").map { ["api": "API", "ocns": "OCNs", "pin": PageCountry.pin][String($0)] ?? String($0) }
-            .joined(
-                separator: " "
-            )
+        split(separator: " ").map {
+            [
+                "api": "API", "ocns": PageCountry.current.plan.has(.americanTerms) ? "OCNs" : "carriers",
+                "pin": PageCountry.pin,
+            ][String($0)] ?? String($0)
+        }
+        .joined(
+            separator: " "
+        )
     }
 }

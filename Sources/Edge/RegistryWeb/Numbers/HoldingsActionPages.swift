@@ -22,7 +22,8 @@ struct HoldingsActionPages: Sendable {
             .rao,
             .bsp, .altSPID, .routingNumber,
         ]
-        return fields.filter { $0.access != .own || caller?.ocn != nil }.map(\.name) + TagEdit.allCases.map(\.rawValue)
+        return fields.filter(PageCountry.current.uses).filter { $0.access != .own || caller?.ocn != nil }.map(\.name)
+            + TagEdit.allCases.map(\.rawValue)
     }
 
     private func act(_ request: PageRequest) async throws -> Response {

@@ -195,6 +195,7 @@ struct NumberModel {
     private var form: Model {
         let role = request.caller?.role ?? .subscriber
         let fields = Self.edited.filter { $0.editors.include(role) && $0.isVisible(to: request.caller, in: record) }
+            .filter { request.country.uses($0) || !text(of: $0).isEmpty }
         let edit = EditForm(request, fields.map { ($0.name, text(of: $0)) })
         return [
             "path": "/numbers/\(record.number)/update", "version": "\(entry.version)",

@@ -32,6 +32,9 @@ struct NumberPages: Sendable {
         if let problem { model["problem"] = AlertModel.make(problem) }
         let status = problem?.status ?? .ok
         let consistency: Consistency = request.records.status.isQuorumReachable ? .linearizable : .local
+        if let caller = request.caller, numbers.unregistered(number, for: caller) != nil {
+            model["portable"] = number.digits
+        }
         switch await numbers.show(number, consistency: consistency, caller: request.caller, from: request.origin) {
         case .done(.available(let available), _):
             model.merge(Self.available(available, request)) { _, new in new }

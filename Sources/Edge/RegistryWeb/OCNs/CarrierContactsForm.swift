@@ -36,7 +36,7 @@ enum CarrierContactsForm {
         if record.contacts.contains(where: { MailAddress($0.mail) != nil }) {
             return "Port notices go to \(addresses)."
         }
-        return "No contact has an email address, so port notices go to the carrier's OCN managers"
+        return PageCountry.terms("No contact has an email address, so port notices go to the carrier's OCN managers")
             + (namingManagers ? ": \(addresses)." : ".")
     }
 

@@ -10,20 +10,22 @@ struct OCNPages: Sendable {
     let certificates: Certificates
     let identityProviders: IdentityProviders
 
-    private static let table = SortedList<Versioned<OCNRecord>>(
-        path: "/ocns",
-        noun: "carrier",
-        natural: "ocn",
-        pageSize: 100,
-        columns: [
-            .init(key: "ocn", title: "OCN") { $0.record.ocn.description },
-            .init(key: "company", title: "Company") { $0.record.company },
-            .init(key: "state", title: "State", style: "phone-column") { $0.record.state ?? "" },
-            .init(key: "type", title: "Type", style: "phone-column") { $0.record.companyType.rawValue },
-            .init(key: "status", title: "Status") { $0.record.isActive ? "active" : "inactive" },
-            .init(key: "updated", title: "Updated", style: "phone-column") { $0.record.updatedAt.description },
-        ]
-    )
+    private static var table: SortedList<Versioned<OCNRecord>> {
+        SortedList<Versioned<OCNRecord>>(
+            path: "/ocns",
+            noun: "carrier",
+            natural: "ocn",
+            pageSize: 100,
+            columns: [
+                .init(key: "ocn", title: FieldWords.label("ocn")) { $0.record.ocn.description },
+                .init(key: "company", title: "Company") { $0.record.company },
+                .init(key: "state", title: "State", style: "phone-column") { $0.record.state ?? "" },
+                .init(key: "type", title: "Type", style: "phone-column") { $0.record.companyType.rawValue },
+                .init(key: "status", title: "Status") { $0.record.isActive ? "active" : "inactive" },
+                .init(key: "updated", title: "Updated", style: "phone-column") { $0.record.updatedAt.description },
+            ].filter { PageCountry.current.plan.has(.americanTerms) || !["state", "type"].contains($0.key) }
+        )
+    }
 
     var routes: [PageRoute] {
         [
@@ -73,7 +75,10 @@ struct OCNPages: Sendable {
             var command = try request.command()
             // The form that adds a carrier must not overwrite an existing one.
             command.expectedVersion = command.expectedVersion ?? 0
-            let entry = try await ocns.put(ocn, draft, command).value(request.site, adding: "OCN \(ocn)")
+            let entry = try await ocns.put(ocn, draft, command).value(
+                request.site,
+                adding: "\(FieldWords.label("ocn")) \(ocn)"
+            )
             return request.redirect(
                 "/ocns/\(ocn)",
                 notice: "The carrier was added.|" + DecisionWords.make(entry.version, start, request.site)

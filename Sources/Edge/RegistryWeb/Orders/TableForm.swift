@@ -24,7 +24,7 @@ enum TableForm {
         do {
             let columns = guesses + pairs("column")
             var mapping = try ColumnMapping(columns: columns, states: pairs("status"), lineTypes: pairs("lineType"))
-            mapping.plan = request.country.plan
+            (mapping.plan, mapping.otherPlans) = (request.country.plan, request.country.policy.plans)
             return mapping
         } catch {
             let advice = "Nothing was changed. Choose from the menus."

@@ -31,7 +31,8 @@ struct TableUpload<List: MappableList> {
 
     func table() throws(Explanation) -> ListTable<List> {
         try request.chooseCountry(request.form)
-        let mapping = try TableForm.mapping(request, guesses: guesses)
+        var mapping = try TableForm.mapping(request, guesses: guesses)
+        if List.importsAllStates { mapping.carriers = request.records.carrierNames(in: mapping.plan.country) }
         do throws(ListProblem) {
             let limit = request.records.limits.importRows
             return try ListTable(bytes, firstLine: firstLine, limit: limit, mapping: mapping)
@@ -46,7 +47,7 @@ struct TableUpload<List: MappableList> {
             guard case .entry(let entry) = table.list.read(record) else { return "" }
             return number(entry) ?? ""
         }
-        return NationalReading(texts, in: request.country.plan, request)?.sentence ?? ""
+        return NationalReading(texts, in: request.country.plan, request)?.warning ?? ""
     }
 
     /// The values that the import and migration pages share.

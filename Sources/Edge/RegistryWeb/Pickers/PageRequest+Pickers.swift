@@ -99,10 +99,10 @@ extension Explanation {
         explanation.detail =
             if choices.isEmpty {
                 kind == "carrier"
-                    ? "Enter a carrier's name or its four-character OCN."
+                    ? PageCountry.terms("Enter a carrier's name or its four-character OCN.")
                     : "Enter a customer's name or reference. Add new customers on the Customers page first."
             } else {
-                "Enter the \(kind == "carrier" ? "OCN" : "ID") or full name of the one you mean: \(shown)."
+                "Enter \(kind == "carrier" ? PageCountry.terms("the OCN") : "the ID") or full name of the one you mean: \(shown)."
             }
         return explanation
     }

@@ -74,7 +74,7 @@ struct PolicyField {
         case .number(let range, let unit): model["asNumber"] = bounds(range, unit, isOptional: false)
         case .limit(let range, let unit): model["asNumber"] = bounds(range, unit, isOptional: true)
         case .choice(let all): model["asMenu"] = options(all)
-        case .set(let all): model["asCheckboxes"] = options(all)
+        case .set(let all): model["asCheckboxes"] = options(all.map { ($0.value, PageCountry.terms($0.label)) })
         case .dates: model["asDates"] = true
         case .country: model["asMenu"] = options(PageCountry.current.policy.plans.map { ($0.country, $0.title) })
         }
@@ -90,7 +90,7 @@ extension PolicySetting {
         case .number(_, let unit), .limit(_, let unit):
             return Int(value).map { CountWords.counted($0, String(unit.dropLast())) } ?? "No limit"
         case .choice(let options), .set(let options):
-            let labels = options.filter { value.items.contains($0.value) }.map(\.label)
+            let labels = options.filter { value.items.contains($0.value) }.map { PageCountry.terms($0.label) }
             return labels.isEmpty ? "None" : labels.joined(separator: ", ").capitalizedFirst
         case .dates: return value.capitalizedFirst
         case .country: return PageCountry.current.policy.plans.named(value)?.title ?? value

@@ -8,7 +8,7 @@ enum PortDetailsModel {
         let facts = [
             ("Name on the account", details.name), ("Account number", details.accountNumber),
             ("Billing \(PageCountry.current.plan.postalCodeWord)", details.postalCode),
-            ("LOA date", details.authorizedOn),
+            (PageCountry.terms("LOA date"), details.authorizedOn),
         ]
         // Another carrier chose the link, so show where it leads.
         let authority = details.documentsURL?.dropFirst("https://".count).prefix { !"/\\?#".contains($0) }

@@ -64,7 +64,8 @@ struct PortOrderFormPages: Sendable {
             results["moves"] = request.site.clock(draft.dueAt, zone)
             results["hasPIN"] = draft.pin != nil
             results["wasEdited"] = wasEdited
-            results["noRoute"] = PortWarning.noRoute(report.unrouted, at: "the gaining carrier")?.detail
+            results["noRoute"] =
+                PortWarning.noRoute(report.unrouted, at: "the gaining carrier", terms: PageCountry.terms)?.detail
             results["unusedColumns"] = unused
             results["hasRouting"] = report.routing != PortOrderRouting.none
             let free = report.numbers.filter { report.obstacles[$0] == nil }

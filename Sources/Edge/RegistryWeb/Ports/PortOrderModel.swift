@@ -49,8 +49,8 @@ struct PortOrderModel {
 
     /// Builds the page. `first` is the index of its first row among all numbers.
     func page(from first: Int) async throws -> Model {
-        request.country.follow((order.numbers.first ?? order.removals.first?.numbers.first)?.callingCode)
-        let porting = site.ports.policy.following(BusinessCalendar(zone: zone, plan: request.country.plan))
+        request.country.follow(number: order.numbers.first ?? order.removals.first?.numbers.first)
+        let porting = site.ports.policy.following(site.ports.calendar(ofOrder: order.numbers))
         var model = model
         model["ahead"] = ahead
         // Reload the page automatically when the due date is near, because porting teams watch the page at that time.

@@ -62,7 +62,11 @@ struct PortOrderPages: Sendable {
         model["nextPort"] = await request.nextPort(after: .order(order.id))
         model["version"] = "\(entry.version)"
         model["noRoute"] =
-            PortWarning.noRoute(request.site.routes.unrouted(in: order), at: request.site.carrier(order.gaining))?
+            PortWarning.noRoute(
+                request.site.routes.unrouted(in: order),
+                at: request.site.carrier(order.gaining),
+                terms: PageCountry.terms
+            )?
             .detail
         // A refused list returns only to its own form, because the other one removes numbers from the order.
         let isRouting = request.ownAddress.hasSuffix("/routing")
@@ -119,7 +123,8 @@ struct PortOrderPages: Sendable {
         let id = try Self.id(request)
         return try await request.failing({ try await show(request, problem: $0) }) {
             let list = try Self.routedRows(request)
-            let changes = try await PortRoutingForm(request: request).orderChanges(with: list)
+            let plan = await portOrders.plan(of: id, for: try request.command().caller)
+            let changes = try await PortRoutingForm(request: request).orderChanges(with: list, in: plan)
             let answer = await portOrders.setRouting(of: id, changes, try request.command())
             try PortRoutingForm.checkRows(answer, changes)
             _ = try answer.value(request.site)
@@ -181,7 +186,10 @@ struct PortOrderPages: Sendable {
         guard request.form["csv"] != nil else { return nil }
         let list = try request.routedNumbers(limit: PortOrderRecord.maximumCount)
         guard !list.groups.isEmpty else {
-            throw Explanation.field("csv", "must have a column named LRN, Reachability, CNAM or Customer")
+            throw Explanation.field(
+                "csv",
+                PageCountry.terms("must have a column named LRN, Reachability, CNAM or Customer")
+            )
         }
         for text in list.texts where (try? request.site.configuration.api.number(text)) == nil {
             throw Explanation.field("csv", "must all be telephone numbers, and “\(text.prefix(64))” is not")

@@ -111,10 +111,13 @@ struct PortPages: Sendable {
         return model
     }
 
-    private static let columns: [(PortQueueQuery.Sort, String)] = [
-        (.number, "Port"), (.status, "Status"), (.carrier, "Carrier"), (.customer, "Customer"), (.deadline, "Deadline"),
-        (.due, "FOC date"),
-    ]
+    private static var columns: [(PortQueueQuery.Sort, String)] {
+        [
+            (.number, "Port"), (.status, "Status"), (.carrier, "Carrier"), (.customer, "Customer"),
+            (.deadline, "Deadline"),
+            (.due, PageCountry.terms("FOC date")),
+        ]
+    }
 
     private static func total(_ page: PortQueuePage, _ query: PortQueueQuery) -> String {
         let total = (page.isComplete ? "" : "at least ") + CountWords.grouped(page.total)

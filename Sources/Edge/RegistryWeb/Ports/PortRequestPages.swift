@@ -23,7 +23,7 @@ struct PortRequestPages: Sendable {
         let form = request.form
         // The first result is that of the number field. A number whose port was filed is not offered again.
         let isFiled = form["number"] != nil && results?.first?.port != nil
-        request.country.follow(request.query["number"].flatMap { TelephoneNumber(e164: $0) }?.callingCode)
+        request.country.follow(number: request.query["number"].flatMap { TelephoneNumber(e164: $0) })
         // Never echo a PIN, even to the user who entered it.
         var model: Model = [
             "numberText": isFiled ? "" : form["number"] ?? request.query["number"] ?? "", "ocn": form["ocn"] ?? "",
@@ -43,7 +43,7 @@ struct PortRequestPages: Sendable {
 
     private func request(_ request: PageRequest) async throws -> Response {
         do {
-            let routing = try await PortRoutingForm(request: request).changes()
+            let routing = try await Self.routing(request)
             let items = try Self.items(request).map { PortBatch.Item(number: $0.number, pin: $0.pin, routing: routing) }
             request.country.reading = NationalReading(items.map(\.number), request)
             let ocn = try request.ocn("ocn")
@@ -75,17 +75,25 @@ struct PortRequestPages: Sendable {
         return reading.flatMap { $0.isDoubtful ? [$0.sentence] : nil } ?? []
     }
 
+    private static func routing(_ request: PageRequest) async throws -> PortRouting.Changes {
+        let first = (try? items(request))?.first?.number
+        return try await PortRoutingForm(request: request).changes(
+            in: first.flatMap(request.site.configuration.api.reader.plan)
+        )
+    }
+
     /// Says whom a subscriber is about to move to, and which numbers would have no route.
     static func forecast(_ request: PageRequest) async -> [String] {
         guard let gaining = (try? request.ocn("ocn")) ?? request.caller?.carrier,
             request.records.tables.ocn(gaining) != nil,
-            let changes = try? await PortRoutingForm(request: request).changes()
+            let changes = try? await Self.routing(request)
         else { return [] }
         let site = request.site
         let numbers = ((try? items(request)) ?? []).compactMap { try? site.configuration.api.number($0.number) }
         let unrouted = site.routes.unrouted(numbers, portedTo: gaining, with: .init(common: changes.applied(to: .none)))
         let carrier = request.caller?.role.isServed == true ? "The new carrier is \(site.carrier(gaining))." : nil
-        return [carrier, PortWarning.noRoute(unrouted, at: site.carrier(gaining))?.detail].compactMap(\.self)
+        return [carrier, PortWarning.noRoute(unrouted, at: site.carrier(gaining), terms: PageCountry.terms)?.detail]
+            .compactMap(\.self)
     }
 
     private static func items(_ request: PageRequest) throws -> [PortBatch.Item] {

@@ -42,7 +42,9 @@ struct PortRoutingForm {
     static func cells(_ routing: PortRouting) -> [String] { fields.map { cell(of: $0.field, in: routing) } }
 
     private func values(_ routing: PortRouting) -> [(words: String, text: String)] {
-        Self.fields.map { (words: $0.words, text: text(of: $0.field, in: routing)) }.filter { !$0.text.isEmpty }
+        Self.fields.map { (words: request.country.reworded($0.words), text: text(of: $0.field, in: routing)) }.filter {
+            !$0.text.isEmpty
+        }
     }
 
     private func text(of field: NumberField, in routing: PortRouting) -> String {
@@ -96,8 +98,8 @@ struct PortRoutingForm {
         return model
     }
 
-    /// Reads the fields that the visitor edited.
-    func changes() async throws -> PortRouting.Changes {
+    /// Reads the fields that the visitor edited. Without a `plan`, they are about the page's country.
+    func changes(in plan: NumberingPlan? = nil) async throws -> PortRouting.Changes {
         var edited: [String: String] = [:]
         for (field, _) in Self.fields where request.form.raw(field.name) != nil {
             let text = request.form[field.name] ?? ""
@@ -106,7 +108,7 @@ struct PortRoutingForm {
         }
         let values = try await request.resolvingNames(in: edited)
         do throws(FieldError) {
-            return try PortRouting.Changes(NumberChanges(anywhere: values))
+            return try PortRouting.Changes(NumberChanges(anywhere: values, preferring: plan ?? request.country.plan))
         } catch {
             throw Explanation(Problem(error))
         }
@@ -115,8 +117,11 @@ struct PortRoutingForm {
     // MARK: - An order's list
 
     /// Reads the edited fields, and the values that the list gives its valid numbers.
-    func orderChanges(with list: RoutedNumbers?) async throws -> PortOrderRouting.Changes {
-        var all = PortOrderRouting.Changes(common: try await changes())
+    func orderChanges(with list: RoutedNumbers?, in known: NumberingPlan? = nil) async throws
+        -> PortOrderRouting.Changes
+    {
+        let plan = known ?? list?.texts.first.flatMap(request.site.configuration.api.reader.plan)
+        var all = PortOrderRouting.Changes(common: try await changes(in: plan))
         for group in list?.groups ?? [] {
             for text in group.numbers {
                 if let number = try? request.site.configuration.api.number(text) { all.numbers[number] = group.changes }
@@ -139,7 +144,7 @@ struct PortRoutingForm {
         if error.field == NumberField.routingNumber.name, error.value != sent.common.routingNumber?.description {
             throw Explanation.field(
                 "csv",
-                "can't be used: each LRN \(error.rule); correct or delete that column"
+                "can't be used: \(PageCountry.terms("each LRN " + error.rule)); correct or delete that column"
             )
         }
     }

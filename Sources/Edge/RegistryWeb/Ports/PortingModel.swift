@@ -32,7 +32,9 @@ struct PortingModel {
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: record.number, customer: record.customer)
         let isPortable = record.obstaclesToPorting(to: nil, nil, at: request.now).isEmpty
         let isForeign = !caller.role.isServed && caller.ocn != record.ocn
-        model["canRequest"] = isPortable && isForeign && request.may(.requestPort, resource)
+        model["canRequest"] =
+            record.obstaclesToPorting(to: nil, nil, at: request.now, requestedUnder: request.country.plan).isEmpty
+            && isForeign && request.may(.requestPort, resource)
         model["canMove"] = isPortable && caller.isServed(with: record) && request.may(.requestPort, resource)
         model["canHandOver"] = isPortable && request.may(.handOverNumber, record.resource)
         model["handOverOCN"] = request.form["ocn"] ?? ""
@@ -50,7 +52,7 @@ struct PortingModel {
             "mayChoose": status.mayChoose && canGet, "isChoiceOpen": problem?.field == "pin",
             "minimum": "\(PINText.chosenLength.lowerBound)", "maximum": "\(PINText.chosenLength.upperBound)",
             "coolingHours": "\(request.site.ports.policy.carefulCooling / 3_600_000)",
-            "pinDays": "\(request.site.ports.policy.pinDays)",
+            "pinDays": "\(request.site.ports.policy(of: record.number).pinDays)",
         ]
         if status.failedAttempts > 0 {
             model["failures"] =

@@ -42,7 +42,8 @@ struct SinglePortPages: Sendable {
         let (routingForm, routing) = (PortRoutingForm(request: request), port.routing(for: caller))
         model["routingFacts"] = routingForm.facts(routing)
         if request.site.ports.lacksRoute(afterPortOf: entry.record) {
-            model["noRoute"] = PortWarning.noRoute([number], at: request.site.carrier(port.gaining))?.detail
+            model["noRoute"] =
+                PortWarning.noRoute([number], at: request.site.carrier(port.gaining), terms: PageCountry.terms)?.detail
         }
         if request.site.ports.allowsRouting(of: entry, caller: caller),
             let change = routingForm.model(
@@ -69,7 +70,12 @@ struct SinglePortPages: Sendable {
         guard canResubmit || port.needsCorrection && request.may(.resubmitPort, .init(ocn: port.gaining)) else {
             return nil
         }
-        let obstacles = shown.entry.record.obstaclesToPorting(to: port.gaining, nil, at: request.now)
+        let obstacles = shown.entry.record.obstaclesToPorting(
+            to: port.gaining,
+            nil,
+            at: request.now,
+            requestedUnder: request.country.plan
+        )
         var model = PortDetailsModel.fields(request.form, otherwise: port.details)
         // A port that the subscriber stopped, or that failed long ago, can only be requested again.
         model["action"] = canResubmit ? Self.path(number) + "/resubmit" : obstacles.isEmpty ? "/ports/request" : ""

@@ -1,5 +1,6 @@
 import Numbering
 import Registry
+import RegistryHTTP
 
 /// A carrier's routing as lines in a form, such as `917 +19175550000`.
 enum RoutingForm {
@@ -24,7 +25,7 @@ enum RoutingForm {
             let code = request.country.plan.code
             // Digits alone must not be read as an area code of another country than the page's.
             guard parts.count == 2, AreaCode(first)?.countryCode == code || first.contains("-") || first.hasPrefix("+"),
-                (try? draft.route(String(first), to: String(parts[1]))) != nil
+                (try? draft.route(String(first), to: String(parts[1]), under: request.country.policy)) != nil
             else {
                 let example = request.country.hasSeveral ? "44-20 +447612 or 1-917 +19175550000" : "917 +19175550000"
                 throw Explanation.field("routing", "must have lines like \(example), not \(line.prefix(40))")
@@ -35,15 +36,12 @@ enum RoutingForm {
 
     /// The LRN entered in the form, or `nil` if the field is empty.
     static func routingNumber(_ request: PageRequest) throws -> TelephoneNumber? {
-        guard let text = request.form["routingNumber"] else { return nil }
-        do throws(FieldError) {
-            try TelephoneNumber.requireCountryCode(inLRN: text, for: request.country.plan.code)
+        do throws(Problem) {
+            return try request.site.configuration.api.reading(in: request.country.plan).lrn(
+                request.form["routingNumber"]
+            )
         } catch {
-            throw Explanation.field(error.field, error.rule)
+            throw Explanation(error)
         }
-        guard let number = TelephoneNumber(routing: text) else {
-            throw Explanation.field("routingNumber", TelephoneNumber.routingRule)
-        }
-        return number
     }
 }

@@ -56,7 +56,7 @@ struct SiteSearch: Sendable {
 
     private func carriers(_ text: String, _ request: PageRequest) -> [Result] {
         request.site.carriers(containing: text).prefix(Self.shown + 1).map { record in
-            let facts = ["OCN \(record.ocn)", record.state, record.isActive ? nil : "inactive"]
+            let facts = ["\(FieldWords.label("ocn")) \(record.ocn)", record.state, record.isActive ? nil : "inactive"]
             return Result(text: record.company, detail: Self.joined(facts), path: "/ocns/\(record.ocn)")
         }
     }
@@ -79,7 +79,8 @@ struct SiteSearch: Sendable {
         return page.entries.map { entry in
             let carriers =
                 (entry.losing.map { "from \(site.carrier($0)) " } ?? "") + "to " + site.carrier(entry.gaining)
-            let detail = Self.joined([entry.reference, carriers, "requested " + TimeWords.date(entry.requestedAt)])
+            let day = site.ports.calendar(of: entry.numbers.first).zone.day(entry.requestedAt, showsYear: true)
+            let detail = Self.joined([entry.reference, carriers, "requested " + day])
             let text =
                 switch entry.subject {
                 case .number(let number): "Port of " + site.configuration.national(number)

@@ -132,7 +132,8 @@ struct CompanyLogInPages: Sendable {
                 .forbidden,
                 "provider",
                 "\(mail) has no account here.",
-                advice: "An OCN manager of \(site.records.tables.company(of: ocn) ?? ocn.description) can create one."
+                advice: PageCountry.terms("An OCN manager")
+                    + " of \(site.records.tables.company(of: ocn) ?? ocn.description) can create one."
             )
         case .otherPerson(let mail):
             Explanation(

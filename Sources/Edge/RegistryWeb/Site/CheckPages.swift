@@ -41,7 +41,9 @@ struct CheckPages: Sendable {
             }
         case "ocn", "alt_spid":
             guard let ocn = OCN(written: value) else { return ("Enter four digits or letters, such as 9104.", nil) }
-            return await request.records.ocn(ocn).map { (nil, $0.record.company) } ?? ("No carrier has this OCN.", nil)
+            return await request.records.ocn(ocn).map { (nil, $0.record.company) } ?? (
+                PageCountry.terms("No carrier has this OCN."), nil
+            )
         case "contains":
             do {
                 return (nil, try NumberPattern(contains: value).contains.map(\.description).joined())

@@ -103,7 +103,9 @@ struct DashboardPages: Sendable {
         if let ocn = caller.ocn {
             if await numbers.hasUnrouted(caller: caller) {
                 let text =
-                    "Some of your numbers have no route, so their calls fail. Give them an LRN or a SIP address, or set a default LRN."
+                    PageCountry.terms(
+                        "Some of your numbers have no route, so their calls fail. Give them an LRN or a SIP address, or set a default LRN."
+                    )
                 alerts.append((text, "/numbers?route=none", "View numbers"))
             }
             if Recipients(request.records).desk(of: ocn).isEmpty {

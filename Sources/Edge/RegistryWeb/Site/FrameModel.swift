@@ -98,7 +98,7 @@ enum FrameModel {
         let number = caller.number.map { site.configuration.national($0) }
         return [
             "name": name ?? number ?? caller.actor,
-            "role": caller.role.words,
+            "role": caller.role.label,
             "ocn": caller.ocn?.description ?? "",
             "company": caller.ocn.flatMap { site.records.tables.company(of: $0) } ?? "",
             "isSubscriber": caller.role == .subscriber, "home": caller.role.home,

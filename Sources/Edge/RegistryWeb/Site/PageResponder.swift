@@ -86,7 +86,7 @@ struct PageResponder: HTTPResponder {
                 .forbidden,
                 "forbidden",
                 "You don't have permission to view this page.",
-                detail: "You are logged in as \(request.caller?.role.words ?? "nobody").",
+                detail: "You are logged in as \(request.caller?.role.label ?? "nobody").",
                 advice: "Log in with another account, or contact your administrator."
             )
         }

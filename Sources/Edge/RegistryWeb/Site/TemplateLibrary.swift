@@ -3,11 +3,15 @@ import Mustache
 /// The templates, parsed once at startup.
 enum TemplateLibrary {
     /// Every template, keyed by its file name without the extension. Tests share it among hundreds of sites.
-    static let parsed: Result<MustacheLibrary, any Error> = Result {
+    static let parsed = Result { try library { $0 } }
+    /// The same without American terms, parsed when the first page about another country needs it.
+    static let neutral = try? library(NeutralTerms.applied)
+
+    private static func library(_ reworded: (String) -> String) throws -> MustacheLibrary {
         MustacheContentTypes.register(PageText(), named: PageText.name)
         var library = MustacheLibrary()
         for file in WebFiles.templates {
-            let text = Confirmation.addingFields(to: file.text)
+            let text = Confirmation.addingFields(to: reworded(file.text))
             do {
                 try library.register("{{% CONTENT_TYPE:\(PageText.name)}}" + text, named: file.name)
             } catch {

@@ -22,7 +22,7 @@ fictional: [3023125, 4066969, 6990009, 8999998, 2214710, 17139200, 176040690, 15
   1729925904, 1729968532, 1729973185, 1729973186, 1729980752, 1749091317, 1749464308]
 blocks: {openPool: false}
 aging: {residentialDays: 31, businessDays: 31}
-porting: {simpleDays: 1, cutoffHour: 0}
+porting: {simpleDays: 1, cutoffHour: 0, afterReleaseDays: 31}
 holidays: [01-01, easter-2, easter+1, 05-01, easter+39, easter+50, 10-03, 12-25, 12-26]
 routing: [DXXX]
 areaCodeLists:

@@ -18,7 +18,7 @@ withheld:
 fictional: [19900, 26191, 35301, 46571, 53649, 63998]
 blocks: {sizes: [1000, 10000, 100000, 1000000, 10000000], openPool: false}
 aging: {residentialDays: 45, businessDays: 45}
-porting: {simpleDays: 3, otherDays: 7, cutoffHour: 0}
+porting: {simpleDays: 3, otherDays: 7, cutoffHour: 0, afterReleaseDays: 40}
 weekend: [sun]
 holidays: [01-01, easter+1, 05-01, 05-08, easter+39, easter+50, 07-14, 08-15, 11-01, 11-11, 12-25]
 routing: ["0XXXXX", "0XXXX"]
@@ -47,6 +47,6 @@ sources:
   - "Aging: the minimum in Arcep's decision 2022-1583, section 2.2.6, as quoted by the French Ministry of the Economy.
     The maximum is 120 days."
   - "Porting: Arcep's notice of 2023-03-21 on its decision of 2022-12-06. The seven days apply to business fixed lines
-    until July 2027. French working days (jours ouvrables) include Saturdays."
+    until July 2027. French working days (jours ouvrables) include Saturdays. The 40 days after a release are secondhand."
   - "Routing: the forms in a copy of Arcep's list MAJPORTA of 2026-04-20."
   - "Holidays: the Python package holidays 0.111. Regional holidays are omitted."

@@ -18,10 +18,16 @@ fictional: [1134960, 1144960, 1154960, 1164960, 1174960, 1184960, 1214960, 13149
   1632960, 1914980, 2079460, 2896496, 2920180, 3069990, 7700900, 8081570, 9098790]
 blocks: {sizes: [1, 10, 100, 1000, 10000, 100000, 1000000], openPool: false}
 aging: {residentialDays: 31, businessDays: 31}
-porting: {simpleDays: 1, cutoffHour: 0}
+porting: {simpleDays: 1, cutoffHour: 0, afterReleaseDays: 31}
 holidays: [01-01 next, easter-2, easter+1, 05 first mon, 05 last mon, 08 last mon, 12-25 next, 12-26 next]
-routing: [76XX]
 words: {pin: PAC, postalCode: postcode}
+kinds:
+  mobile: {porting: {pinDays: 30}, routing: [76XX]}
+  geographic: &fixed {porting: {responseDays: 2, simpleDays: 5, otherDays: 10}, routing: [5XXXXX], words: {pin: PIN}}
+  nongeographic: *fixed
+  tollFree: *fixed
+  premium: *fixed
+  other: {routing: [76XX, 5XXXXX]}
 blockLists:
   - prefix: "NMS Number Block: Number Block"
     digits: Geographic Number Length
@@ -47,8 +53,8 @@ sources:
   - "Fictional numbers: Ofcom's 20 ranges for drama, secondhand from several open source projects that agree."
   - "Aging: the period in which a disconnected number can still be ported under Ofcom's General Condition C7.6,
     secondhand from Simwood and VoiceHost."
-  - "Porting: the deadline for mobile numbers, secondhand from carriers' guides. Lead times for fixed lines and
-    multi-number orders are unconfirmed."
+  - "Porting: the deadline and the PAC's lifetime for mobile numbers, secondhand from carriers' guides. For fixed lines,
+    one carrier's guide gives 5 to 25 days, and the periods here are our choice."
   - "Routing: Ofcom's 2006 statement on codes for mobile number portability designates 7603 to 7622 and 7682 to 7692.
-    Other mobile codes and the prefixes for fixed lines are unconfirmed and omitted."
+    Other mobile codes are omitted, and the form 5XXXXX for fixed lines is unconfirmed."
   - "Holidays: the Python package holidays 0.111, for England and Wales. Scotland and Northern Ireland differ."

@@ -18,13 +18,14 @@ numbers:
   - {prefix: [800, 888], digits: [10], kind: tollFree}
   - {prefix: [900], digits: [10], kind: premium}
 blocks: {openPool: false}
-porting: {simpleDays: 1, cutoffHour: 0}
+porting: {pinDays: 5, simpleDays: 1, cutoffHour: 0}
 holidays: [2030-10-01,
   01-01, 02 first mon, 03 third mon, 05-01, 09-16, 11 third mon, 12-25]
 routing: [XXX]
 words: {pin: NIP}
 blockLists:
   - prefix: [NIR, SERIE]
+    pad: left
     first: NUMERACION_INICIAL
     last: NUMERACION_FINAL
     holder: RAZON_SOCIAL
@@ -44,3 +45,4 @@ sources:
   - "No aging period or fictional range was confirmed."
   - "Holidays: the Python package holidays 0.111. Inauguration day, October 1 of every sixth year, is listed only for
     2030."
+  - "The NIP's five days are secondhand."

@@ -55,7 +55,7 @@ struct BlockList: AsyncParsableCommand {
     @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await list.run(\.blocks.list, id: "block", columns: BlockCommand.columns + ["availability"]) {
+        try await list.run(\.blocks.list, id: "block", columns: BlockCommand.columns + ["availability", "company"]) {
             $0[text: \.ocn] = ocn
             $0.country = country
             $0[text: \.areaCode] = areaCode

@@ -16,7 +16,8 @@ struct BlockImportCommand: AsyncParsableCommand {
             and the summary counts them separately.
 
             With --country, the file is that country's regulator's list as its plan describes it, or a table with the \
-            columns block, holder and availability. Holders are found by their national code or name.
+            columns block, holder and availability. Holders are found by their national code or name. Blocks \
+            are split and joined to match the list.
 
             A blank cell keeps the block's stored value. If a block changes holders, its LRN stays with the former \
             holder's numbers. On a terminal, the command first shows the holders and values that it would overwrite, \
@@ -45,6 +46,15 @@ struct BlockImportCommand: AsyncParsableCommand {
     )
     var createOCNs = false
 
+    @Option(
+        help: ArgumentHelp(
+            "Which of the plan's layouts the file has, starting at 1, if several fit.",
+            valueName: "number"
+        )
+    )
+    var layout: Int?
+
+    @OptionGroup(title: "A newer list") var newer: NewerListOptions
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
     @OptionGroup var confirmation: Confirmation
@@ -54,20 +64,30 @@ struct BlockImportCommand: AsyncParsableCommand {
     func run() async throws {
         try await client.run(change: { ($0.rounds, $0.isDryRun) = (40, dryRun.isOn) }) { client in
             let plans = try await ClusterPlans(client)
-            let mapping = try plans.mapping(country: origin.country)
+            var mapping = try plans.mapping(country: origin.country)
+            mapping.layout = layout
+            if let layout, layout < 1 || layout > mapping.plan.blockLists.count {
+                throw UsageProblem("The plan of \(mapping.plan.country) has no layout \(layout) under blockLists.")
+            }
             if !mapping.plan.has(.builtIn) { return try await load(mapping.plan, mapping, plans, client) }
+            guard newer.rename.isEmpty, newer.freeOmitted.isEmpty else {
+                throw UsageProblem(
+                    "--rename and --free-omitted need a list from outside +1. Name its country with --country."
+                )
+            }
             let (plan, survey) = try await look(client)
             let left = survey.unopened.values.reduce(0, +)
             if left > 0 {
                 say(survey.unopened, blocks: left)
                 guard left < survey.count else { throw ExitStatus.refused.code }
             }
-            let format = BlockImport(
+            var format = BlockImport(
                 client: client,
                 addsOCNs: createOCNs,
                 plan: plan,
                 contested: survey.contested
             )
+            format.movesInService = newer.moveInService
             try await importRun(mapping).run(format, nodes: client.configuration.nodes.count) {
                 if createOCNs { try await MissingOCNs(client: client, isQuiet: options.quiet).create(survey.holders) }
             }
@@ -83,7 +103,7 @@ struct BlockImportCommand: AsyncParsableCommand {
     private func load(_ plan: NumberingPlan, _ mapping: ColumnMapping, _ plans: ClusterPlans, _ client: RegistryClient)
         async throws
     {
-        let run = importRun(mapping)
+        var run = importRun(mapping)
         let nodes = client.configuration.nodes.count
         let survey: CountryBlockSurvey
         do {
@@ -98,10 +118,24 @@ struct BlockImportCommand: AsyncParsableCommand {
         }
         if !options.quiet { Terminal.say(survey.sentence) }
         if let advice = plans.adviceOnTerritories(of: plan) { Terminal.say(advice) }
-        try await run.run(
-            CountryBlockImport(client: client, plan: plan, addsOCNs: createOCNs, survey: survey),
-            nodes: nodes
+        var comparison = try await BlockComparison(survey, country: plan.country, client)
+        try newer.applyRenames(to: &comparison)
+        let omitted = try newer.omitted(from: survey, comparison)
+        let format = CountryBlockImport(
+            client: client,
+            plan: plan,
+            addsOCNs: createOCNs,
+            movesInService: newer.moveInService,
+            comparison: comparison
         )
+        func say(_ lines: [String]) { for line in lines { Terminal.say(TextTable.printable(line)) } }
+        if !options.quiet { say(comparison.newHolders) }
+        if dryRun.isOn || confirmation.hasAudience { say(try await format.free(omitted, isDryRun: true)) }
+        if !omitted.isEmpty { run.question = "Import the list, and free the blocks that it omits?" }
+        try await run.run(format, nodes: nodes) {
+            try await comparison.storeNames()
+            say(try await format.free(omitted, isDryRun: false))
+        }
     }
 
     /// Scans the file to find the area codes and OCNs it needs. Retries once, because a node may not have learned yet

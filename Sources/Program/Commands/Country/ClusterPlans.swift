@@ -24,6 +24,7 @@ struct ClusterPlans {
             guard (error as? ClientError)?.problem?.status == 404 else { throw error }
             plans = NumberingPlan.builtIn
         }
+        home = client.configuration.country.flatMap(plans.named) ?? home
     }
 
     /// Returns a mapping for reading a file from a country, or else from the home country.

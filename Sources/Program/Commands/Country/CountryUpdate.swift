@@ -67,6 +67,11 @@ struct CountryAdd: AsyncParsableCommand {
     }
 
     private func advise(on plan: NumberingPlan, beside plans: ClusterPlans) {
+        if let regions = CallingCode.of(plan.code)?.regions, regions.count > 1 {
+            Terminal.say(
+                "This plan covers all of +\(plan.code), and any of \(regions.joined(separator: ", ")) can name it."
+            )
+        }
         let gaps = KnownPlans.gaps(in: plan)
         if !gaps.isEmpty {
             Terminal.say("Missing from this plan:\n" + gaps.map { "  " + $0 }.joined(separator: "\n"))
@@ -110,8 +115,10 @@ struct CountryUpdate: AsyncParsableCommand {
         try await options.run { client in
             let plan = try source.plan()
             // A mistyped code must not add a country.
-            _ = try await client.v1.countries.show("\(plan.code)")
-            options.output.show(try await options.send(client.v1.countries.create, ()) { $0.plan = plan.document })
+            let stored = try await client.v1.countries.show("\(plan.code)")
+            // The plan may have been added under the letters of another region with its code.
+            let document = source.file == nil ? plan.document.setting("country", .text(stored.country)) : plan.document
+            options.output.show(try await options.send(client.v1.countries.create, ()) { $0.plan = document })
         }
     }
 }

@@ -40,6 +40,7 @@ enum PlanFile {
         ),
             YamlError.composer(let context, let cause, let mark, _)
         {
+            if let space = text.falseSpaceInYAML { throw Problem(description: "\(name): \(space)") }
             let place = context.map { " \($0.text) from line \($0.mark.line)" } ?? ""
             let hint =
                 text.contains(/[ ,\[][0-9X]+\[/) ? #"; put a prefix with brackets in quotes, as in "4[5-9]""# : ""

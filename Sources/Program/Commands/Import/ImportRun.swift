@@ -45,6 +45,8 @@ struct ImportRun: Sendable {
     var isDryRun = false
     /// Asks before existing values are overwritten, if the format has a preview.
     var confirmation: Confirmation?
+    /// What to ask if more can be lost than the rows show.
+    var question: String?
 
     /// Help text about resuming and exit status, shared by all import commands.
     static let discussion = """
@@ -109,13 +111,13 @@ struct ImportRun: Sendable {
             return try confirmation.ask("The changes can't be previewed: \(error.cause)\nImport without a preview?")
         }
         guard let overwritten = summary.overwritten else {
-            return try await confirmation.review { summary.routes?.sentences ?? [] }
+            return try await confirmation.review(question) { summary.routes?.sentences ?? [] }
         }
         printOverwrites(summary, of: format, with: Terminal.say)
         for line in summary.routes?.sentences ?? [] { Terminal.say(line) }
         let clearing = summary.cleared.map { " and clear \(Self.values($0))" } ?? ""
         try confirmation.ask(
-            "Overwrite \(ProgressText.grouped(overwritten)) of the existing \(format.noun)\(clearing)?"
+            question ?? "Overwrite \(ProgressText.grouped(overwritten)) of the existing \(format.noun)\(clearing)?"
         )
     }
 

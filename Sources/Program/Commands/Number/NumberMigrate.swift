@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import Numbering
+import NumberingLists
 import RegistryClient
 
 /// `e164 number migrate`.
@@ -13,7 +14,8 @@ struct NumberMigrate: AsyncParsableCommand {
             created_at, ported, ported_from, original_ocn, lock, reference, cnam and the other number fields. Only the \
             number column is required. The command also recognizes the names that other systems use for columns and \
             number states, and you can map the others with --column and --status. A status is never guessed. An NPAC \
-            subscription download file needs no header row.
+            subscription download file needs no header row. In any other file without one, map the columns by \
+            position, as in --column 3=number. A carrier can be given by its OCN, its name or its national code.
 
             A number in another carrier's block is accepted if the file marks it as ported. Numbers that already have \
             a holder are normally left unchanged. However, if a number came from an earlier migration and has not \
@@ -35,6 +37,7 @@ struct NumberMigrate: AsyncParsableCommand {
               e164 number migrate inventory.csv --dry-run --rejects rejected.csv
               e164 number migrate billing.csv.gz --ocn 9104
               e164 number migrate billing.xlsx --ocn 9104 --column Usage=state --status Parked=reserved
+              e164 number migrate ports.csv --country DE --ported --column 1=ocn --column 2=routingNumber --column 3=number
             """
     )
 
@@ -43,6 +46,9 @@ struct NumberMigrate: AsyncParsableCommand {
 
     @Option(help: "The carrier to use for rows that have no OCN.")
     var ocn: String?
+
+    @Flag(help: "Count every number as ported, as in a country's list of existing ports.")
+    var ported = false
 
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
@@ -67,10 +73,12 @@ struct NumberMigrate: AsyncParsableCommand {
                 source: URL(filePath: path).lastPathComponent,
                 country: origin.country
             )
+            var mapping = try await origin.mapping(mapping.mapping(), for: path, client)
+            (mapping.carriers, mapping.isPorted) = (try await client.carrierNames(in: mapping.plan.country), ported)
             try await ImportRun(
                 path: path,
                 options: options,
-                mapping: try await origin.mapping(mapping.mapping(), for: path, client),
+                mapping: mapping,
                 isDryRun: dryRun.isOn
             )
             .run(format, nodes: client.configuration.nodes.count)

@@ -74,6 +74,12 @@ package struct ClientOptions: ParsableArguments, Sendable {
             }
             configuration.apiKey = key
         }
+        if let country = environment["E164_COUNTRY"], !country.isEmpty {
+            guard country.wholeMatch(of: /[A-Za-z]{2}|\+?[0-9]{1,3}/) != nil else {
+                throw UsageProblem("E164_COUNTRY must be a country, such as GB or 44.")
+            }
+            configuration.country = country
+        }
         configuration.authorityFile = ca ?? source.authorityFile
         if let file = configuration.authorityFile, !FileManager.default.isReadableFile(atPath: file) {
             throw UsageProblem("\(file) can't be read")
@@ -173,7 +179,7 @@ package struct ClientOptions: ParsableArguments, Sendable {
             Terminal.complain("\(error)")
             throw ExitStatus.usage.code
         }
-        configuration.onNationalNumber = ClusterPlans.nameHomeCountry
+        if configuration.country == nil { configuration.onNationalNumber = ClusterPlans.nameHomeCountry }
         change(&configuration)
         let client: RegistryClient
         do {

@@ -8,6 +8,7 @@ struct LossReport {
     private var records: [Model<API.PreviewRecord>] = []
     private var count = 0
     private var totals: [(field: String, count: Int)] = []
+    private var warnings: [String] = []
     private var isIncomplete = false
     /// An older node gives no counts.
     private var routes: RouteImpact?
@@ -23,6 +24,7 @@ struct LossReport {
         }
         records += preview.records.prefix(Self.listed - records.count)
         count += preview.count
+        warnings += (preview.warnings ?? []).map(TextTable.printable)
         if let counts = preview.routes {
             routes = routes ?? RouteImpact()
             routes?.add(counts.impact)
@@ -38,7 +40,7 @@ struct LossReport {
 
     /// No lines if nothing would be lost.
     func lines(_ client: RegistryClient) async -> [String] {
-        await losses(client) + (routes?.sentences(losing: totals.map(\.field)) ?? [])
+        await losses(client) + (routes?.sentences(losing: totals.map(\.field)) ?? []) + warnings
     }
 
     private func losses(_ client: RegistryClient) async -> [String] {

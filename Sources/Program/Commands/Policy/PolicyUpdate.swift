@@ -58,6 +58,15 @@ struct PolicyUpdate: AsyncParsableCommand {
             if before.version == 0, !options.dryRun.isOn {
                 Terminal.say("The cluster's policy now applies on every node, instead of the settings in node.yaml.")
             }
+            let (oldHome, newHome) = (
+                Self.value(of: PolicySetting.homeCountry.name, in: before),
+                Self.value(of: PolicySetting.homeCountry.name, in: after)
+            )
+            if oldHome != newHome, !options.dryRun.isOn {
+                Terminal.say(
+                    "Every carrier's programs and switches now have numbers without a country code read as \(newHome), unless they send the header E164-Country: \(oldHome)."
+                )
+            }
             Terminal.warn(about: after.differences)
         }
     }

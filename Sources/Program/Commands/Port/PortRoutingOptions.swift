@@ -36,7 +36,11 @@ struct PortRoutingOptions: ParsableArguments {
 
     /// Checks the values here, so that a typo is reported before the user is asked for a PIN.
     func validate() throws {
-        let values = Dictionary(uniqueKeysWithValues: try values().map { ($0.key.name, $0.value) })
+        var values = Dictionary(uniqueKeysWithValues: try values().map { ($0.key.name, $0.value) })
+        // Only the number's plan can tell whether these digits are a routing prefix or a national number.
+        if values[NumberField.routingNumber.name]?.wholeMatch(of: /(\+\d+ ?)?[A-Fa-f]?[\d ().\-]{3,}/) != nil {
+            values[NumberField.routingNumber.name] = nil
+        }
         do throws(FieldError) {
             _ = try PortRouting.Changes(try NumberChanges(anywhere: values))
         } catch {

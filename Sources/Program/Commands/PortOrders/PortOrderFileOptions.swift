@@ -22,8 +22,12 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
     func validate() throws { _ = try mapping() }
 
     /// Reads a file, and says which columns it doesn't use. `routing` is `nil` if the file has no column for it.
-    func read(_ path: String) throws -> (numbers: [String], routing: [Model<API.NumberRoutingDraft>]?) {
-        let (text, mapping) = (try NumberFile.text(at: path), try mapping())
+    func read(_ path: String, _ client: RegistryClient) async throws -> (
+        numbers: [String], routing: [Model<API.NumberRoutingDraft>]?
+    ) {
+        let (text, given) = (try NumberFile.text(at: path), try mapping())
+        // Without a node, a fault in the file is still reported first.
+        let mapping = (try? await ClusterPlans(client).mapping(given, country: nil)) ?? given
         let list: RoutedNumbers
         do throws(NumberTexts.Problem) {
             list = try RoutedNumbers(text, limit: PortOrderRecord.maximumCount, mapping: mapping)

@@ -97,11 +97,12 @@ struct PortOrderPlace: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let table = try file.map(list.read)
-        let numbers = try table?.numbers ?? NumberArguments.expanded(numbers)
-        let routing = try routing.model()
-        let pin = withPIN || pinFile != nil ? try PortPIN.read(pinFile) : nil
+        let (given, routing) = (try NumberArguments.expanded(numbers), try routing.model())
         try await client.run { client in
+            var table: (numbers: [String], routing: [Model<API.NumberRoutingDraft>]?)?
+            if let file { table = try await list.read(file, client) }
+            let numbers = table?.numbers ?? given
+            let pin = withPIN || pinFile != nil ? try PortPIN.read(pinFile) : nil
             func place(isDryRun: Bool) async throws -> Model<API.PortOrderStatus> {
                 try await client.v1.portOrders.place(id: isDryRun ? nil : request.id) {
                     $0.numbers = numbers.isEmpty ? nil : numbers

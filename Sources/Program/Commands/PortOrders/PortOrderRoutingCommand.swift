@@ -43,11 +43,12 @@ struct PortOrderRoutingCommand: AsyncParsableCommand {
 
     func run() async throws {
         let common = try routing.model()
-        let own = try file.flatMap { try list.read($0).routing }
-        guard file == nil || own != nil else {
-            throw UsageProblem("The file has no LRN, SIP address, caller name or customer column.")
-        }
         try await options.run { client in
+            let own: [Model<API.NumberRoutingDraft>]? =
+                if let file { try await list.read(file, client).routing } else { nil }
+            guard file == nil || own != nil else {
+                throw UsageProblem("The file has no LRN, SIP address, caller name or customer column.")
+            }
             let question = replace ? "Discard the earlier routing of port order \(id)?" : nil
             let status = try await options.send(client.v1.portOrders.setRouting, id, asking: question) {
                 $0.routing = common

@@ -87,23 +87,10 @@ struct ConfigurationText {
             return "the key '\(name)' appears twice, on \(lines(of: name, from: context.mark))"
         case .scanner(_, let problem, let mark, _), .parser(_, let problem, let mark, _),
             .composer(_, let problem, let mark, _):
-            return invisibleProblem ?? "line \(mark.line), column \(mark.column): \(problem)"
+            return text.falseSpaceInYAML ?? "line \(mark.line), column \(mark.column): \(problem)"
         default:
             return "the file contains characters that YAML does not allow"
         }
-    }
-
-    /// Describes a tab or no-break space, which looks like a space but is not one in YAML.
-    private var invisibleProblem: String? {
-        for (index, line) in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
-            if line.drop(while: { $0 == " " }).first == "\t" {
-                return "line \(index + 1) begins with a tab: indent it with spaces"
-            }
-            if line.prefix(while: { $0 != "#" }).contains("\u{A0}") {
-                return "line \(index + 1) has a no-break space: replace it with a regular space"
-            }
-        }
-        return nil
     }
 
     /// Where a duplicate key appears at the same level, such as `lines 3 and 17`.

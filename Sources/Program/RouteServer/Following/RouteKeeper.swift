@@ -45,7 +45,7 @@ final class RouteKeeper {
             draft = nil
             let isNews =
                 !page.isEmpty || page.routesByBlock != live.routesByBlock
-                || page.requiresCountryCode != live.requiresCountryCode
+                || page.requiresCountryCode != live.requiresCountryCode || page.homeCode != live.homeCode
             shared.write { _ in live.apply(page) }
             // An empty page is stored now and then, so that the staleness is known after a restart.
             if isNews || storedAt.duration(to: .now) > .seconds(5) { store(page, of: live) }

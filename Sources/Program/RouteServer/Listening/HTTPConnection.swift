@@ -9,7 +9,7 @@ final class HTTPConnection: ChannelInboundHandler {
     /// The same limit as a node's.
     private static let bodyLimit = 64 << 10
 
-    private let calls: RouteCalls
+    private var calls: RouteCalls
     /// The request being read, or `nil` if it has been answered.
     private var head: HTTPRequestHead?
     private var body: [UInt8] = []
@@ -23,6 +23,7 @@ final class HTTPConnection: ChannelInboundHandler {
         case .head(let head):
             self.head = head
             body = []
+            calls.country = head.headers.first(name: "E164-Country")
             if head.headers.first(name: "Expect")?.lowercased() == "100-continue" {
                 let interim = HTTPResponseHead(version: head.version, status: .continue)
                 context.writeAndFlush(wrapOutboundOut(.head(interim)), promise: nil)

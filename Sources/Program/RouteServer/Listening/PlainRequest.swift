@@ -16,7 +16,8 @@ package struct PlainRequest {
             guard !name.isEmpty, text.skip(": ") else { return nil }
             let value = text.take { $0 >= 0x20 && $0 < 0x7F }
             guard text.skip("\r\n"), !name.spells("content-length"), !name.spells("transfer-encoding"),
-                !name.spells("expect"), !name.spells("connection") || value.spells("keep-alive")
+                !name.spells("expect"), !name.spells("e164-country"),
+                !name.spells("connection") || value.spells("keep-alive")
             else { return nil }
         }
         self.target = String(decoding: target, as: UTF8.self)
@@ -25,7 +26,7 @@ package struct PlainRequest {
 }
 
 extension UnsafeRawBufferPointer {
-    /// Whether these printable bytes are a word of lowercase letters and hyphens, ignoring case.
+    /// Whether these printable bytes are a word of lowercase letters, digits and hyphens, ignoring case.
     fileprivate func spells(_ word: StaticString) -> Bool {
         count == word.utf8CodeUnitCount && indices.allSatisfy { self[$0] | 0x20 == word.utf8Start[$0] }
     }

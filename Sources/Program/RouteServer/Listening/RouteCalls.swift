@@ -2,7 +2,6 @@ import Formats
 import Foundation
 import NIOHTTP1
 import Numbering
-import PhoneNumbers
 import Routing
 import Synchronization
 
@@ -28,6 +27,7 @@ struct RouteCalls: Sendable {
     enum Problem: String {
         case number, field
         case malformedJSON = "malformed-json"
+        case malformedHeader = "malformed-header"
         case notAssigned = "not-assigned"
         case noSuchResource = "not-found"
         case bodyTooLarge = "body-too-large"
@@ -38,6 +38,7 @@ struct RouteCalls: Sendable {
             case .number: (.unprocessableEntity, "The phone number is invalid")
             case .field: (.unprocessableEntity, "A field has an invalid value")
             case .malformedJSON: (.badRequest, "The request body is not valid JSON")
+            case .malformedHeader: (.badRequest, "A header is malformed")
             case .notAssigned: (.notFound, "The number is not assigned")
             case .noSuchResource: (.notFound, "Not found")
             case .bodyTooLarge: (.payloadTooLarge, "The request body is too large")
@@ -48,6 +49,8 @@ struct RouteCalls: Sendable {
 
     let table: SharedTable
     let status: RouteServerStatus
+    /// The `E164-Country` header of the request that is being answered.
+    var country: String?
 
     /// `target` is the request's path and query.
     func respond(to method: HTTPMethod, _ target: String, body: [UInt8]) -> Response {
@@ -128,33 +131,22 @@ struct RouteCalls: Sendable {
         }
     }
 
-    /// Parses a number in any common format. A trailing extension is ignored, as on a node.
     private func number(_ text: String) throws(Response) -> TelephoneNumber {
-        // Without the home country's plan, the route server would answer for another number than a node does.
-        guard text.utf8.contains(UInt8(ascii: "+")) || table.read({ $0?.requiresCountryCode != true }) else {
-            throw .problem(.number, "Begin with + and the country code, because the home country is not under +1.")
-        }
-        do throws(PhoneNumberError) {
-            return try PhoneNumberParser.parse(text)
-        } catch {
-            // A plan can have lengths that libphonenumber doesn't know.
-            if let number = TelephoneNumber(e164: text), !number.hasCountryCodeOne,
-                error == .tooLong || error == .wrongLength || mayHaveCarrier(number)
-            {
-                return number
+        if country == nil, let number = NumberReader.canonical(text) { return number }
+        return try table.read { table -> Result<TelephoneNumber, Response> in
+            guard let table else { return .failure(.problem(.notReady)) }
+            let pinned = country.flatMap(table.plans.named)
+            guard country == nil || pinned != nil else {
+                return .failure(
+                    .problem(
+                        .malformedHeader,
+                        "The country that the request names in E164-Country has no numbering plan."
+                    )
+                )
             }
-            let plain = (try? NumberText(text, allowsExtension: true))?.plain
-            guard let plain, let number = try? PhoneNumberParser.parse(plain) else {
-                throw .problem(.number, "\(error)")
+            return Result { try table.reader(in: pinned).number(toLookUp: text) }.mapError {
+                .problem(.number, "\($0)")
             }
-            return number
-        }
-    }
-
-    /// Whether a carrier has the number or its block, or the table is still loading.
-    private func mayHaveCarrier(_ number: TelephoneNumber) -> Bool {
-        let now = table.now
-        guard let route = table.read({ $0?.entry(of: number, at: now).route }) else { return true }
-        return (route.ocn ?? route.blockHolder) != nil
+        }.get()
     }
 }

@@ -24,7 +24,7 @@ final class MarkStore: MessageStore {
 
     func pinWord(of number: TelephoneNumber?) -> String? {
         guard let policy = registry.withLock({ $0 })?.countries.policy else { return nil }
-        return (number.map(policy.plan) ?? policy.homePlan)?.pinWord
+        return (number.map(policy.plan) ?? policy.homePlan)?.pinWord(of: number)
     }
 
     func keep(_ writes: [MessageQueue.Write]) async throws {

@@ -1,5 +1,4 @@
 import Node
-import PhoneNumbers
 import Registry
 import RegistryAPI
 import RegistryHTTP
@@ -8,7 +7,7 @@ extension NodeService {
     /// Creates the whois server, or returns `nil` if none is configured.
     func openWhois(_ registry: Registry, _ connections: ConnectionTable) -> WhoisServer? {
         guard let whois = configuration.whois else { return nil }
-        let reading = APIConfiguration(parseNumber: { try PhoneNumberParser.parse($0) }).following(registry)
+        let reading = APIConfiguration().following(registry)
         return WhoisServer(
             host: ListeningHost.address(for: whois.host ?? configuration.api.host),
             port: whois.port,

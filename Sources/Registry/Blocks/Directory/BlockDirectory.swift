@@ -56,11 +56,13 @@ final class BlockDirectory: Sendable {
         kept.withLock { $0.values(in: range).flatMap(\.self) }
     }
 
+    func version(of range: BlockPrefix) -> UInt64 { map.withLock { $0.entries[range]?.version ?? 0 } }
+
     /// Returns the range that a number is in, unless that range is free.
     func range(of number: TelephoneNumber) -> BlockListing? { map.withLock { $0[number] } }
 
     /// Returns the blocks that have any of these numbers and are not free, in ascending order.
-    private func occupying(_ range: ClosedRange<TelephoneNumber>) -> [BlockListing] {
+    func occupying(_ range: ClosedRange<TelephoneNumber>) -> [BlockListing] {
         map.withLock { $0.values(in: range) }
     }
 

@@ -41,10 +41,16 @@ const left = milliseconds => {
 const countDown = root => {
   for (const time of root.querySelectorAll("time[data-countdown]")) time.textContent = left(new Date(time.dateTime) - now());
 };
-// The node's format, such as Mon, Dec 28, 11:59 PM ET, in the browser's language and time zone.
+// The node's format, such as Mon, Dec 28, 11:59 PM ET or Mon 28 Dec, 23:59 London time, in the browser's time zone.
 const exact = at => {
   const year = Math.abs(at - now()) > 183 * 86400000 ? "numeric" : undefined;
   const parts = { weekday: "short", month: "short", day: "numeric", year, hour: "numeric", minute: "2-digit" };
+  if ("dayFirst" in document.body.dataset) {
+    const format = new Intl.DateTimeFormat("en-US", { ...parts, hour: "2-digit", hourCycle: "h23" });
+    const part = Object.fromEntries(format.formatToParts(at).map(({ type, value }) => [type, value]));
+    const zone = format.resolvedOptions().timeZone.replace(/.*\/(.*)/, "$1 time").replaceAll("_", " ");
+    return `${part.weekday} ${part.day} ${part.month}${year ? " " + part.year : ""}, ${part.hour}:${part.minute} ${zone}`;
+  }
   const text = at.toLocaleString(undefined, { ...parts, timeZoneName: "shortGeneric" });
   // UTC has no generic name.
   return text.includes("GMT") ? at.toLocaleString(undefined, { ...parts, timeZoneName: "short" }) : text;

@@ -1,0 +1,155 @@
+import Numbering
+import RegistryContract
+
+/// Compares a whole list of blocks with the registry. Nodes see only chunks, so they can't tell what a list omits.
+package struct BlockComparison: Sendable {
+    let survey: CountryBlockSurvey
+    private let client: RegistryClient
+    private let country: String
+    private let names: CarrierNames
+    /// The held and withheld blocks.
+    private var stored = BlockMap<ListedBlock>()
+    /// The carriers that the user says have a new name, by that name's `listKey`.
+    private var renamed: [String: (ocn: OCN, name: String)] = [:]
+
+    package init(_ survey: CountryBlockSurvey, country: String, _ client: RegistryClient) async throws {
+        (self.survey, self.country, self.client) = (survey, country, client)
+        names = try await client.carrierNames(in: country)
+        for code in survey.countryCodes {
+            for try await item in client.v1.blocks.list.items({ ($0.country, $0.limit) = ("\(code)", 1_000) }) {
+                var block = ListedBlock(item.block)
+                (block.ocn, block.routingNumber) = (item.ocn, item.lrn)
+                block.availability = item.availability.flatMap(BlockAvailability.init) ?? .open
+                if !block.isFree { stored.note(item.block, block, version: 1, occupies: true) }
+            }
+        }
+    }
+
+    // MARK: - Holders
+
+    /// Notes that the list's holder `new` is the carrier with the name or OCN `old`.
+    package mutating func rename(_ old: String, to new: String) throws(FieldError) {
+        func wrong(_ value: String, _ rule: String) -> FieldError {
+            FieldError(field: "rename", value: value, rule: rule)
+        }
+        let carriers = names.carriers(writtenAs: old, or: OCN(written: old))
+        guard carriers.count == 1 else { throw wrong(old, "must start with one carrier's name or OCN") }
+        guard let name = Set(survey.blocks.compactMap(\.holderName)).filter({ $0.listKey == new.listKey }).min() else {
+            throw wrong(new, "must end with a holder of the list")
+        }
+        if let other = names.carriers(named: name).first(where: { $0 != carriers[0] }) {
+            throw wrong(new, "must not end with the name of another carrier (\(other)); merge the two instead")
+        }
+        renamed[name.listKey] = (carriers[0], name)
+    }
+
+    /// Gives the renamed carriers their new names, so that later lists find them.
+    package func storeNames() async throws {
+        for (ocn, name) in renamed.values {
+            let ids = Set(survey.blocks.filter { $0.holderName == name }.compactMap(\.holderID)).sorted()
+            let listings = ([name] + ids.map { CarrierNames.idMark + $0 }).map { "\(country):\($0)" }
+            let carrier = try await client.v1.carriers.show(ocn.description)
+            _ = try await client.v1.carriers.update(ocn.description, version: Int(carrier.version)) {
+                $0.listedAs = (carrier.listedAs ?? []).adding(listings: listings)
+                // A name that the carrier didn't get from a list is its own choice.
+                if carrier.listedAs?.includes(listing: "\(country):\(carrier.company)") == true {
+                    $0.company = String(name.prefix(100))
+                }
+            }
+        }
+    }
+
+    func renaming(_ row: ListedBlock) -> ListedBlock {
+        var row = row
+        if !renamed.isEmpty, let ocn = renamed[row.holderName?.listKey ?? ""]?.ocn {
+            (row.ocn, row.holderName) = (ocn, nil)
+        }
+        return row
+    }
+
+    private func holder(of row: ListedBlock) -> OCN? {
+        renaming(row).ocn ?? row.holderName.flatMap { names.carriers(named: $0, id: row.holderID).first }
+    }
+
+    /// Lines that name the unknown holders, and say which of them look like a known carrier's new name.
+    package var newHolders: [String] {
+        let groups = Dictionary(grouping: survey.blocks.filter(\.isHeld)) {
+            [$0.ocn?.description, $0.holderName, $0.holderID]
+        }.values
+        let named = Set(groups.compactMap { holder(of: $0[0]) })
+        var (likely, others) = ([String](), [String]())
+        for rows in groups where holder(of: rows[0]) == nil {
+            let (name, formers) = (
+                rows[0].holderName ?? "", Set(rows.flatMap { stored.values(in: $0.prefix.numbers) }.compactMap(\.ocn))
+            )
+            if formers.count == 1, let former = formers.subtracting(named).first {
+                likely.append(
+                    "\(name), in place of \(former). If it is the same company, add --rename \"\(former)=NEW NAME\"."
+                )
+            } else {
+                others.append(name)
+            }
+        }
+        return (likely.sorted() + others.sorted()).listed(as: "Holders that are new to the registry")
+    }
+
+    // MARK: - Blocks
+
+    /// Returns the held or withheld numbers that start with `digits`, and that the list doesn't have as held or withheld.
+    package func omitted(startingWith digits: String) -> [BlockPrefix] {
+        var listed = BlockMap<BlockPrefix>()
+        for block in survey.blocks where !block.isFree {
+            listed.note(block.prefix, block.prefix, version: 1, occupies: true)
+        }
+        return stored.entries.keys.sorted().flatMap { block -> [BlockPrefix] in
+            let scope = ClosedRange(startingWith: digits, length: block.numbers.lowerBound.digitCount)
+            return scope.flatMap(block.clamped)?.subtracting(listed.values(in: block.numbers)) ?? []
+        }
+    }
+
+    /// Whether the list has any block that starts with these digits.
+    package func covers(_ digits: String) -> Bool { survey.blocks.contains { $0.prefix.description.hasPrefix(digits) } }
+
+    func overwrite(by row: ListedBlock) -> RowOverwrite? {
+        let olds = stored.values(in: row.prefix.numbers)
+        guard !olds.isEmpty else { return nil }
+        let holder = holder(of: row)
+        func change(_ field: String, to new: String?, _ value: (ListedBlock) -> String?) -> RowOverwrite.Change? {
+            let values = Set(olds.compactMap(value)).filter { $0 != new }.sorted()
+            let more = values.count > 2 ? " and \(values.count - 2) more" : ""
+            return values.isEmpty
+                ? nil : .init(field: field, old: values.prefix(2).joined(separator: ", ") + more, new: new)
+        }
+        let staysApart =
+            row.routingNumber == nil && Set(olds.filter { $0.ocn == holder }.map(\.routingNumber)).count > 1
+        let changes = [
+            staysApart ? nil : change("numbers", to: row.prefix.written, \.prefix.written),
+            change("ocn", to: holder?.description ?? row.holderName, \.ocn?.description),
+            change("availability", to: row.availability.rawValue, \.availability.rawValue),
+            change("routingNumber", to: row.routingNumber?.description) {
+                $0.ocn == holder && row.routingNumber == nil ? nil : $0.routingNumber?.description
+            },
+        ].compactMap(\.self)
+        return changes.isEmpty ? nil : RowOverwrite(key: row.prefix.written, changes: changes)
+    }
+}
+
+extension RegistryClient {
+    /// The registry's carriers, by what one country's lists call them.
+    package func carrierNames(in country: String) async throws -> CarrierNames {
+        var names = CarrierNames(country: country)
+        for try await carrier in v1.carriers.list.items({ $0.limit = 1_000 }) {
+            names.add(carrier.ocn, company: carrier.company, listedAs: carrier.listedAs ?? [])
+        }
+        return names
+    }
+}
+
+extension [String] {
+    /// Returns a title with the count, and the first few items. An empty list has no lines.
+    func listed(as title: String) -> [String] {
+        guard !isEmpty else { return [] }
+        return ["\(title): \(ProgressText.grouped(count))"] + prefix(10).map { "  " + $0 }
+            + (count > 10 ? ["  ..."] : [])
+    }
+}

@@ -1,0 +1,140 @@
+import Numbering
+import Paxos
+import Replication
+import Synchronization
+import Wire
+
+/// Decides by consensus between changes to ranges that overlap, which have no record in common.
+///
+/// As in a merger, a change claims what it needs before it writes. Claims are numbered registers that are written once,
+/// and list blocks with the versions that the change expects. A claim needs no release: it ends when those blocks have
+/// other versions. A node reads all earlier claims before it adds one, so even a lagging node knows every block that
+/// could overlap.
+final class BlockClaims: Sendable {
+    typealias Claim = [(block: BlockPrefix, version: UInt64)]
+
+    /// The most blocks in one register.
+    private static let size = 1_000
+
+    private let records: Records
+    /// The place of the first claim that this node has not read, and the claimed versions that may still be current.
+    private let state = Mutex<(end: Int, open: [BlockPrefix: UInt64])>((1, [:]))
+
+    init(records: Records) { self.records = records }
+
+    /// Brings the directory up to date around some blocks, and returns the place for a claim that rests on it.
+    func settle(around blocks: [BlockPrefix]) async throws(RequestFailure) -> Int {
+        var end = state.withLock { $0.end }
+        while let claim = try await read(at: end) {
+            end += 1
+            let open = claim.filter(isOpen)
+            state.withLock {
+                $0.open.merge(open.map { ($0.block, $0.version) }, uniquingKeysWith: max)
+                $0.end = max($0.end, end)
+            }
+        }
+        let open = state.withLock { state -> Claim in
+            state.open = state.open.filter { isOpen(($0.key, $0.value)) }
+            return state.open.map { ($0.key, $0.value) }
+        }
+        let rivals = Self.part(of: open, touching: blocks).sorted { $0.block < $1.block }
+        _ = try await records.latest(blocks: rivals.map(\.block))
+        guard !records.isDryRun,
+            await !records.wait(upTo: records.limits.gossipDelay * 8, until: { !rivals.contains(where: isOpen) })
+        else { return end }
+        // Their node may have failed. If it is only slow, it finds other versions and starts over.
+        let context = records.context(records.ownRequest)
+        let endings = rivals.filter(isOpen).map { block, claimed in
+            Command<BlockRecord>(key: RegisterKeys.key(block)) { current, version in
+                if let current, version > claimed { return .repeated(current) }
+                return .write(.unchanged(current, block, context))
+            }
+        }
+        for answer in await records.run(endings) {
+            if case .unknown = answer { throw .unavailable(.noQuorum) }
+            try answer.value()
+        }
+        return end
+    }
+
+    /// Adds a claim at the first free place from `start`. Returns `false` if one that touches `blocks` came first.
+    func add(_ claim: Claim, around blocks: [BlockPrefix], from start: Int) async throws(RequestFailure) -> Bool {
+        var (rest, place) = (claim[...], start)
+        while !rest.isEmpty, !records.isDryRun {
+            // The first line tells this claim from an equal one.
+            let lines = [records.identifiers.requestID().text] + rest.prefix(Self.size).map { "\($0) \($1)" }
+            let content = Array(lines.joined(separator: "\n").utf8)
+            let outcome = await records.registers.propose(
+                RegisterKeys.key(blockClaim: place),
+                Change(remembered: 1) { $0 == nil ? content : nil },
+                timeout: records.limits.commandTimeout
+            )
+            guard let chosen = try outcome.version()?.content else { throw .unavailable(.noQuorum) }
+            if chosen == content {
+                rest = rest.dropFirst(Self.size)
+            } else if !Self.part(of: Self.claim(in: chosen), touching: blocks).isEmpty {
+                return false
+            }
+            place += 1
+        }
+        return true
+    }
+
+    private func isOpen(_ entry: Claim.Element) -> Bool {
+        records.tables.blocks.version(of: entry.block) <= entry.version
+    }
+
+    private func read(at place: Int) async throws(RequestFailure) -> Claim? {
+        let key = RegisterKeys.key(blockClaim: place)
+        if let known = records.registers.local(key) { return Self.claim(in: known.version.content) }
+        return try await records.registers.read(key, timeout: records.limits.commandTimeout).version().map {
+            Self.claim(in: $0.content)
+        }
+    }
+
+    private static func claim(in content: [UInt8]) -> Claim {
+        content.split(separator: 0x0A).dropFirst().compactMap { line in
+            let words = line.split(separator: 0x20)
+            guard words.count == 2, let block = BlockPrefix(utf8: words[0]),
+                let version = UInt64(String(decoding: words[1], as: UTF8.self))
+            else { return nil }
+            return (block, version)
+        }
+    }
+
+    private static func part(of claim: Claim, touching blocks: [BlockPrefix]) -> Claim {
+        let spans = blocks.map(\.span)
+        guard let first = spans.map(\.lowerBound).min(), let last = spans.map(\.upperBound).max() else { return [] }
+        return claim.filter {
+            let span = $0.block.span
+            return span.overlaps(first...last) && spans.contains { $0.overlaps(span) }
+        }
+    }
+}
+
+extension Records {
+    /// Reads blocks from a quorum, and enters them in the directory.
+    func latest(blocks: [BlockPrefix]) async throws(RequestFailure) -> [BlockPrefix: Versioned<BlockRecord>] {
+        guard !blocks.isEmpty else { return [:] }
+        let reads = blocks.map { (key: RegisterKeys.key($0), change: Change.identity) }
+        var found: [BlockPrefix: Versioned<BlockRecord>] = [:]
+        for outcome in await registers.propose(reads, timeout: limits.batchTimeout) {
+            guard let entry: Versioned<BlockRecord> = try Self.record(in: outcome).value() else { continue }
+            entry.record.enter(tables, version: entry.version)
+            found[entry.record.prefix] = entry
+        }
+        return found
+    }
+}
+
+extension Outcome {
+    /// The register's version. A claim changes nothing by itself, so an unknown outcome counts as a failure.
+    fileprivate func version() throws(RequestFailure) -> Version? {
+        switch self {
+        case .chosen(let accepted): return accepted.version
+        case .unchanged(let accepted): return accepted?.version
+        case .refused(let reason): throw .unavailable(reason)
+        case .unknown: throw .unavailable(.noQuorum)
+        }
+    }
+}

@@ -1,0 +1,150 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Changes who holds some ranges, splitting and joining others as needed. Rule B4 of `docs/concepts/RULES.md`.
+///
+/// It claims all of its writes first, and starts over if a record turns out to have changed. If its node fails, a retry
+/// finds the blocks that still overlap, and finishes the work.
+struct RangeChange {
+    typealias Result = Answer<Versioned<BlockRecord>>
+    /// Returns a command for each of some blocks, in the same order.
+    typealias Planner = ([BlockPrefix], BlockSurroundings) async -> [PutBlock]
+
+    private static let attempts = 8
+    /// What a write gets if its block doesn't have the claimed version.
+    private static let overtaken = Refusal.versionMismatch(current: .max)
+
+    private(set) var answers: [BlockPrefix: Result] = [:]
+    private(set) var impact: RouteImpact?
+    private let blocks: Blocks
+    private var records: Records { blocks.records }
+    private var claimed: [BlockPrefix: UInt64] = [:]
+    private var stale: Set<BlockPrefix> = []
+
+    init(_ wanted: [BlockPrefix], in blocks: Blocks, _ plan: Planner) async throws(RequestFailure) {
+        self.blocks = blocks
+        if wanted.count == 1 { stale = Set(wanted) }
+        var open = wanted
+        for _ in 0..<Self.attempts where !open.isEmpty {
+            do throws(RequestFailure) {
+                open = try await attempt(open, plan)
+            } catch {
+                guard !answers.isEmpty else { throw error }
+                break
+            }
+        }
+        for block in open { answers[block] = answers[block] == nil ? .unavailable(.overloaded) : .unknown }
+    }
+
+    /// Returns the blocks that need another attempt.
+    private mutating func attempt(_ wanted: [BlockPrefix], _ plan: Planner) async throws(RequestFailure)
+        -> [BlockPrefix]
+    {
+        let directory = records.tables.blocks
+        let reach = { Set(wanted + wanted.flatMap { directory.occupying($0.numbers).map(\.prefix) }) }
+        let area = reach()
+        let place = try await blocks.claims.settle(around: Array(area))
+        let around = try await BlockSurroundings(of: wanted, stale: stale, records)
+        guard reach().isSubset(of: area) else { return wanted }
+        let puts = refusingClashes(await plan(wanted, around), around)
+        let byKey = Dictionary(uniqueKeysWithValues: puts.map { (RegisterKeys.key($0.prefix), $0) })
+        func decision(_ command: Command<BlockRecord>, _ block: BlockPrefix) -> Decision<BlockRecord> {
+            command.decide(around[block], around.version(of: block))
+        }
+        func replacements(after commands: [Command<BlockRecord>]) -> [BlockSurroundings.Replacement] {
+            around.replacements(
+                after: commands.compactMap { command in
+                    guard let put = byKey[command.key], !put.replaced.isEmpty else { return nil }
+                    switch decision(command, put.prefix) {
+                    // The retry of a request must not undo what has happened to its block since.
+                    case .write(let next), .repeated(let next, _): return next.holder == put.holder ? put : nil
+                    case .refuse: return nil
+                    }
+                }
+            )
+        }
+        let guarded = try await blocks.guardingRoutes(puts.map(Blocks.command), puts[0].context.caller) {
+            replacements(after: $0).flatMap { $0.parts + [$0.old] }.map(\.command)
+        }
+        let (writes, olds) = (Array(zip(wanted, guarded.commands)), replacements(after: guarded.commands))
+        let changing = writes.filter { if case .write = decision($1, $0) { true } else { false } }.map(\.0)
+        let claim = (changing + olds.flatMap { $0.parts + [$0.old] }.map(\.block)).map { ($0, around.version(of: $0)) }
+        guard try await blocks.claims.add(claim, around: Array(area), from: place) else { return wanted }
+        (claimed, impact) = (Dictionary(claim, uniquingKeysWith: min), impact ?? guarded.impact)
+        let open = await write(writes, replacing: olds)
+        return wanted.filter(open.contains)
+    }
+
+    /// Returns the new blocks that are not written yet, or that an old one still overlaps.
+    private mutating func write(
+        _ writes: [(BlockPrefix, Command<BlockRecord>)],
+        replacing olds: [BlockSurroundings.Replacement]
+    ) async -> Set<BlockPrefix> {
+        var results = await run(writes)
+        for (block, result) in results where result.refusal != Self.overtaken {
+            if case .done = answers[block] { continue }
+            answers[block] = result
+        }
+        func isDone(_ block: BlockPrefix) -> Bool { (try? results[block]?.value()) != nil }
+        var ready = olds.filter { $0.successors.allSatisfy(isDone) }
+        let parts = await run(ready.flatMap(\.parts))
+        ready = ready.filter { $0.parts.allSatisfy { (try? parts[$0.block]?.value()) != nil } }
+        let overtaken = results.filter { $1.refusal == Self.overtaken }.keys
+        results.merge(await run(ready.map(\.old))) { $1 }
+        return Set(olds.filter { !isDone($0.old.block) }.flatMap(\.successors).filter(isDone) + overtaken)
+    }
+
+    private mutating func run(_ writes: [(BlockPrefix, Command<BlockRecord>)]) async -> [BlockPrefix: Result] {
+        let commands = writes.map { block, command in
+            Command<BlockRecord>(key: command.key) { [expected = claimed[block]] current, version in
+                let decision = command.decide(current, version)
+                if case .write = decision, version != expected { return .refuse(Self.overtaken) }
+                return decision
+            }
+        }
+        // Only a command that runs alone gives a retry its first answer.
+        let answers = commands.count == 1 ? [await records.run(commands[0])] : await records.run(commands)
+        let results = Dictionary(zip(writes.map(\.0), answers)) { $1 }
+        stale.formUnion(results.filter { (try? $1.value()) == nil }.keys)
+        return results
+    }
+
+    /// Refuses to give a carrier numbers that begin another carrier's, or begin with them.
+    private func refusingClashes(_ asked: [PutBlock], _ around: BlockSurroundings) -> [PutBlock] {
+        var puts = asked.map { put in
+            var put = put
+            if case .refuse(let refusal) = Blocks.command(put).decide(
+                around[put.prefix],
+                around.version(of: put.prefix)
+            ) {
+                put.obstacle = refusal
+            }
+            return put
+        }
+        // A block that is refused keeps its holder, which can clash with one that had passed.
+        while true {
+            var planned = BlockMap<(block: BlockPrefix, holder: OCN?)>()
+            for put in puts where put.obstacle == nil {
+                planned.note(put.prefix, (put.prefix, put.holder), version: 1, occupies: true)
+            }
+            var isSettled = true
+            for (index, put) in puts.enumerated()
+            where put.obstacle == nil && put.holder != nil && around[put.prefix]?.holder != put.holder {
+                let others = put.prefix.numbersOfOtherLengths.flatMap { numbers in
+                    let new = planned.values(in: numbers)
+                    let remaining = records.tables.blocks.occupying(numbers).filter { old in
+                        old.prefix.subtracting(new.map(\.block)).contains { $0.numbers.overlaps(numbers) }
+                    }
+                    return new + remaining.map { (block: $0.prefix, holder: $0.holder) }
+                }
+                guard let other = others.first(where: { $0.holder != nil && $0.holder != put.holder }) else { continue }
+                let detail =
+                    "\(put.prefix.written) and \(other.block.written) must have the same holder, because the shorter numbers begin the longer ones; check the count of digits"
+                (puts[index].obstacle, isSettled) = (.rule(RuleViolation(.blockExtent, detail)), false)
+            }
+            if isSettled { return puts }
+        }
+    }
+}

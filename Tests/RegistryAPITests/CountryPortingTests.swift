@@ -1,0 +1,113 @@
+import Formats
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryHTTP
+import RegistryTestSupport
+import Routing
+import Testing
+
+@Suite("Porting by a country's rules")
+struct CountryPortingTests: CountryFixture {
+    let api: APIFixture
+    private let mobile = "+447400100001"
+
+    init() async throws {
+        api = try await APIFixture()
+        try await addBritain()
+        let kinds =
+            #""kinds": {"mobile": {"routing": "76XX", "porting": {"pinDays": 30}}, "geographic": {"porting": {"simpleDays": 5, "silence": "refuses"}}}, "routing""#
+        try await add(TestPlans.britain().replacing(#""routing""#, with: kinds))
+        try await grant("+44 7400 100xxx")
+    }
+
+    private func request(_ number: String, _ body: String = "{}") async throws -> Reply {
+        try await api.ask(.post, "/v1/numbers/\(number)/port", as: telnyx, body)
+    }
+
+    @Test("Deadlines, silence and the PIN's lifetime follow the kind of number")
+    func kinds() async throws {
+        for (number, due, silence, days) in [
+            (mobile, "2026-02-03", "approves", 30), (london(100), "2026-02-07", "refuses", 7),
+        ] {
+            try #require(try await allocate(number).verdict == "ok")
+            let pin = try await api.must(.post, "/v1/numbers/\(number)/pin", as: verizon, "{}")
+            #expect(pin["expires_at"]?.string == api.core.clock.now.adding(days: days).description)
+            let port = try await request(number)["number"]?["port"]
+            #expect(port?["dueAt"]?.string == due + "T00:00:00.000Z" && port?["silence"]?.string == silence)
+        }
+    }
+
+    @Test("A landline gets no mobile prefix, neither by default nor on request")
+    func prefixes() async throws {
+        try await api.must(.patch, "/v1/ocns/073H", as: root, #"{"routingNumber": "+44 7612"}"#)
+        try await take(100, 101)
+        #expect(try await request(london(101), #"{"routing": {"routingNumber": "7612"}}"#).verdict == "field")
+        #expect(try await request(london(101)).column("code", of: "warnings") == ["no-route"])
+        try #require(try await allocate(mobile).verdict == "ok")
+        let table = RouteTable(cluster: "")
+        for (number, prefix) in [(mobile, "7612"), (london(100), nil)] {
+            try await handOver(number)
+            try await follow(into: table)
+            #expect(try await show("/v1/numbers/\(number)/route", "rn") == prefix ?? "-")
+            #expect(
+                table.entry(of: RegistryFixture.number(number), at: api.core.clock.now).route.routingPrefix?.text
+                    == prefix
+            )
+        }
+    }
+
+    private func release() async throws {
+        try #require(try await allocate(mobile, #"{"cnam": "FORMER"}"#).verdict == "ok")
+        try await api.must(.post, "/v1/numbers/\(mobile)/release", as: verizon)
+    }
+
+    @Test(
+        "A released or unregistered number ports if its carrier approves, and never by silence",
+        arguments: [false, true],
+        [false, true]
+    )
+    func idle(isReleased: Bool, isApproved: Bool) async throws {
+        let path = "/v1/numbers/" + mobile
+        if isReleased { try await release() }
+        #expect(try await request(mobile, #"{"routing": {"routingNumber": "7612"}}"#).status == 202)
+        #expect(try await show(path + "/route", "ocn", "blockHolder") == "- 9104")
+        #expect(try await allocate(mobile).verdict == (isReleased ? "aging" : "port-pending"))
+        if isApproved { try await api.must(.post, path + "/port/approve", as: verizon, "{}") }
+        let table = RouteTable(cluster: "")
+        try await follow(into: table)
+        // No node stores the port's end before the number's own period is over too.
+        api.core.clock.advance(days: 40)
+        #expect(
+            table.entry(of: RegistryFixture.number(mobile), at: api.core.clock.now).route.routingPrefix?.text
+                == (isApproved ? "7612" : nil)
+        )
+        #expect(try await allocate(mobile).verdict == (isApproved ? "taken" : "ok"))
+        #expect(try await show(path, "ocn", "state", "cnam") == (isApproved ? "073H" : "9104") + " assigned -")
+    }
+
+    @Test("A released number's port outlasts an erasure, and its reversal leaves the number in service")
+    func erasureAndReversal() async throws {
+        let path = "/v1/numbers/" + mobile
+        try await release()
+        #expect(try await request(mobile, #"{"routing": {"cnam": "NEXT"}}"#).status == 202)
+        try await api.must(.post, path + "/erase", as: root, "{}")
+        try await api.must(.post, path + "/port/approve", as: verizon, #"{"dueAt": "\#(api.core.clock.now)"}"#)
+        #expect(try await show(path, "ocn", "cnam") == "073H NEXT")
+        for token in [verizon, telnyx] { try await api.must(.post, path + "/port/reverse", as: token, "{}") }
+        #expect(try await show(path, "ocn", "state", "cnam") == "9104 assigned -")
+    }
+
+    @Test("Other numbers that are not in service can't be requested")
+    func limits() async throws {
+        try await release()
+        api.core.clock.advance(days: 5)
+        try await api.must(.post, path(100) + "/reserve", as: verizon)
+        try await grant("1212736-0")
+        for (number, verdict) in [
+            (mobile, "aging"), (london(100), "state"), (london(500), "not-assigned"), ("+12127360001", "not-assigned"),
+        ] {
+            #expect(try await request(number).verdict == verdict, "\(number)")
+        }
+    }
+}
