@@ -43,7 +43,8 @@ struct CountryPortingTests: CountryFixture {
         try await api.must(.patch, "/v1/ocns/073H", as: root, #"{"routingNumber": "+44 7612"}"#)
         try await take(100, 101)
         #expect(try await request(london(101), #"{"routing": {"routingNumber": "7612"}}"#).verdict == "field")
-        #expect(try await request(london(101)).column("code", of: "warnings") == ["no-route"])
+        let requested = try await request(london(101))
+        #expect(requested.column("code", of: "warnings") == ["no-route"] && !requested.text.contains("+447612"))
         try #require(try await allocate(mobile).verdict == "ok")
         let table = RouteTable(cluster: "")
         for (number, prefix) in [(mobile, "7612"), (london(100), nil)] {

@@ -66,9 +66,9 @@ struct NewerListTests: CountryFixture {
                 let csv =
                     "block,ocn,routingNumber"
                     + chunk.map { "\n\(block($0)),\($1),\(week == 0 ? lrns[$1] ?? "" : "")" }.joined()
-                let before = api.core.registers.store.lastPosition
+                let before = try await list("version", "/v1/blocks?country=GB")
                 let predicted = try await upload(importing + "&moveInService=true&dryRun=true", csv)
-                #expect(api.core.registers.store.lastPosition == before)
+                #expect(try await list("version", "/v1/blocks?country=GB") == before)
                 let done = try await upload(importing + "&moveInService=true", csv)
                 #expect(done.text == predicted.text && done.tally.last == 0, "seed \(seed)")
                 for (line, lrn) in routes { #expect(route(line).lrn == lrn, "line \(line), seed \(seed)") }
@@ -118,6 +118,18 @@ struct NewerListTests: CountryFixture {
             }
         }
         #expect(try await held() == split && status == 200)
+    }
+
+    @Test("The preview of a split says who keeps the rest")
+    func splitPreview() async throws {
+        try await serve()
+        let preview = try await api.must(
+            .post,
+            "/v1/blocks/\(block(0...9))/transfer?preview=true&dryRun=true",
+            as: root,
+            #"{"ocn": "073H"}"#
+        )
+        #expect(preview.text.contains("+44 2079460010 to 2079460099 (Verizon"), "\(preview.text)")
     }
 
     @Test("A part of a CO code can be transferred too")

@@ -78,6 +78,12 @@ struct NotationTests: CountryFixture {
         let stricter = TestPlans.britain().replacing(#", "DXXX""#, with: "")
         let preview = try await api.must(.post, "/v1/countries?preview=true&dryRun=true", as: root, stricter)
         #expect(preview.text.contains("1 block and 1 number in service fall outside"), "\(preview.text)")
+        let relettered = TestPlans.britain().replacing("DXXX", with: "EXXX")
+        #expect(
+            try await api.must(.post, "/v1/countries?preview=true&dryRun=true", as: root, relettered).text.contains(
+                "another route"
+            )
+        )
         try await add(stricter)
         #expect(try await show("/v1/numbers/\(number)/route", "rn") == "D451")
         #expect(try await allocate(london(101), #"{"routingNumber": "D451"}"#).verdict == "field")

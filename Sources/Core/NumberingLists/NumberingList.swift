@@ -134,5 +134,7 @@ func excerpt(_ text: String) -> String { FieldError(field: "", value: text, rule
 
 extension FieldError {
     /// The rule and the offending value, such as "nxx must be 3 digits; it is '5x5'".
-    public var sentence: String { "\(field) \(rule)" + (value.isEmpty ? "" : "; it is '\(value)'") }
+    public var sentence: String {
+        "\(Int(field) == nil ? "" : "column ")\(field) \(rule)" + (value.isEmpty ? "" : "; it is '\(value)'")
+    }
 }

@@ -23,7 +23,10 @@ struct LRNRule: Sendable {
     func refusal(for carrier: OCN? = nil, routing number: TelephoneNumber) -> Refusal? {
         if let refusal = refusal(for: carrier, in: number.callingCode) { return refusal }
         guard let plan, !plan.allows(lrn: lrn, for: number), let kind = plan.kind(of: number) else { return nil }
-        let rule = "must have a form that the country's plan lists for \(kind) numbers, such as \(number)"
+        let forms = plan.formNames(for: kind)
+        let rule =
+            "can't route \(number), because \(kind) numbers need "
+            + (forms.isEmpty ? "a whole number" : "the form \(forms)")
         return .field(FieldError(field: NumberField.routingNumber.name, value: lrn.description, rule: rule))
     }
 

@@ -261,7 +261,10 @@ public struct MovePort: Sendable {
         if step.cause != nil { port.details.answer = remarks }
         record.port = port
         if let gainingRecord {
-            record.gainingRoutingNumber = gainingRecord.routing.routingNumber(for: number)
+            record.gainingRoutingNumber = calendar.plan.suited(
+                gainingRecord.routing.routingNumber(for: number),
+                to: number
+            )
         }
         if move.to == .completed { record.completePort(at: time, by: party) }
         return record

@@ -163,6 +163,7 @@ public struct RequestPort: Sendable {
             changedBy: context.party(.gaining)
         )
         record.begin(requested, gainingRecord: gainingRecord)
+        record.gainingRoutingNumber = calendar.plan.suited(record.gainingRoutingNumber, to: number)
         record.port?.routing = routing.applied(to: .none)
         if cooling <= 0 { record.completePort(at: time, by: context.party(.gaining)) }
         return record
@@ -184,6 +185,7 @@ public struct RequestPort: Sendable {
             details: details
         )
         record.begin(requested, gainingRecord: gainingRecord)
+        record.gainingRoutingNumber = calendar.plan.suited(record.gainingRoutingNumber, to: number)
         record.port?.isSimple = isSimple
         record.port?.routing = routing.applied(to: .none)
         record.port?.setDeadlines(policy, calendar, isIdle: current.isIdle, at: time)

@@ -23,6 +23,16 @@ extension NumberingPlan {
         kind(of: lrn) != nil || RoutingPrefix(lrn, forms: routing.current) != nil
     }
 
+    /// The forms that can route a kind of number, for a message.
+    package func formNames(for kind: Kind) -> String {
+        routing.entries.filter { $0.kind ?? kind == kind }.map(\.form.description).joined(separator: " or ")
+    }
+
+    /// Returns a carrier's default LRN if it can route a number.
+    func suited(_ lrn: TelephoneNumber?, to number: TelephoneNumber) -> TelephoneNumber? {
+        lrn.flatMap { allows(lrn: $0, for: number) ? $0 : nil }
+    }
+
     /// Whether an LRN can route a number, which it can't if it is a prefix only for other kinds of number.
     package func allows(lrn: TelephoneNumber, for number: TelephoneNumber) -> Bool {
         guard hasRulesByKind, let kind = kind(of: number) else { return true }

@@ -86,7 +86,7 @@ public struct NumberRoute: Hashable, Sendable {
             return kept?.block.thousandsDigit == nil ? coCode?.routingNumber(of: carrier) ?? kept?.lrn : kept?.lrn
         }
         func suited(_ lrn: TelephoneNumber?) -> TelephoneNumber? {
-            lrn.flatMap { plan?.allows(lrn: $0, for: number) ?? true ? $0 : nil }
+            if let plan { plan.suited(lrn, to: number) } else { lrn }
         }
         let holder = (thousandsBlock ?? coCode)?.holder
         self.number = number

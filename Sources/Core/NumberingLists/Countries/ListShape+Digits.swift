@@ -2,8 +2,8 @@ import Numbering
 
 extension ListShape {
     static var digitsRule: String {
-        "must be only digits; if its punctuation means nothing, list that under ignore in the plan's layout, and if a "
-            + "spreadsheet changed it, use the original file"
+        "must be only digits; a layout can name a column of ranges under range, and punctuation that means nothing under "
+            + "ignore; if a spreadsheet changed the cell, use the original file"
     }
 
     /// Returns a cell's digits and any plus sign, or `nil` if it has anything else that could carry meaning, as in

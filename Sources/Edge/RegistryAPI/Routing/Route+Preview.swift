@@ -27,7 +27,7 @@ extension Route {
         _ = try await preview.observing { () async throws(Problem) in try await handle(call) }
         let entries = preview.entries.filter { !$0.losses.isEmpty }
         let impact = await routes.impact(of: preview)
-        let warnings = await routes.warnings(aboutCountriesIn: preview)
+        let warnings = await routes.warnings(beyondLossesOf: preview)
         let reply = Reply<API.Preview> {
             $0.count = entries.count
             $0.fields = entries.lossCounts.map { total in Model { ($0.field, $0.count) = (total.field, total.count) } }

@@ -71,7 +71,7 @@ package struct BlockComparison: Sendable {
         renaming(row).ocn ?? row.holderName.flatMap { names.carriers(named: $0, id: row.holderID).first }
     }
 
-    /// Lines that name the unknown holders, and say which of them look like a known carrier's new name.
+    /// Lines that name the renamed and the unknown holders, and say which look like a known carrier's new name.
     package var newHolders: [String] {
         let groups = Dictionary(grouping: survey.blocks.filter(\.isHeld)) {
             [$0.ocn?.description, $0.holderName, $0.holderID]
@@ -84,13 +84,14 @@ package struct BlockComparison: Sendable {
             )
             if formers.count == 1, let former = formers.subtracting(named).first {
                 likely.append(
-                    "\(name), in place of \(former). If it is the same company, add --rename \"\(former)=NEW NAME\"."
+                    "\(name), in place of \(former). If it is the same company, add --rename '\(former)=\(name.filter { $0 != "'" })'."
                 )
             } else {
                 others.append(name)
             }
         }
         return (likely.sorted() + others.sorted()).listed(as: "Holders that are new to the registry")
+            + renamed.values.map { "\($0.ocn) as \($0.name)" }.sorted().listed(as: "Carriers with a new name")
     }
 
     // MARK: - Blocks

@@ -18,7 +18,9 @@ package struct PortWarning: Sendable {
             code: "no-route",
             detail:
                 "Calls to \(which) have no route after the port. They fail until \(carrier) "
-                + terms("gives \(them) an LRN or a SIP address, or sets a default LRN for +\(first.callingCode).")
+                + terms(
+                    "gives \(them) an LRN or a SIP address, or sets a default LRN for +\(first.callingCode) or for the area code."
+                )
         )
     }
 

@@ -91,7 +91,7 @@ enum Confirmation {
         }
         let impact = await request.site.routes.impact(of: preview)
         guard !isRerouting else { return RouteImpact(lost: impact.lost).sentences }
-        return await request.site.routes.warnings(aboutCountriesIn: preview)
+        return await request.site.routes.warnings(beyondLossesOf: preview)
             + impact.sentences(losing: preview.entries.lossCounts.map(\.field))
             + LossWords(request: request).lines(preview.entries)
     }

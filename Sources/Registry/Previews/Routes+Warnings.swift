@@ -3,17 +3,26 @@ import Paxos
 import Replication
 import Wire
 
-/// Says whom a new home country or a changed plan affects, which the changed record doesn't show.
+/// Says what a preview's losses don't show: whom a new home country or plan affects, and who has the parts of a split block.
 extension Routes {
     /// The most numbers that the preview of a plan reads.
     private static let surveyLimit = 100_000
 
-    package func warnings(aboutCountriesIn preview: ChangePreview) async -> [String] {
+    package func warnings(beyondLossesOf preview: ChangePreview) async -> [String] {
         var warnings = preview.writes(of: PolicyRecord.self).flatMap {
             self.warnings(home: $1.policy.numbering.homeCountry)
         }
         for case (let old?, let new) in preview.writes(of: CountryRecord.self) {
             warnings += await self.warnings(replacing: old.plan, with: new.plan)
+        }
+        let blocks = preview.writes(of: BlockRecord.self).map(\.new).sorted { $0.prefix < $1.prefix }
+        if let whole = blocks.first, whole.isFree, blocks.count > 1,
+            blocks.allSatisfy({ whole.prefix.encloses($0.prefix) })
+        {
+            let parts = blocks.dropFirst().map {
+                "\($0.prefix.written) (\($0.holder.flatMap(records.tables.company) ?? "no holder"))"
+            }
+            warnings.append("Block \(whole.prefix.written) is split into \(parts.joined(separator: " and ")).")
         }
         return warnings
     }
@@ -47,6 +56,10 @@ extension Routes {
             for record in page.compactMap({ NumberRecord(content: $0.accepted.version.content) }).map(settled) {
                 guard let before = CallTarget(route(of: record), record) else { continue }
                 if isDropped(record.number) { dropped += 1 }
+                let prefixes = [old, new].map { plan in
+                    before.lrn.flatMap { RoutingPrefix($0, forms: plan.routingForms) }
+                }
+                if prefixes[0] != prefixes[1] { impact.changed += 1 }
                 impact.note(
                     from: before,
                     to: CallTarget(route(of: record.number, record: record, at: records.now, under: new), record)
