@@ -153,10 +153,9 @@ struct ConfirmationTests {
             ("e164 number allocate +12127361000 --ocn 555K", "assigned"),
             ("printf 'NPA,NXX,X,OCN\\n212,736,1,073H\\n' | tee list.csv", "073H"),
             ("e164 policy update porting.requireRoute=true", "requireRoute"),
-            ("e164 block import list.csv", "--move-in-service is not set"),
-            ("e164 block import list.csv --move-in-service --dry-run", "would be left without a route"),
+            ("e164 block import list.csv --dry-run", "would be left without a route"),
             ("e164 policy update porting.requireRoute=false", "requireRoute"),
-            ("e164 block import list.csv --move-in-service --quiet", "1 number in service will have no route"),
+            ("e164 block import list.csv --quiet", "1 number in service will have no route"),
         ] {
             let output = try shell.run(command).output
             #expect(output.contains(expected), "\(command): \(output)")
