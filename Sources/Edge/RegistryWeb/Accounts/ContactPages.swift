@@ -77,13 +77,7 @@ extension PageRequest {
     /// Reads a phone number for SMS or voice calls from the form.
     func telephoneContact(_ field: String, isVoice: Bool) throws -> ContactAddress {
         guard let text = form[field] else { throw Explanation.field(field, "is required") }
-        do {
-            let number = try site.configuration.api.number(text)
-            return isVoice ? .voice(number) : .sms(number)
-        } catch {
-            var explanation = Explanation(error)
-            explanation.field = field
-            throw explanation
-        }
+        let number = try self.number(text, typedIn: field)
+        return isVoice ? .voice(number) : .sms(number)
     }
 }

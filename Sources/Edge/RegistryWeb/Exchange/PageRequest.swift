@@ -102,6 +102,17 @@ package struct PageRequest: Sendable {
         }
     }
 
+    /// Reads a number from a form, and marks its field if it is invalid.
+    func number(_ text: String, typedIn field: String) throws -> TelephoneNumber {
+        do {
+            return try site.configuration.api.number(text)
+        } catch {
+            var explanation = Explanation(error)
+            explanation.field = field
+            throw explanation
+        }
+    }
+
     /// The caller, for pages that require a login.
     func person() throws -> Caller {
         guard let caller else { throw Explanation(.unauthorized, "unauthorised", "Please log in.") }

@@ -84,11 +84,7 @@ struct LogInPages: Sendable {
             guard let mail = MailAddress(text) else { throw Explanation.field("mail", MailAddress.rule) }
             return .account(mail)
         }
-        do {
-            return .number(try request.site.configuration.api.number(text))
-        } catch {
-            throw Explanation(error)
-        }
+        return .number(try request.number(text, typedIn: "name"))
     }
 
     private func logOut(_ request: PageRequest) async throws -> Response {
