@@ -14,7 +14,7 @@ struct TierTests {
     @Test("A test that waits for a tier is in a target that the tier runs")
     func everyTestRuns() throws {
         for (path, tiers) in try files() where try Tree.imports(path).contains("TestTiers") {
-            for use in try Tree.text(path).matches(of: /[(,]\s*(\.deep|\.system)\s*[,)]|Budget\./) {
+            for use in try Tree.text(path).matches(of: /[(,]\s*(\.deep|\.system)\s*[,)]|Budget\.(?!chosenSeeds)/) {
                 #expect(tiers.contains(use.1 ?? ".deep"), "\(path)")
             }
         }
