@@ -117,6 +117,13 @@ struct CountryListTests {
         )
     }
 
+    @Test("Where periods group digits, a last 0 is not dropped as a decimal place")
+    func decimalPlace() throws {
+        let (layout, lines): (PlanValue, _) = (["prefix": "Block", "holder": "Name"], ["Block;Name", "199.0;A"])
+        #expect(try rows(layout, lines) == ["+33 199xxxxxx A open"])
+        #expect(try rows(layout.setting("ignore", "."), lines) == ["block"])
+    }
+
     @Test("A range can be in one cell, and short or huge free ranges are skipped")
     func rangeCells() throws {
         let layout: PlanValue = ["range": "Range", "holder": "Name", "status": "Status", "held": "", "free": "Free"]

@@ -29,7 +29,7 @@ package struct CountryAreaCodeList: NumberingList {
     package func entry(_ record: CSVRecord) throws(FieldError) -> AreaCodeList.Entry? {
         let status = try layout.shape.status(columns[layout.shape.status], record, places)
         guard status != .skip, let column = columns[layout.areaCode] else { return nil }
-        guard let digits = layout.shape.digits(in: places.word(column, record)),
+        guard let digits = layout.shape.digits(in: try layout.shape.digitCell(column, record, places)),
             let areaCode = AreaCode(countryCode: plan.code, digits: plan.national(digits))
         else {
             throw places.problem(column, record, "must be an area code of 1 to 6 digits")

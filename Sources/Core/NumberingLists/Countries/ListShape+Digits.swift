@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 
 extension ListShape {
@@ -6,13 +7,20 @@ extension ListShape {
             + "ignore; if a spreadsheet changed the cell, use the original file"
     }
 
+    /// Returns a cell that should have digits. A spreadsheet adds `.0` to an integer, but where periods group digits, the 0
+    /// may be one of them.
+    func digitCell(_ place: Int?, _ record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> String {
+        guard let place, ignored.contains("."),
+            case let end = places.text(place, record).split(whereSeparator: { !$0.isNumber && $0 != "." }).last,
+            end?.drop(while: \.isNumber) == ".0"
+        else { return places.word(place, record) }
+        throw places.problem(place, record, "ends in .0, which could be a digit or a spreadsheet's decimal place")
+    }
+
     /// Returns a cell's digits and any plus sign, or `nil` if it has anything else that could carry meaning, as in
     /// `20-29`, `20/21` or `7400 (2)`. `isWhole` tells a complete number, whose punctuation only groups its digits.
     func digits(in cell: String, isWhole: (String) -> Bool = { _ in false }) -> String? {
-        // A spreadsheet adds this to an integer, but where periods group digits, the 0 may be one of them.
-        let isDecimal = cell.hasSuffix(".0") && cell.count { $0 == "." } == 1
-        guard !isDecimal || !ignored.contains(".") else { return nil }
-        let text = cell.dropLast(isDecimal ? 2 : 0).filter { $0 != " " && !ignored.contains($0) }
+        let text = cell.filter { $0 != " " && !ignored.contains($0) }
         let isMark = { (character: Character) in "-./()".contains(character) }
         let groups = text.split(whereSeparator: isMark)
         let digits = groups.joined()

@@ -82,7 +82,8 @@ struct RegulatorRow {
     }
 
     private func digits(_ heading: String?, isWhole: (String) -> Bool = { _ in false }) throws(FieldError) -> String {
-        guard let digits = layout.shape.digits(in: cell(heading), isWhole: isWhole) else {
+        let cell = try layout.shape.digitCell(columns[heading], record, places)
+        guard let digits = layout.shape.digits(in: cell, isWhole: isWhole) else {
             throw problem(heading, type(of: layout.shape).digitsRule)
         }
         return digits
@@ -97,7 +98,7 @@ struct RegulatorRow {
             guard layout.first == nil || !ends.contains("") else { throw noRange }
             return ends
         }
-        let text = cell(layout.range).lowercased()
+        let text = try layout.shape.digitCell(columns[layout.range], record, places).lowercased()
         let single = layout.shape.digits(in: text, isWhole: isWhole)
         let isNumber = single.map(isWhole) ?? false
         for mark in layout.through.flatMap({ text.ranges(of: $0.lowercased()) }) {
@@ -189,7 +190,7 @@ struct RegulatorRow {
     private func length(_ start: String, _ plan: NumberingPlan)
         throws(FieldError) -> Int
     {
-        let cell = places.word(columns[layout.digits], record)
+        let cell = cell(layout.digits)
         guard !cell.isEmpty else {
             let lengths = TelephoneNumber(digits: "\(plan.code)" + start).map(plan.lengths) ?? []
             guard lengths.count == 1 else {
