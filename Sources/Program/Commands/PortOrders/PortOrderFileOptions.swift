@@ -27,7 +27,8 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
     ) {
         let (text, given) = (try NumberFile.text(at: path), try mapping())
         // Without a node, a fault in the file is still reported first.
-        let mapping = (try? await ClusterPlans(client).mapping(given, country: nil)) ?? given
+        var (mapping, failure): (ColumnMapping, (any Error)?) = (given, nil)
+        do { mapping = try await ClusterPlans(client).mapping(given, country: nil) } catch { failure = error }
         let list: RoutedNumbers
         do throws(NumberTexts.Problem) {
             list = try RoutedNumbers(text, limit: PortOrderRecord.maximumCount, mapping: mapping)
@@ -36,6 +37,7 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
             throw NumberFile.problem(error, at: path, advice: Self.advice)
         }
         guard !list.texts.isEmpty else { throw PortOrderPrinter.noNumbers }
+        if let failure { throw failure }
         if let doubt = list.doubt { Terminal.complain("\(path): \(doubt). \(NumberFile.columnAdvice)") }
         if let values = list.groups.first?.values {
             let names = PortRouting.Changes.fields.filter(values.keys.contains).map(\.name).joined(separator: ", ")
