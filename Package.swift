@@ -336,7 +336,7 @@ let edge: [Target?] = [
         [
             "RegistryContract",
             "Compression", "Formats", "NumberingLists", "Paxos", "Replication", "Numbering", "Registry", "RegistryAPI",
-            "RegistryHTTP", "RegistryTestSupport", "Workbooks",
+            "RegistryHTTP", "RegistryTestSupport", "TestTiers", "Workbooks",
             hummingbird, hummingbirdTesting, httpTypes, nioCore, logging,
         ]
     ),

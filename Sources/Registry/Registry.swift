@@ -218,8 +218,11 @@ public final class Registry: Sendable {
         registers.observe(kinds: NewerData.tableKinds) { [newerData = records.newerData] key, accepted in
             newerData.check(key, accepted.version)
         }
-        registers.observe(kinds: [RegisterKind.block.rawValue]) { [weak deactivations] key, accepted in
-            guard let block = try? RecordCodec.decodeBlockListing(accepted.version.content) else { return }
+        registers.observe(kinds: [RegisterKind.block.rawValue]) {
+            [weak deactivations, newerData = records.newerData] key, accepted in
+            guard let block = newerData.noting(try? RecordCodec.decodeBlockListing(accepted.version.content)) else {
+                return
+            }
             tables.blocks.note(block, version: accepted.version.number)
             if block.isChanging { deactivations?.note(key) }
         }

@@ -83,10 +83,10 @@ extension CountryFixture {
     }
 
     /// Reads the feed as a route server does.
-    func follow(into table: RouteTable) async throws {
+    func follow(into table: RouteTable, at node: APIFixture? = nil) async throws {
         for _ in 0..<100 {
             let query = table.cursor.isEmpty ? "" : "?cursor=" + table.cursor
-            let reply = try await api.must(.get, "/v1/routes/feed" + query, as: root)
+            let reply = try await (node ?? api).must(.get, "/v1/routes/feed" + query, as: root)
             let page = try reply.bytes.withUnsafeBytes { try RoutePage(bytes: $0) }
             table.apply(page)
             if !page.hasMore { return }

@@ -5,6 +5,7 @@ import Registry
 import RegistryHTTP
 import RegistryTestSupport
 import Routing
+import Replication
 import Testing
 
 @Suite("Porting by a country's rules")
@@ -85,6 +86,56 @@ struct CountryPortingTests: CountryFixture {
         )
         #expect(try await allocate(mobile).verdict == (isApproved ? "taken" : "ok"))
         #expect(try await show(path, "ocn", "state", "cnam") == (isApproved ? "073H" : "9104") + " assigned -")
+    }
+
+    @Test("An order takes released and unregistered numbers too, and then needs approval", arguments: [false, true])
+    func idleOrder(isApproved: Bool) async throws {
+        let numbers = [mobile, "+447400100002", "+447400100003"]
+        try await release()
+        try #require(try await allocate(numbers[1]).verdict == "ok")
+        let body =
+            #"{"numbers": \#(numbers), "dueAt": "\#(api.core.clock.now.adding(days: 39))", "routing": {"routingNumber": "7612"}}"#
+        let placed = try await api.must(.post, "/v1/port-orders", as: telnyx, body)
+        #expect(placed.column("code", of: "warnings") == ["not-in-service"])
+        let order = "/v1/port-orders/" + (try #require(placed["id"]?.string))
+        try await api.must(.post, order + "/move", as: telnyx, #"{"dueAt": "\#(api.core.clock.now.adding(days: 49))"}"#)
+        #expect(try await api.must(.get, order, as: verizon)["warnings"] == placed["warnings"])
+        #expect(await api.core.registry.nodes.featuresInUse().names.contains("ports of numbers not in service"))
+        #expect(try await allocate(numbers[2]).verdict == "port-pending")
+        if isApproved { try await api.must(.post, order + "/approve", as: verizon, "{}") }
+        api.core.clock.advance(days: 35)
+        for _ in 0..<3 { await api.core.registry.portOrders.workOnce() }
+        let free = try await api.must(.get, "/v1/available?areaCode=44-7400&limit=4", as: verizon).text
+        #expect(numbers.map { free.contains(#""\#($0)""#) } == [!isApproved, false, !isApproved], "\(free)")
+        await api.passDueDate()
+        for number in numbers {
+            let kept = number == numbers[1] ? "9104 -" : "- -"
+            #expect(try await show("/v1/numbers/\(number)/route", "ocn", "rn") == (isApproved ? "073H 7612" : kept))
+        }
+    }
+
+    @Test(
+        "An order that is canceled while it is being placed leaves no port pending",
+        .timeLimit(.minutes(Hang.minutes))
+    )
+    func canceledWhilePlacing() async throws {
+        let (registers, numbers) = (api.core.registers, [london(100), london(101)])
+        let keys = numbers.map { RegisterKey("n" + $0.dropFirst()) }
+        // The check reads both numbers, and then the write to the first one waits.
+        registers.pause(keys[1])
+        async let placed = api.orderPort(of: numbers, as: telnyx)
+        await registers.arrival(keys[1])
+        registers.pause(keys[0])
+        registers.resume(keys[1])
+        await registers.arrival(keys[0])
+        registers.admitNewChanges(of: keys[0])
+        for id in try await list("id", "/v1/port-orders?side=gaining", as: telnyx) {
+            try await api.must(.post, "/v1/port-orders/\(id)/cancel", as: telnyx, "{}")
+        }
+        await api.core.registry.portOrders.workOnce()
+        registers.resume(keys[0])
+        #expect(try await show(placed, "state") == "cancelled")
+        #expect(await api.core.registry.nodes.featuresInUse().names == ["numbering plans"])
     }
 
     @Test("A released number's port outlasts an erasure, and its reversal leaves the number in service")

@@ -29,7 +29,7 @@ struct NewerDataTests {
 
     @Test(
         "A lookup that depends on such a record fails, and the node stops serving routes",
-        arguments: ["n12122200123", "b1212220-0", "o9104", "a1-212", "policy"]
+        arguments: ["n12122200123", "b1212220-0", "b442079460000-442079460999", "o9104", "a1-212", "policy"]
     )
     func lookup(key: String) async throws {
         try await expectStopped(try await node(with: key), firstAsking: Self.route)

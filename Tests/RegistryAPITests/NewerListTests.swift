@@ -7,6 +7,7 @@ import RegistryHTTP
 import RegistryTestSupport
 import Replication
 import Routing
+import TestTiers
 import Testing
 
 @Suite("Splits, joins and newer lists")
@@ -46,7 +47,7 @@ struct NewerListTests: CountryFixture {
 
     @Test(
         "A list that changes at random ends as if it were the first, and no call goes astray",
-        arguments: 0..<12 as Range<UInt64>
+        arguments: Budget.chosenSeeds ?? 0..<12
     )
     func randomLists(seed: UInt64) async throws {
         var random = SplitMix64(seed: seed)
@@ -120,6 +121,44 @@ struct NewerListTests: CountryFixture {
         #expect(try await held() == split && status == 200)
     }
 
+    @Test(
+        "Calls keep their route in whatever order a node learns of splits and joins",
+        arguments: Budget.chosenSeeds ?? 0..<6
+    )
+    func lateRecords(seed: UInt64) async throws {
+        try await serve()
+        let table = RouteTable(cluster: "")
+        try await follow(into: table)
+        let peer = await api.core.peer(NodeID(2), limits: limits)
+        peer.registers.fallBehind()
+        for row in [block(10...19) + ",073H", block(90...99) + ",", block(20...49) + ",9104", block(0...49) + ",9104"] {
+            try #require(try await upload(importing + "&moveInService=true", "block,ocn\n" + row).tally == [1, 0, 0])
+        }
+        peer.registers.standAlone()
+        func routes(_ line: Int) throws -> [NumberRoute] {
+            let (number, restarted) = (route(line).number, RouteTable(cluster: ""))
+            try table.writePages { restarted.apply(try $0.bytes.withUnsafeBytes { try RoutePage(bytes: $0) }) }
+            return [peer.registry.routes.route(of: number)]
+                + [table, restarted].map { $0.entry(of: number, at: api.core.clock.now).route }
+        }
+        var random = SplitMix64(seed: seed)
+        for key in await api.core.registers.scan(prefix: "b44", after: nil, limit: 100).map(\.key).shuffled(
+            using: &random
+        ) {
+            peer.registers.catchUp(on: key)
+            try await follow(into: table, at: node(peer.registry))
+            for found in try [5, 15, 30, 70].flatMap(routes) {
+                #expect(
+                    found.carrier == OCN("9104") && found.routingPrefix?.text == "512345",
+                    "\(found.number) after \(key)"
+                )
+            }
+        }
+        #expect(try await api.must(.get, "/v1/blocks?country=GB&limit=1", as: root).column("block") == [block(0...49)])
+        #expect(try routes(95).allSatisfy { $0.carrier == nil })
+        #expect(try await list("block", "/v1/blocks?country=GB&limit=2") == [0...49, 50...89, 90...99].map(block))
+    }
+
     @Test("The preview of a split says who keeps the rest")
     func splitPreview() async throws {
         try await serve()
@@ -129,6 +168,7 @@ struct NewerListTests: CountryFixture {
             as: root,
             #"{"ocn": "073H"}"#
         )
+        #expect(!preview.text.contains("512345"), "The LRN is not lost: \(preview.text)")
         #expect(preview.text.contains("+44 2079460010 to 2079460099 (Verizon"), "\(preview.text)")
     }
 

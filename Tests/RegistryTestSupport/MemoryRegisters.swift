@@ -154,6 +154,9 @@ public final class MemoryRegisters: Registers {
         state.withLock { $0.behind[node] = earlier ?? $0.store }
     }
 
+    /// Makes this node the only voter, so that it serves routes without having heard from a peer.
+    public func standAlone() { state.withLock { $0.voters = [node] } }
+
     /// Catches this node up on everything that it missed.
     public func catchUp() {
         let news = state.withLock { state -> [@Sendable () -> Void] in
@@ -303,7 +306,11 @@ public final class MemoryRegisters: Registers {
     }
 
     private func learn(_ key: RegisterKey) {
-        guard supervisor != nil else { return }
+        if supervisor != nil { catchUp(on: key) }
+    }
+
+    /// Catches this node up on one register.
+    public func catchUp(on key: RegisterKey) {
         let news = state.withLock { state -> [@Sendable () -> Void] in
             guard let known = state.behind[node], let history = state.store.registers[key], let last = history.last,
                 known.registers[key]?.last != last

@@ -129,10 +129,10 @@ struct RouteTableTests {
         var sample = Sample.full
         sample.profiles[2] = RouteProfile(nil)
         let bytes = sample.bytes
-        // Its last five parts have one byte each. Release 0.3.0 ends before them, and 0.4.0 before the last two.
+        // Its last six parts have one byte each. Release 0.3.0 ends before them, and 0.4.0 before the last three.
         #expect(
             bytes.indices.filter { (try? Self.decoded(Array(bytes[..<$0]))) != nil } == [
-                bytes.count - 5, bytes.count - 2,
+                bytes.count - 6, bytes.count - 3,
             ]
         )
         for _ in 0..<5_000 {

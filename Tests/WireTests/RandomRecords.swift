@@ -264,6 +264,7 @@ extension Maker {
         record.changedAt = time()
         record.changedBy = optional { $0.element(PortParty.allCases) }
         record.hasLooseEnds = chance()
+        record.hasIdleNumbers = chance()
         record.reschedulings = element([0, 1, 300])
         record.corrects = optional { $0.identifier() }
         record.isDismissed = chance()

@@ -25,6 +25,10 @@ struct RecordCodecTests {
         record.keptLRNs = maker.array(atMost: 2) {
             KeptLRN(block: block, carrier: $0.ocn(), lrn: $0.number(), since: $0.time())
         }
+        let part = try #require(BlockPrefix("442079460000-442079460009"))
+        let route = BlockRoute(holder: maker.ocn(), routingNumber: maker.number())
+        record.succession =
+            maker.chance() ? BlockSuccession(route: route, successors: [.init(part, version: seed)]) : nil
         let bytes = RecordCodec.encode(record)
         #expect(try RecordCodec.decodeBlock(bytes) == record)
         #expect(try RecordCodec.decodeBlockListing(bytes) == BlockListing(record))

@@ -33,7 +33,9 @@ struct BlockSurroundings {
     struct Replacement {
         let successors: [BlockPrefix]
         let parts: [(block: BlockPrefix, command: Command<BlockRecord>)]
-        let old: (block: BlockPrefix, command: Command<BlockRecord>)
+        let old: BlockPrefix
+        /// Returns the command that frees the old block, given the versions that the writes before it have made.
+        let free: ([BlockPrefix: UInt64]) -> Command<BlockRecord>
     }
 
     func replacements(after puts: [PutBlock]) -> [Replacement] {
@@ -67,11 +69,12 @@ struct BlockSurroundings {
                     }
                 )
             }
-            return Replacement(
-                successors: successors,
-                parts: parts,
-                old: (block, Command(key: RegisterKeys.key(block)) { _, _ in replace.free(keepingLRN: keepsLRN) })
-            )
+            return Replacement(successors: successors, parts: parts, old: block) { written in
+                let next = Set(successors + narrower + parts.map(\.0)).sorted().map {
+                    BlockSuccession.Successor($0, version: written[$0] ?? version(of: $0))
+                }
+                return Command(key: RegisterKeys.key(block)) { _, _ in replace.free(for: next, keepingLRN: keepsLRN) }
+            }
         }
     }
 }

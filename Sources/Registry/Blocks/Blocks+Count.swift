@@ -9,7 +9,7 @@ extension Blocks {
         guard let ocn = query.ocn else {
             // There is no index of all blocks, and records take longer to read than index rows.
             let limit = records.limits.pageSize * 2
-            let found = await records.registers.scan(prefix: RegisterKeys.blockPrefix(digits), after: nil, limit: limit)
+            let found = await recorded(startingWith: digits, after: nil, limit: limit)
             return ListTotal(count: found.count + wider, isExact: found.count < limit)
         }
         let prefix = RegistryIndex.blocks(of: ocn, prefix: digits)

@@ -238,6 +238,11 @@ public final class Blocks: Sendable {
         records.local(RegisterKeys.key(prefix))
     }
 
+    /// Returns the other held or withheld ranges that share numbers with a block.
+    package func ranges(overlapping block: BlockPrefix) -> [BlockPrefix] {
+        records.tables.blocks.occupying(block.numbers).map(\.prefix).filter { $0 != block }
+    }
+
     /// Lists blocks from the local replica, in ascending order, with each CO code before its thousands-blocks.
     public func list(_ query: BlockQuery) async -> Page<Versioned<BlockRecord>, BlockPrefix> {
         let limit = max(1, min(query.limit, records.limits.pageSize))
@@ -252,12 +257,7 @@ public final class Blocks: Sendable {
             )
             prefixes = rows.compactMap(RegistryIndex.prefix)
         } else {
-            let found = await records.registers.scan(
-                prefix: RegisterKeys.blockPrefix(digits),
-                after: query.after.map { RegisterKeys.key($0) },
-                limit: limit
-            )
-            prefixes = found.compactMap { BlockPrefix($0.key.text.dropFirst()) }
+            prefixes = await recorded(startingWith: digits, after: query.after, limit: limit)
         }
         for prefix in (query.after == nil ? reaching(into: query) : []) + prefixes {
             guard let found = show(prefix), query.ocn.map({ $0 == found.record.holder }) ?? true else { continue }
@@ -265,6 +265,23 @@ public final class Blocks: Sendable {
         }
         page.next = prefixes.count == limit ? prefixes.last : nil
         return page
+    }
+
+    /// Returns the blocks that have a record, without those that a split or a join has replaced.
+    func recorded(startingWith digits: String, after: BlockPrefix?, limit: Int) async -> [BlockPrefix] {
+        var (blocks, last) = ([BlockPrefix](), after.map { RegisterKeys.key($0) })
+        repeat {
+            let found = await records.registers.scan(
+                prefix: RegisterKeys.blockPrefix(digits),
+                after: last,
+                limit: limit
+            )
+            blocks += found.compactMap { BlockPrefix($0.key.text.dropFirst()) }.filter {
+                !records.tables.blocks.isReplaced($0)
+            }
+            last = found.count == limit ? found.last?.key : nil
+        } while last != nil && blocks.count < limit
+        return Array(blocks.prefix(limit))
     }
 
     /// Returns the blocks outside +1 that start before a query's area code, and so have no key under it.

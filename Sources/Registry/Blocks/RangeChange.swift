@@ -66,11 +66,11 @@ struct RangeChange {
             )
         }
         let guarded = try await blocks.guardingRoutes(puts.map(Blocks.command), puts[0].context.caller) {
-            replacements(after: $0).flatMap { $0.parts + [$0.old] }.map(\.command)
+            replacements(after: $0).flatMap { $0.parts.map(\.command) + [$0.free([:])] }
         }
         let (writes, olds) = (Array(zip(wanted, guarded.commands)), replacements(after: guarded.commands))
         let changing = writes.filter { if case .write = decision($1, $0) { true } else { false } }.map(\.0)
-        let claim = (changing + olds.flatMap { $0.parts + [$0.old] }.map(\.block)).map { ($0, around.version(of: $0)) }
+        let claim = (changing + olds.flatMap { $0.parts.map(\.block) + [$0.old] }).map { ($0, around.version(of: $0)) }
         guard try await blocks.claims.add(claim, around: Array(area), from: place) else { return wanted }
         (claimed, impact) = (Dictionary(claim, uniquingKeysWith: min), impact ?? guarded.impact)
         let open = await write(writes, replacing: olds)
@@ -92,8 +92,9 @@ struct RangeChange {
         let parts = await run(ready.flatMap(\.parts))
         ready = ready.filter { $0.parts.allSatisfy { (try? parts[$0.block]?.value()) != nil } }
         let overtaken = results.filter { $1.refusal == Self.overtaken }.keys
-        results.merge(await run(ready.map(\.old))) { $1 }
-        return Set(olds.filter { !isDone($0.old.block) }.flatMap(\.successors).filter(isDone) + overtaken)
+        let written = results.merging(parts) { $1 }.compactMapValues { try? $0.value().version }
+        results.merge(await run(ready.map { ($0.old, $0.free(written)) })) { $1 }
+        return Set(olds.filter { !isDone($0.old) }.flatMap(\.successors).filter(isDone) + overtaken)
     }
 
     private mutating func run(_ writes: [(BlockPrefix, Command<BlockRecord>)]) async -> [BlockPrefix: Result] {

@@ -13,6 +13,7 @@ extension StoredRecord {
         case let number as NumberRecord: number.contentLevel
         case let key as APIKeyRecord: key.scopes.map(\.featureLevel).reduce(key.role.featureLevel, max)
         case let account as AccountRecord: account.role.featureLevel
+        case let order as PortOrderRecord where order.hasIdleNumbers: .fifth
         case let order as PortOrderRecord: order.needsRouting ? .fourth : max(.second, order.details.featureLevel)
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
         case let block as BlockRecord: block.prefix.isRange ? .fourth : .first

@@ -28,6 +28,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case numberByContact = "es"
     /// `time digits`: a reserved or aging number that becomes available at that time.
     case expiration = "el"
+    /// `digits`: a reserved or aging number with a pending port, which keeps it from expiring.
+    case idlePort = "eI"
     /// `time fingerprint digits`: a number's current certificate, by expiration time.
     case certificate = "x"
     /// `time fingerprint digits`: a certificate from an earlier version, whichever node wrote the next one.

@@ -68,7 +68,7 @@ extension Numbers {
     /// Returns the record that a caller's port request would give a number that nobody has, if its block's holder answers.
     package func unregistered(_ number: TelephoneNumber, for caller: Caller) -> NumberRecord? {
         guard caller.carrier != nil || caller.role == .systemAdministrator else { return nil }
-        return records.unregistered(number).flatMap { $0.ocn == caller.carrier ? nil : $0 }
+        return records.unregistered(number, wantedBy: caller.carrier)
     }
 
     private func disconnection(
@@ -94,13 +94,13 @@ extension Numbers {
 
 extension Records {
     /// A lagging node can name a block's former holder, which then rejects the port or lets it expire.
-    func unregistered(_ number: TelephoneNumber) -> NumberRecord? {
+    func unregistered(_ number: TelephoneNumber, wantedBy gaining: OCN?) -> NumberRecord? {
         guard
             let holder = tables.policy.numbering.holder(
                 ofUnregistered: number,
                 facts: tables.rangeFacts(about: number)
             ),
-            tables.ocn(holder)?.record.isActive == true
+            holder != gaining, tables.ocn(holder)?.record.isActive == true
         else { return nil }
         return context(ownRequest).unregistered(
             number,

@@ -59,6 +59,8 @@ public struct PortOrderReport: Sendable {
     package var ignoredFields: [NumberField] = []
     /// The PIN, if a correct one was provided.
     var pin: PortOrderPIN?
+    /// The portable numbers that are released or unregistered.
+    package var idle: [TelephoneNumber] = []
 }
 
 /// The numbers requested for an order, from a quorum read.

@@ -62,21 +62,30 @@ extension PortOrders {
     func bind(_ entry: Versioned<PortOrderRecord>) async throws -> Versioned<PortOrderRecord> {
         let order = entry.record
         guard order.state == .placing else { return entry }
-        let bind = BindNumber(
+        var bind = BindNumber(
             context: records.context(records.ownRequest),
             order: order,
             gainingRecord: records.tables.ocn(order.gaining)?.record,
             policy: ports.policy
         )
+        bind.plan = order.asked.first.flatMap(records.tables.policy.plan(of:))
         var unbound: [String: [TelephoneNumber]] = [:]
         for part in order.asked.parts(of: OrderBook.partSize) {
-            let commands = part.map { Command(key: RegisterKeys.key($0), decide: bind.decide) }
+            let commands = part.map { number in
+                if order.hasIdleNumbers { bind.unregistered = records.unregistered(number, wantedBy: order.gaining) }
+                return Command<NumberRecord>(key: RegisterKeys.key(number)) { [bind] in
+                    bind.decide(current: $0, version: $1)
+                }
+            }
             for case (let number, .other(let answer)) in zip(part, await records.runInBulk(commands)) {
                 if let refusal = try answer.finalRefusal() { unbound[refusal.code, default: []].append(number) }
             }
         }
         let ask = AdvancePortOrder(context: records.context(records.ownRequest), step: .ask(without: unbound))
         let next = try await records.run(RegisterKeys.key(portOrder: order.id), ask.decide).value()
+        // Another node may have settled the numbers that left the order before this one bound them.
+        let left = Set(order.asked).subtracting(next.record.numbers).subtracting(unbound.values.joined())
+        _ = await orderBook.settle(left.sorted(), under: next.record)
         // An order with a PIN is already approved.
         await orderBook.settleFirst(next.record.agreed, under: next.record)
         return next

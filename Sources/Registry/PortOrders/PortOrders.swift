@@ -28,13 +28,15 @@ public final class PortOrders: Sendable {
         }
     }
 
-    /// Whether a draft gives every number a route, as far as can be told without counting a wrong PIN twice.
-    package func keepsRoutes(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Bool {
+    /// Whether all of a draft's numbers are in service and get a route, as far as can be told without counting a wrong PIN
+    /// twice.
+    package func needsNoWarning(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Bool {
+        let hasPIN = draft.pin != nil
         var draft = draft
         // Without numbers, `zone` has already verified the PIN.
         if draft.numbers != nil { draft.pin = nil }
         guard case .done(let report, _) = await check(draft, request) else { return true }
-        return report.unrouted.isEmpty
+        return report.unrouted.isEmpty && (hasPIN || report.idle.isEmpty)
     }
 
     /// A draft's report, and the command that places the draft if there is a losing carrier.
@@ -76,8 +78,9 @@ public final class PortOrders: Sendable {
             wanted = WantedNumbers(numbers: listed ?? [], records: try await orderBook.latest(listed ?? []))
         }
         var checked = if let early { early } else { try await routed(wanted.numbers) }
-        var report = report(of: wanted, draft, to: gaining, checked.place.gainingRecord)
+        var report = report(of: wanted, draft, checked.place)
         report.routing = checked.report.routing
+        checked.place.hasIdleNumbers = !report.idle.isEmpty
         checked.place.losing = report.losing ?? gaining
         let portable = report.numbers.filter { report.obstacles[$0] == nil }
         if let refusal = await ports.routes.refusal(ofPorting: portable, to: gaining, with: report.routing) {
@@ -123,41 +126,6 @@ public final class PortOrders: Sendable {
             plan.report.routing = order.visible(to: place.context.caller).routing
             return plan
         }
-    }
-
-    private func report(
-        of wanted: WantedNumbers,
-        _ draft: PortOrderDraft,
-        to gaining: OCN,
-        _ gainingRecord: OCNRecord?
-    ) -> PortOrderReport {
-        let now = records.now
-        var counts: [OCN: Int] = [:]
-        for record in wanted.records {
-            if let record, !record.isAvailable(at: now), let ocn = record.ocn, ocn != gaining {
-                counts[ocn, default: 0] += 1
-            }
-        }
-        let losing = counts.min { ($1.value, $0.key.description) < ($0.value, $1.key.description) }?.key
-        var report = PortOrderReport(order: nil, numbers: wanted.numbers, obstacles: [:], losing: losing)
-        if let hash = wanted.pinHash { report.pin = PortOrderPIN(hash: hash, coolsUntil: now) }
-        for (number, record) in zip(wanted.numbers, wanted.records) {
-            var obstacles = NumberRecord.obstacles(
-                toOrdering: record,
-                from: losing,
-                to: gaining,
-                gainingRecord,
-                at: now
-            )
-            if obstacles.isEmpty, let pin = report.pin, let hash = pin.hash, let record {
-                obstacles = record.obstacles(toMovingBy: hash, dueAt: draft.dueAt, ports.policy, at: now)
-                if obstacles.isEmpty {
-                    report.pin?.coolsUntil = max(pin.coolsUntil, record.coolsUntil(ports.policy, at: now))
-                }
-            }
-            if !obstacles.isEmpty { report.obstacles[number] = obstacles }
-        }
-        return report
     }
 
     /// Places a port order. If a number is not portable and cannot be left out, no order is placed and the report's
@@ -240,7 +208,8 @@ public final class PortOrders: Sendable {
             obstacles: [:],
             losing: order.losing,
             routing: order.routing,
-            unrouted: ports.routes.unrouted(in: order)
+            unrouted: ports.routes.unrouted(in: order),
+            idle: ports.routes.idle(in: order)
         )
     }
 

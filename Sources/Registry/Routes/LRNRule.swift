@@ -70,7 +70,7 @@ extension Routes {
         let home = blocks(around: lrn)
         // A switch stays with its carrier when the block that its LRN is in changes hands.
         let isKept = home.contains { $0.keptLRNs.contains { $0.lrn == lrn } }
-        let near = (home + (number.map(blocks) ?? [])).flatMap { BlockListing($0).lrnUses }.filter { $0.lrn == lrn }
+        let near = (home + (number.map(blocks) ?? [])).flatMap(\.lrnUses).filter { $0.lrn == lrn }
             .map(\.carrier)
         let declared = tables.defaultLRNUsers[lrn] + tables.blocks.lrnUsers[lrn] + near
         var rule = LRNRule(declaring: lrn, tables.policy)

@@ -28,10 +28,11 @@ final class NewerData: Sendable {
         return decoded
     }
 
-    /// Checks a version, if it has one of the `tableKinds`.
+    /// Checks a version, if it has one of the `tableKinds` or is a block's.
     func check(_ key: RegisterKey, _ version: Version) {
         switch RegisterKeys.kind(of: key) {
         case .areaCode: _ = read(version, as: AreaCodeRecord.self)
+        case .block: _ = noting(try? RecordCodec.decodeBlockListing(version.content))
         case .ocn: _ = read(version, as: OCNRecord.self)
         case .country: _ = read(version, as: CountryRecord.self)
         case .policy where key == RegisterKeys.policy: _ = read(version, as: PolicyRecord.self)

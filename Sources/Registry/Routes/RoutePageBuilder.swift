@@ -44,7 +44,13 @@ struct RoutePageBuilder {
         case .block:
             guard let block = read(content, as: BlockRecord.self) else { return }
             page.blocks.append(
-                .init(block.prefix, version: version, route: BlockRoute(block), keptLRNs: block.keptLRNs)
+                .init(
+                    block.prefix,
+                    version: version,
+                    route: BlockRoute(block),
+                    keptLRNs: block.keptLRNs,
+                    succession: block.succession
+                )
             )
         case .areaCode:
             guard let area = read(content, as: AreaCodeRecord.self) else { return }

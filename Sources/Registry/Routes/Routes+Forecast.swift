@@ -41,7 +41,7 @@ extension Routes {
             let stored = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
             guard
                 let record = stored.flatMap({ $0.isAvailable(at: records.now) ? nil : $0 })
-                    ?? records.unregistered(number)
+                    ?? records.unregistered(number, wantedBy: gaining)
             else { return false }
             return lacksRoute(record.ported(to: gaining, with: routing.routing(of: number)))
         }
@@ -55,6 +55,11 @@ extension Routes {
             $0.updatedAt < shown.updatedAt && shown.provenance.operation == .setRouting ? nil : $0
         }
         return unrouted(shown.numbers, portedTo: shown.gaining, with: (stored ?? shown).routing)
+    }
+
+    /// Returns an open order's released and unregistered numbers.
+    package func idle(in order: PortOrderRecord) -> [TelephoneNumber] {
+        order.hasIdleNumbers && order.state.isOpen ? order.numbers.filter { route(of: $0).ocn == nil } : []
     }
 
     /// Returns the refusal of a port that leaves a number without a route, if the policy requires routes.

@@ -101,7 +101,7 @@ private struct RouteSurvey {
         let (number, old, new, records) = (stored.number, routes.settled(stored), routes.settled(next), routes.records)
         guard seen.insert(number).inserted, let before = CallTarget(routes.route(of: old), old) else { return }
         let around =
-            blocks.values(in: number...number)
+            blocks.values(in: number...number).map(BlockListing.init)
             + routes.blocks(around: number).filter { blocks.entries[$0.prefix] == nil }
         let heldFirst = around.filter { $0.holder != nil } + around.filter { $0.holder == nil }
         let plan = records.tables.policy.planWithKinds(of: number)

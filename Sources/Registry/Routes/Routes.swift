@@ -71,10 +71,8 @@ public final class Routes: Sendable {
         return route
     }
 
-    /// Returns the records that say who holds a number, followed by those of former blocks that keep an LRN.
-    func blocks(around number: TelephoneNumber) -> [BlockRecord] {
-        records.tables.blocks.routing(number).compactMap {
-            records.localForRouting(RegisterKeys.key($0), as: BlockRecord.self)
-        }
+    /// Returns the blocks that say who holds a number, followed by former blocks that keep an LRN.
+    func blocks(around number: TelephoneNumber) -> [BlockListing] {
+        records.tables.blocks.routing(number) { records.localForRouting(RegisterKeys.key($0), as: BlockRecord.self) }
     }
 }

@@ -165,6 +165,7 @@ extension Oracle {
         if port.isApproved { return nil }
         if port.hasPIN { return now < port.holdUntil ? "during the hold period after a password reset" : nil }
         guard let autoApproval = port.autoApproval else { return port.pinFault }
+        if ["aging", "reserved"].contains(model.facts.state) { return "by silence, although it was not in service" }
         return now < autoApproval ? "before its carrier's time to answer was over" : nil
     }
 }

@@ -1974,6 +1974,12 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
     set {_uniqueStorage()._routingColumns = newValue}
   }
 
+  /// The order was placed with released or unregistered numbers.
+  var hasIdleNumbers_p: Bool {
+    get {_storage._hasIdleNumbers_p}
+    set {_uniqueStorage()._hasIdleNumbers_p = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2308,6 +2314,15 @@ nonisolated struct WireBlock: @unchecked Sendable {
     set {_uniqueStorage()._keptLrns = newValue}
   }
 
+  var succession: WireBlock.Succession {
+    get {_storage._succession ?? WireBlock.Succession()}
+    set {_uniqueStorage()._succession = newValue}
+  }
+  /// Returns true if `succession` has been explicitly set.
+  var hasSuccession: Bool {_storage._succession != nil}
+  /// Clears the value of `succession`. Subsequent reads from it will return its default value.
+  mutating func clearSuccession() {_uniqueStorage()._succession = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum Availability: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2362,6 +2377,39 @@ nonisolated struct WireBlock: @unchecked Sendable {
     var since: UInt64 = 0
 
     var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
+  }
+
+  /// Only in a range that was split or joined: its last holder and LRN, and the ranges that took its numbers.
+  nonisolated struct Succession: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var holder: UInt32 = 0
+
+    var routingNumber: UInt64 = 0
+
+    var successors: [WireBlock.Succession.Successor] = []
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    nonisolated struct Successor: Sendable {
+      // SwiftProtobuf.Message conformance is added in an extension below. See the
+      // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+      // methods supported on all messages.
+
+      var first: UInt64 = 0
+
+      var last: UInt64 = 0
+
+      var version: UInt64 = 0
+
+      var unknownFields = SwiftProtobuf.UnknownStorage()
+
+      init() {}
+    }
 
     init() {}
   }
@@ -5412,7 +5460,7 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortOrder"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5441,6 +5489,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
     var _reschedulings: UInt32 = 0
     var _routing: WirePortRouting? = nil
     var _routingColumns: [WirePortOrder.RoutingColumn] = []
+    var _hasIdleNumbers_p: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5477,6 +5526,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       _reschedulings = source._reschedulings
       _routing = source._routing
       _routingColumns = source._routingColumns
+      _hasIdleNumbers_p = source._hasIdleNumbers_p
     }
   }
 
@@ -5521,6 +5571,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         case 24: try { try decoder.decodeSingularUInt32Field(value: &_storage._reschedulings) }()
         case 25: try { try decoder.decodeSingularMessageField(value: &_storage._routing) }()
         case 26: try { try decoder.decodeRepeatedMessageField(value: &_storage._routingColumns) }()
+        case 27: try { try decoder.decodeSingularBoolField(value: &_storage._hasIdleNumbers_p) }()
         default: break
         }
       }
@@ -5611,6 +5662,9 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       if !_storage._routingColumns.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._routingColumns, fieldNumber: 26)
       }
+      if _storage._hasIdleNumbers_p != false {
+        try visitor.visitSingularBoolField(value: _storage._hasIdleNumbers_p, fieldNumber: 27)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5646,6 +5700,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         if _storage._reschedulings != rhs_storage._reschedulings {return false}
         if _storage._routing != rhs_storage._routing {return false}
         if _storage._routingColumns != rhs_storage._routingColumns {return false}
+        if _storage._hasIdleNumbers_p != rhs_storage._hasIdleNumbers_p {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5974,7 +6029,7 @@ nonisolated extension WireReachability: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Block"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}code\0\u{3}thousands_digit\0\u{1}holder\0\u{3}company_type\0\u{1}deactivation\0\u{3}routing_number\0\u{3}rate_center\0\u{1}range\0\u{1}availability\0\u{3}kept_lrns\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}code\0\u{3}thousands_digit\0\u{1}holder\0\u{3}company_type\0\u{1}deactivation\0\u{3}routing_number\0\u{3}rate_center\0\u{1}range\0\u{1}availability\0\u{3}kept_lrns\0\u{1}succession\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5989,6 +6044,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
     var _range: String? = nil
     var _availability: WireBlock.Availability = .open
     var _keptLrns: [WireBlock.KeptLRN] = []
+    var _succession: WireBlock.Succession? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -6011,6 +6067,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       _range = source._range
       _availability = source._availability
       _keptLrns = source._keptLrns
+      _succession = source._succession
     }
   }
 
@@ -6041,6 +6098,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         case 10: try { try decoder.decodeSingularStringField(value: &_storage._range) }()
         case 11: try { try decoder.decodeSingularEnumField(value: &_storage._availability) }()
         case 12: try { try decoder.decodeRepeatedMessageField(value: &_storage._keptLrns) }()
+        case 13: try { try decoder.decodeSingularMessageField(value: &_storage._succession) }()
         default: break
         }
       }
@@ -6089,6 +6147,9 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
       if !_storage._keptLrns.isEmpty {
         try visitor.visitRepeatedMessageField(value: _storage._keptLrns, fieldNumber: 12)
       }
+      try { if let v = _storage._succession {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 13)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6110,6 +6171,7 @@ nonisolated extension WireBlock: SwiftProtobuf.Message, SwiftProtobuf._MessageIm
         if _storage._range != rhs_storage._range {return false}
         if _storage._availability != rhs_storage._availability {return false}
         if _storage._keptLrns != rhs_storage._keptLrns {return false}
+        if _storage._succession != rhs_storage._succession {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6158,6 +6220,86 @@ nonisolated extension WireBlock.KeptLRN: SwiftProtobuf.Message, SwiftProtobuf._M
     if lhs.carrier != rhs.carrier {return false}
     if lhs.routingNumber != rhs.routingNumber {return false}
     if lhs.since != rhs.since {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireBlock.Succession: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireBlock.protoMessageName + ".Succession"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}holder\0\u{3}routing_number\0\u{1}successors\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularFixed32Field(value: &self.holder) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.routingNumber) }()
+      case 3: try { try decoder.decodeRepeatedMessageField(value: &self.successors) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.holder != 0 {
+      try visitor.visitSingularFixed32Field(value: self.holder, fieldNumber: 1)
+    }
+    if self.routingNumber != 0 {
+      try visitor.visitSingularUInt64Field(value: self.routingNumber, fieldNumber: 2)
+    }
+    if !self.successors.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.successors, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireBlock.Succession, rhs: WireBlock.Succession) -> Bool {
+    if lhs.holder != rhs.holder {return false}
+    if lhs.routingNumber != rhs.routingNumber {return false}
+    if lhs.successors != rhs.successors {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireBlock.Succession.Successor: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireBlock.Succession.protoMessageName + ".Successor"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}first\0\u{1}last\0\u{1}version\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.first) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.last) }()
+      case 3: try { try decoder.decodeSingularUInt64Field(value: &self.version) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.first != 0 {
+      try visitor.visitSingularUInt64Field(value: self.first, fieldNumber: 1)
+    }
+    if self.last != 0 {
+      try visitor.visitSingularUInt64Field(value: self.last, fieldNumber: 2)
+    }
+    if self.version != 0 {
+      try visitor.visitSingularUInt64Field(value: self.version, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireBlock.Succession.Successor, rhs: WireBlock.Succession.Successor) -> Bool {
+    if lhs.first != rhs.first {return false}
+    if lhs.last != rhs.last {return false}
+    if lhs.version != rhs.version {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

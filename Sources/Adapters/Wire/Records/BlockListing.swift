@@ -7,13 +7,14 @@ public import Numbering
 public struct BlockListing: Hashable, Sendable {
     public let prefix: BlockPrefix
     /// The holder, or `nil` if the block is in the open pool.
-    public let holder: OCN?
+    public private(set) var holder: OCN?
     public let availability: BlockAvailability
     /// Whether the block is changing holders, during which none of its numbers can be assigned.
     public let isChanging: Bool
     public let rateCenter: RateCenter?
-    package let routingNumber: TelephoneNumber?
+    package private(set) var routingNumber: TelephoneNumber?
     package let keptLRNs: [KeptLRN]
+    package let succession: BlockSuccession?
 }
 
 extension BlockListing {
@@ -26,8 +27,20 @@ extension BlockListing {
             isChanging: record.deactivation != nil,
             rateCenter: record.rateCenter,
             routingNumber: record.routingNumber,
-            keptLRNs: record.keptLRNs
+            keptLRNs: record.keptLRNs,
+            succession: record.succession
         )
+    }
+}
+
+extension BlockListing: RoutedBlock {
+    package var route: BlockRoute { BlockRoute(holder: holder, routingNumber: routingNumber) }
+
+    /// A replaced block with the holder and LRN that it had before its split or join.
+    package var beforeReplacement: BlockListing {
+        var block = self
+        (block.holder, block.routingNumber) = (succession?.route.holder, succession?.route.routingNumber)
+        return block
     }
 }
 
@@ -49,6 +62,7 @@ extension ProtobufReader {
         var routingNumber: TelephoneNumber?
         var rateCenter: RateCenter?
         var kept: [(BlockPrefix) -> KeptLRN] = []
+        var succession: BlockSuccession?
         while let tag = try tag() {
             switch tag {
             case .varint(3): code = try number("code")
@@ -62,6 +76,7 @@ extension ProtobufReader {
             case .bytes(10): range = BlockPrefix(try string())
             case .varint(11): availability = try self.code("availability")
             case .bytes(12): kept.append(try keptLRN())
+            case .bytes(13): succession = try self.succession()
             default: try skip(tag)
             }
         }
@@ -75,7 +90,8 @@ extension ProtobufReader {
             isChanging: isChanging,
             rateCenter: rateCenter,
             routingNumber: routingNumber,
-            keptLRNs: kept.map { $0(prefix) }
+            keptLRNs: kept.map { $0(prefix) },
+            succession: succession
         )
     }
 }

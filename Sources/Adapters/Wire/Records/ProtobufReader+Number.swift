@@ -16,14 +16,17 @@ extension ProtobufReader {
         // If the record has no state field, the number's state is `assigned`.
         var state = NumberState.assigned
         var until: Timestamp?
+        var hasOpenPort = false
         while let tag = try tag() {
             switch tag {
             case .varint(6): state = try code("state")
             case .varint(7): until = try time("state_until")
+            case .bytes(62): hasOpenPort = try port().isOpen
             default: try skip(tag)
             }
         }
-        return (state, until)
+        // A pending port outlasts the period in which it was requested.
+        return (state, hasOpenPort ? nil : until)
     }
 
     mutating func certificate() throws(WireError) -> NumberCertificate {

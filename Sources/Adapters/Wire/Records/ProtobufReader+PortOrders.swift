@@ -31,6 +31,7 @@ extension ProtobufReader {
             case .varint(24): fields.reschedulings = try number("reschedulings")
             case .bytes(25): fields.routing = try portRouting()
             case .bytes(26): fields.routingColumns.append(try portRoutingColumn())
+            case .varint(27): fields.hasIdleNumbers = try flag()
             default: try skip(tag)
             }
         }
@@ -106,6 +107,7 @@ private struct PortOrderFields {
     var changedBy: PortParty?
     var reschedulings: UInt32 = 0
     var hasLooseEnds = false
+    var hasIdleNumbers = false
     var pin: PortOrderPIN?
     var corrects: Identifier?
     var isDismissed = false
@@ -139,6 +141,7 @@ private struct PortOrderFields {
         record.changedBy = changedBy
         record.reschedulings = reschedulings
         record.hasLooseEnds = hasLooseEnds
+        record.hasIdleNumbers = hasIdleNumbers
         record.pin = pin
         record.corrects = corrects
         record.isDismissed = isDismissed

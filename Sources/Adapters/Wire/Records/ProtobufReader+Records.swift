@@ -12,6 +12,7 @@ extension ProtobufReader {
         var routingNumber: TelephoneNumber?
         var rateCenter: RateCenter?
         var kept: [(BlockPrefix) -> KeptLRN] = []
+        var succession: BlockSuccession?
         var deactivation: Deactivation?
         while let tag = try tag() {
             if try head.read(tag, &self) { continue }
@@ -26,6 +27,7 @@ extension ProtobufReader {
             case .bytes(10): range = BlockPrefix(try string())
             case .varint(11): availability = try self.code("availability")
             case .bytes(12): kept.append(try keptLRN())
+            case .bytes(13): succession = try self.succession()
             default: try skip(tag)
             }
         }
@@ -44,6 +46,7 @@ extension ProtobufReader {
         )
         record.availability = availability
         record.keptLRNs = kept.map { $0(prefix) }
+        record.succession = succession
         return record
     }
 

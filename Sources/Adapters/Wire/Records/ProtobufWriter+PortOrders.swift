@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastPortOrderField: UInt32 = 26
+    static let lastPortOrderField: UInt32 = 27
 
     mutating func write(_ record: PortOrderRecord) {
         write(record.provenance, record.requests)
@@ -34,6 +34,7 @@ extension ProtobufWriter {
         varint(24, UInt64(record.reschedulings))
         if record.routing.common != .none { message(25) { $0.write(record.routing.common) } }
         for column in record.routing.columns { message(26) { $0.write(column) } }
+        flag(27, record.hasIdleNumbers)
     }
 
     private mutating func write(_ removal: PortOrderRemoval) {

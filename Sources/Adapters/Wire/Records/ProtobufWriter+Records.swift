@@ -3,7 +3,7 @@ import Numbering
 extension ProtobufWriter {
     /// The highest known field number of each kind of record.
     static let lastNumberField: UInt32 = 69
-    static let lastBlockField: UInt32 = 12
+    static let lastBlockField: UInt32 = 13
     static let lastAreaCodeField: UInt32 = 14
     static let lastOCNField: UInt32 = 92
     static let lastAPIKeyField: UInt32 = 16
@@ -81,6 +81,7 @@ extension ProtobufWriter {
                 $0.varint(3, kept.since.millisecondsSinceEpoch)
             }
         }
+        if let succession = record.succession { message(13) { $0.write(succession) } }
     }
 
     mutating func write(_ record: AreaCodeRecord) {

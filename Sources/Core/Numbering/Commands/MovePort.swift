@@ -260,12 +260,7 @@ public struct MovePort: Sendable {
         port.routing = routing.applied(to: port.routing)
         if step.cause != nil { port.details.answer = remarks }
         record.port = port
-        if let gainingRecord {
-            record.gainingRoutingNumber = calendar.plan.suited(
-                gainingRecord.routing.routingNumber(for: number),
-                to: number
-            )
-        }
+        if let gainingRecord { record.recordDefaultLRN(of: gainingRecord, plan: calendar.plan) }
         if move.to == .completed { record.completePort(at: time, by: party) }
         return record
     }

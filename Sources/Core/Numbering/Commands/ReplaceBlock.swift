@@ -20,9 +20,13 @@ package struct ReplaceBlock: Sendable {
     }
 
     /// The old block `keepsLRN` for its holder only if no new one can, or clearing a new one's LRN would bring it back.
-    package func free(keepingLRN keepsLRN: Bool) -> Decision<BlockRecord> {
+    package func free(for successors: [BlockSuccession.Successor], keepingLRN keepsLRN: Bool) -> Decision<BlockRecord> {
         var record = old
         (record.holder, record.companyType, record.routingNumber, record.availability) = (nil, nil, nil, .open)
+        // An unfinished change of holder would make the block go on deciding for its numbers.
+        (record.deactivation, record.succession) = (
+            nil, BlockSuccession(route: BlockRoute(old), successors: successors)
+        )
         return written(record, after: keepsLRN ? old : record)
     }
 

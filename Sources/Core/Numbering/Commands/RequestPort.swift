@@ -80,7 +80,7 @@ public struct RequestPort: Sendable {
         case nil: break
         }
         do throws(Refusal) {
-            let record = try context.portable(registered(current), for: .requestPort)
+            let record = try context.portable(context.record(toPort: current, orElse: unregistered), for: .requestPort)
             try context.authorize(.requestPort, number, ocn: gaining, customer: record.customer)
             if let obstacle = record.obstaclesToPorting(
                 to: gaining,
@@ -99,19 +99,6 @@ public struct RequestPort: Sendable {
         } catch {
             return .refuse(error)
         }
-    }
-
-    private func registered(_ current: NumberRecord?) -> NumberRecord? {
-        guard var record = unregistered else { return current }
-        if let present = current?.settled(at: context.now), !present.isAvailable(at: context.now) {
-            // The block may have changed hands since an earlier request failed.
-            guard present.state == .reserved, present.port?.isOpen == false, present.ocn != record.ocn else {
-                return current
-            }
-        }
-        record.provenance = context.provenance(of: .requestPort, after: current?.provenance)
-        record.requests = current?.requests ?? RequestRing()
-        return record
     }
 
     private func decide(
@@ -162,8 +149,7 @@ public struct RequestPort: Sendable {
             changedAt: time,
             changedBy: context.party(.gaining)
         )
-        record.begin(requested, gainingRecord: gainingRecord)
-        record.gainingRoutingNumber = calendar.plan.suited(record.gainingRoutingNumber, to: number)
+        record.begin(requested, gainingRecord: gainingRecord, plan: calendar.plan)
         record.port?.routing = routing.applied(to: .none)
         if cooling <= 0 { record.completePort(at: time, by: context.party(.gaining)) }
         return record
@@ -184,8 +170,7 @@ public struct RequestPort: Sendable {
             changedBy: context.party(.gaining),
             details: details
         )
-        record.begin(requested, gainingRecord: gainingRecord)
-        record.gainingRoutingNumber = calendar.plan.suited(record.gainingRoutingNumber, to: number)
+        record.begin(requested, gainingRecord: gainingRecord, plan: calendar.plan)
         record.port?.isSimple = isSimple
         record.port?.routing = routing.applied(to: .none)
         record.port?.setDeadlines(policy, calendar, isIdle: current.isIdle, at: time)

@@ -117,7 +117,7 @@ public final class NumberingPlan: Sendable {
         otherTimeZones.first(for: digits(of: number)).value ?? mainTimeZone
     }
 
-    func porting(of kind: Kind?) -> PortingRules { kind.flatMap { portingByKind[$0] } ?? porting }
+    package func porting(of kind: Kind?) -> PortingRules { kind.flatMap { portingByKind[$0] } ?? porting }
 
     /// What the country calls the porting PIN of a number.
     package func pinWord(of number: TelephoneNumber?) -> String { porting(of: number.flatMap(kind)).pinWord }

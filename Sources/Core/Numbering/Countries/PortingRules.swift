@@ -1,5 +1,5 @@
 /// How a country ports its numbers, or one kind of them. What is `nil` is left to `PortingPolicy`.
-struct PortingRules {
+package struct PortingRules: Sendable {
     /// These three are business days.
     let responseDays: Int?
     let simpleDays: Int?
@@ -8,9 +8,9 @@ struct PortingRules {
     let cutoffHour: Int
     let silence: PortSilence?
     let pinDays: Int?
-    let pinWord: String
+    package let pinWord: String
     /// For how many days after its release a number can still be ported.
-    let afterReleaseDays: Int
+    package let afterReleaseDays: Int
     /// Whether a block's holder gets the requests for numbers that it has not registered.
     let portsUnregistered: Bool
 

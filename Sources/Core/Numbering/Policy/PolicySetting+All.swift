@@ -76,7 +76,7 @@ extension PolicySetting {
         .flag(
             "policy.fictionalNumbers",
             \.numbering.allowsFictionalNumbers,
-            ("Fictional numbers", "Fictional numbers, such as 555-0100, can be allocated")
+            ("Fictional numbers", "Numbers that are set aside for fiction can be allocated")
         ),
         .number(
             "aging.residentialDays",

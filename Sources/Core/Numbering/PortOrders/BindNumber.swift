@@ -8,6 +8,9 @@ public struct BindNumber: Sendable {
     /// The gaining carrier's record in the OCN table, or `nil` if it has none.
     public var gainingRecord: OCNRecord?
     public var policy: PortingPolicy
+    package var plan: NumberingPlan?
+    /// The record that the number gets if nobody has it, where its block's holder answers for it.
+    package var unregistered: NumberRecord?
 
     public init(
         context: CommandContext,
@@ -29,21 +32,25 @@ public struct BindNumber: Sendable {
         if let current, current.boundOrder == order.id {
             return .repeated(current)
         }
+        let start = context.record(toPort: current, orElse: unregistered)
         let obstacles = NumberRecord.obstacles(
-            toOrdering: current,
+            toOrdering: start,
             from: order.losing,
             to: order.gaining,
             gainingRecord,
-            at: context.now
+            at: context.now,
+            requestedUnder: order.hasIdleNumbers ? plan : nil
         )
         if let obstacle = obstacles.first {
             return .refuse(obstacle)
         }
-        guard var record = current?.settled(at: context.now) else {
+        guard var record = start?.settled(at: context.now) else {
             return .refuse(.notAssigned)
         }
         // An order ports a number only once. Do not bind a number that has since returned to the losing carrier.
-        guard record.port?.order != order.id, record.carrierSince <= order.placedAt else {
+        guard current?.port?.order != order.id,
+            current?.settled(at: context.now).carrierSince ?? .epoch <= order.placedAt
+        else {
             return .refuse(.portState(record.portState))
         }
         if let hash = order.pin?.hash {
@@ -66,7 +73,7 @@ public struct BindNumber: Sendable {
             changedBy: .gaining,
             order: order.id
         )
-        record.begin(requested, gainingRecord: gainingRecord)
+        record.begin(requested, gainingRecord: gainingRecord, plan: plan)
         record = record.following(order)
         record.provenance = context.provenance(of: .requestPort, after: current?.provenance)
         return .write(record)

@@ -215,7 +215,7 @@ public struct ChangePortOrder: Sendable {
         }
         let isEarlier = dueAt < order.dueAt
         order.reschedule(to: dueAt, at: time, by: party)
-        order.silence = policy.silence(dueAt: dueAt, placedAt: order.placedAt, calendar)
+        order.silence = policy.silence(of: order, calendar)
         guard isEarlier, party == .gaining, !order.agreed.isEmpty else {
             return
         }

@@ -126,7 +126,8 @@ extension NumberRecord {
     private func keepsPort(of former: NumberRecord) -> Bool {
         // A merger renames a carrier in the order and in its numbers alike.
         if provenance.operation == .mergeCarriers, provenance != former.provenance { return true }
-        return port == former.port && ocn == former.ocn && Self.portableStates.contains(state)
+        return port == former.port && ocn == former.ocn
+            && (Self.portableStates.contains(state) || state == former.state)
             && !locks.contains(.registryPort)
     }
 }
@@ -143,10 +144,22 @@ extension NumberRecord {
         _ gainingRecord: OCNRecord?,
         at now: Timestamp
     ) -> [Refusal] {
+        obstacles(toOrdering: current, from: losing, to: gaining, gainingRecord, at: now, requestedUnder: nil)
+    }
+
+    /// With a `plan`, the order can also take an idle number.
+    package static func obstacles(
+        toOrdering current: NumberRecord?,
+        from losing: OCN?,
+        to gaining: OCN,
+        _ gainingRecord: OCNRecord?,
+        at now: Timestamp,
+        requestedUnder plan: NumberingPlan?
+    ) -> [Refusal] {
         guard let record = current?.settled(at: now), !record.isAvailable(at: now) else {
             return [.notAssigned]
         }
-        let obstacles = record.obstaclesToPorting(to: gaining, gainingRecord, at: now)
+        let obstacles = record.obstaclesToPorting(to: gaining, gainingRecord, at: now, requestedUnder: plan)
         guard let losing, let ocn = record.ocn, ocn != losing, ocn != gaining else {
             return obstacles
         }

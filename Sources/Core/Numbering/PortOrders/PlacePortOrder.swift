@@ -27,6 +27,7 @@ public struct PlacePortOrder: Sendable {
     public var pin: PortOrderPIN?
     /// Whether the order is for all numbers that the PIN covers, instead of a list of numbers that the caller provided.
     public var isWholePIN = false
+    package var hasIdleNumbers = false
     public var policy: PortingPolicy
     /// The business calendar for the numbers' location.
     public var calendar: BusinessCalendar
@@ -84,9 +85,11 @@ public struct PlacePortOrder: Sendable {
             placedAt: provenance.time,
             respondBy: calendar.end(ofBusinessDays: policy.responseDays, after: provenance.time),
             dueAt: dueAt,
-            silence: policy.silence(dueAt: dueAt, placedAt: provenance.time, calendar),
+            silence: policy.silence,
             provenance: provenance
         )
+        order.hasIdleNumbers = hasIdleNumbers
+        order.silence = policy.silence(of: order, calendar)
         order.changedBy = context.party(.gaining)
         order.reference = reference
         order.remarks = remarks
@@ -163,9 +166,9 @@ extension PortOrderRecord {
 extension PortingPolicy {
     /// Returns what happens if the losing carrier does not respond. An expedited order, which is due sooner than the
     /// required interval, is never auto-approved.
-    func silence(dueAt: Timestamp, placedAt: Timestamp, _ calendar: BusinessCalendar) -> PortSilence {
+    func silence(of order: PortOrderRecord, _ calendar: BusinessCalendar) -> PortSilence {
         // A due date at any time on the last business day of the standard porting interval satisfies that interval.
-        let earliest = calendar.end(ofBusinessDays: otherDays, after: placedAt).adding(days: -1)
-        return dueAt >= earliest ? silence : .refuses
+        let earliest = calendar.end(ofBusinessDays: otherDays, after: order.placedAt).adding(days: -1)
+        return order.dueAt >= earliest && !order.hasIdleNumbers ? silence : .refuses
     }
 }

@@ -36,6 +36,8 @@ public struct PortOrderRecord: RegistryRecord {
     /// The due date: when the numbers are or were ported.
     public var dueAt: Timestamp
     public var silence: PortSilence
+    /// Whether the order was placed with released or unregistered numbers, so that silence never approves it (rule T6).
+    package var hasIdleNumbers = false
     /// The PIN that was provided, or `nil` if the order needs the losing carrier's approval.
     public var pin: PortOrderPIN?
     /// When the order entered its current state. `changedBy` is the party that caused the state change, or `nil` if a

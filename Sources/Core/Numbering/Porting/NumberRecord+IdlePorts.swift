@@ -36,6 +36,20 @@ extension NumberingPolicy {
 }
 
 extension CommandContext {
+    /// Returns the record that a port starts from: `unregistered` if nobody has the number, and otherwise `current`.
+    package func record(toPort current: NumberRecord?, orElse unregistered: NumberRecord?) -> NumberRecord? {
+        guard var record = unregistered else { return current }
+        if let present = current?.settled(at: now), !present.isAvailable(at: now) {
+            // The block may have changed hands since an earlier request failed.
+            guard present.state == .reserved, present.port?.isOpen == false, present.ocn != record.ocn else {
+                return current
+            }
+        }
+        record.provenance = provenance(of: .requestPort, after: current?.provenance)
+        record.requests = current?.requests ?? RequestRing()
+        return record
+    }
+
     /// Returns the record with which an unregistered number awaits the answer of its block's holder.
     package func unregistered(_ number: TelephoneNumber, of holder: OCN, id: Identifier, gusi: Identifier)
         -> NumberRecord

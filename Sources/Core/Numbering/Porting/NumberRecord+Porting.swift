@@ -15,10 +15,15 @@ extension NumberRecord {
     }
 
     /// Replaces the latest port with a new one.
-    mutating func begin(_ next: NumberPort, gainingRecord: OCNRecord?) {
+    mutating func begin(_ next: NumberPort, gainingRecord: OCNRecord?, plan: NumberingPlan? = nil) {
         arrivalLRN = portInLRN
         port = next
+        recordDefaultLRN(of: gainingRecord, plan: plan)
+    }
+
+    mutating func recordDefaultLRN(of gainingRecord: OCNRecord?, plan: NumberingPlan?) {
         gainingRoutingNumber = gainingRecord?.routing.routingNumber(for: number)
+        if let plan { gainingRoutingNumber = plan.suited(gainingRoutingNumber, to: number) }
     }
 
     /// When the current carrier got the number, through either a port or an allocation.
@@ -87,7 +92,7 @@ extension NumberRecord {
         obstaclesToPorting(to: gaining, gainingRecord, at: now, requestedUnder: nil)
     }
 
-    /// With a `plan`, the port is a single request that the losing carrier answers, which can also take an idle number.
+    /// With a `plan`, the port is a request that the losing carrier answers, which can also take an idle number.
     package func obstaclesToPorting(
         to gaining: OCN?,
         _ gainingRecord: OCNRecord?,

@@ -16,7 +16,10 @@ extension AreaCodeRecord: ClassifiedRecord {
 extension BlockRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .public,
-        ["prefix", "holder", "availability", "companyType", "routingNumber", "keptLRNs", "rateCenter", "deactivation"]
+        [
+            "prefix", "holder", "availability", "companyType", "routingNumber", "keptLRNs", "succession", "rateCenter",
+            "deactivation",
+        ]
     )
 
     public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(holder)) }
@@ -58,7 +61,7 @@ extension PortOrderRecord: ClassifiedRecord {
         .portParties,
         [
             "id", "gaining", "losing", "state", "asked", "agreed", "removals", "placedAt", "respondBy", "dueAt",
-            "silence", "changedAt", "changedBy", "corrects", "isDismissed", "routing",
+            "silence", "hasIdleNumbers", "changedAt", "changedBy", "corrects", "isDismissed", "routing",
         ]
     )
     public static let narrower = [

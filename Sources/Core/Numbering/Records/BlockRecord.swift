@@ -11,6 +11,8 @@ public struct BlockRecord: DeactivatableRecord {
     public var routingNumber: TelephoneNumber?
     /// At most one for each former holder.
     package var keptLRNs: [KeptLRN] = []
+    /// Set while the block is free because a split or a join replaced it.
+    package var succession: BlockSuccession?
     /// The block's rate center, or `nil` if no imported block list has specified one.
     public var rateCenter: RateCenter?
     /// The change of holder in progress, if any. No numbers are allocated from the block until the change of holder is

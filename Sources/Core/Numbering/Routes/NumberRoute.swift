@@ -101,7 +101,9 @@ public struct NumberRoute: Hashable, Sendable {
                 own.routingNumber ?? blockLRN(own.ocn) ?? suited(carrierLRN(own.ocn))
                 ?? suited(own.portRoutingNumber?.asDefault(for: number))
         } else if routesByBlock, let holder {
-            routedBy = thousandsBlock != nil ? .thousandsBlock : number.nanp == nil ? .block : .coCode
+            routedBy =
+                thousandsBlock != nil
+                ? .thousandsBlock : BlockPrefix.thousandsBlock(of: number) == nil ? .block : .coCode
             isPorted = false
             lrn = blockLRN(holder) ?? (isPooled ? carrierLRN(holder) : nil)
         } else {
@@ -113,8 +115,8 @@ public struct NumberRoute: Hashable, Sendable {
 
     /// Sets `routingPrefix`. `forms` returns those of a country code.
     public mutating func findRoutingPrefix(_ forms: (UInt16) -> [RoutingPrefixForm]) {
-        guard let lrn, lrn.nanp == nil else { return }
-        routingPrefix = RoutingPrefix(lrn, forms: forms(lrn.callingCode))
+        guard let lrn, case let forms = forms(lrn.callingCode), !forms.isEmpty else { return }
+        routingPrefix = RoutingPrefix(lrn, forms: forms)
     }
 
     /// Derives a number's route from a node's records.
@@ -136,7 +138,7 @@ public struct NumberRoute: Hashable, Sendable {
     package init(
         of number: TelephoneNumber,
         own: OwnRoute?,
-        blocks: [BlockRecord],
+        blocks: [some RoutedBlock],
         plan: NumberingPlan?,
         routesByBlock: Bool,
         carrier: (OCN) -> OCNRecord?
@@ -144,9 +146,9 @@ public struct NumberRoute: Hashable, Sendable {
         self.init(
             of: number,
             own: own,
-            thousandsBlock: blocks.first { $0.prefix.thousandsDigit != nil }.map(BlockRoute.init),
-            coCode: blocks.first { $0.prefix.thousandsDigit == nil }.map(BlockRoute.init),
-            kept: blocks.flatMap(\.keptLRNs).entry(for: number, at: own?.ocn),
+            thousandsBlock: blocks.first { $0.prefix.thousandsDigit != nil }?.route,
+            coCode: blocks.first { $0.prefix.thousandsDigit == nil }?.route,
+            kept: blocks.flatMap { $0.keptLRNs }.entry(for: number, at: own?.ocn),
             plan: plan,
             routesByBlock: routesByBlock
         ) { carrier($0)?.routing.routingNumber(for: number) }

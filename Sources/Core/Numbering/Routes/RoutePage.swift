@@ -51,6 +51,7 @@ public struct RoutePage: Hashable, Sendable {
         public let version: UInt64
         public let route: BlockRoute
         package var keptLRNs: [KeptLRN] = []
+        package var succession: BlockSuccession?
 
         public init(_ prefix: BlockPrefix, version: UInt64, route: BlockRoute) {
             self.prefix = prefix
@@ -58,9 +59,15 @@ public struct RoutePage: Hashable, Sendable {
             self.route = route
         }
 
-        package init(_ prefix: BlockPrefix, version: UInt64, route: BlockRoute, keptLRNs: [KeptLRN]) {
+        package init(
+            _ prefix: BlockPrefix,
+            version: UInt64,
+            route: BlockRoute,
+            keptLRNs: [KeptLRN],
+            succession: BlockSuccession? = nil
+        ) {
             self.init(prefix, version: version, route: route)
-            self.keptLRNs = keptLRNs
+            (self.keptLRNs, self.succession) = (keptLRNs, succession)
         }
     }
 

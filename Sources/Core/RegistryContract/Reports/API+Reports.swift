@@ -40,6 +40,7 @@ extension API {
         package let justifiesGrowth = Member(
             "justifiesGrowth", optional: .boolean.stating("deprecated", true), "Never sent. The exhaust report has it."
         )
+        public let company = Member("company", optional: .text, "The name of the carrier in `ocn`.")
     }
 
     public struct ExhaustReport: PageBody {

@@ -35,15 +35,12 @@ private struct PageReader {
         page.omitsKeptLRNs = page.omitsCountries
         guard !page.omitsCountries else { return page }
         for _ in 0..<(try count()) { page.countries.append(try country()) }
-        for _ in 0..<(try count()) {
-            page.blocks.append(try block(present(BlockPrefix(from: present(number()), through: present(number())))))
-        }
+        for _ in 0..<(try count()) { page.blocks.append(try block(range())) }
         page.requiresCountryCode = try flag()
         page.omitsKeptLRNs = place == bytes.count
         guard !page.omitsKeptLRNs else { return page }
         for _ in 0..<(try count()) {
-            let (index, carrier, lrn) = try (Int(clamping: integer()), present(ocn()), present(number()))
-            guard index < page.blocks.count else { throw MalformedRoutePage() }
+            let (index, carrier, lrn) = try (blockIndex(in: page), present(ocn()), present(number()))
             let since = Timestamp(millisecondsSinceEpoch: try integer())
             page.blocks[index].keptLRNs.append(
                 KeptLRN(block: page.blocks[index].prefix, carrier: carrier, lrn: lrn, since: since)
@@ -55,7 +52,27 @@ private struct PageReader {
             let document = try planValue(depth: 0)
             page.countries[index].plan = try? NumberingPlan(document)
         }
+        for _ in 0..<(try count()) {
+            let index = try blockIndex(in: page)
+            page.blocks[index].succession = try succession()
+        }
         return page
+    }
+
+    private mutating func blockIndex(in page: RoutePage) throws(MalformedRoutePage) -> Int {
+        let index = Int(clamping: try integer())
+        return try present(index < page.blocks.count ? index : nil)
+    }
+
+    private mutating func range() throws(MalformedRoutePage) -> BlockPrefix {
+        try present(BlockPrefix(from: present(number()), through: present(number())))
+    }
+
+    private mutating func succession() throws(MalformedRoutePage) -> BlockSuccession {
+        let route = try BlockRoute(holder: ocn(), routingNumber: number())
+        var successors: [BlockSuccession.Successor] = []
+        for _ in 0..<(try count()) { successors.append(try .init(range(), version: integer())) }
+        return BlockSuccession(route: route, successors: successors)
     }
 
     private mutating func planValue(depth: Int) throws(MalformedRoutePage) -> PlanValue {

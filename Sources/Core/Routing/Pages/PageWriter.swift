@@ -47,6 +47,8 @@ extension RoutePage {
 ///    LRN and the time.
 /// 11. The home country's code, and a plan for each country of part 7. A plan's value is 0 and a text, 1 and a list of
 ///    values, or 2 and a list of keys with their values.
+/// 12. A list of the blocks that were split or joined: the index as in part 10, the last holder and LRN, and a list of
+///    the new blocks, each with its first and last number and a version. Until that version arrives, the old block routes.
 ///
 /// A destination starts with the number's OCN, and ends there if that is 0, for a number that is not in use. Otherwise
 /// it continues with the number's LRN, its original OCN, the LRN recorded with its last port, its line type (see
@@ -99,6 +101,22 @@ private struct PageWriter {
         }
         put(UInt64(page.homeCode ?? 0))
         for country in page.countries { put(plan: country.plan?.document ?? []) }
+        put(UInt64(ranges.count { $0.succession != nil }))
+        for case (let index, let succession?) in zip(codes.count..., ranges.map(\.succession)) {
+            put(UInt64(index))
+            put(succession)
+        }
+    }
+
+    private mutating func put(_ succession: BlockSuccession) {
+        put(succession.route.holder)
+        put(succession.route.routingNumber)
+        put(UInt64(succession.successors.count))
+        for successor in succession.successors {
+            put(successor.block.numbers.lowerBound)
+            put(successor.block.numbers.upperBound)
+            put(successor.version)
+        }
     }
 
     private mutating func put(plan value: PlanValue) {

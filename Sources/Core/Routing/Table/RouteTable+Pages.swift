@@ -17,7 +17,13 @@ extension RouteTable {
         var last = blank
         last.countries = countries.values.sorted { $0.code < $1.code }
         last.blocks = ranges.entries.sorted { $0.key < $1.key }.map {
-            RoutePage.Block($0, version: $1.version, route: $1.value, keptLRNs: keptLRNs.entries[$0]?.value ?? [])
+            RoutePage.Block(
+                $0,
+                version: $1.version,
+                route: $1.value,
+                keptLRNs: keptLRNs.entries[$0]?.value ?? [],
+                succession: replaced[$0]
+            )
         }
         last.areas = areas.values.sorted { $0.code < $1.code }
         last.carriers = carriers.sortedKeys.compactMap { carriers[$0]?.pointee }

@@ -57,6 +57,7 @@ public final class RouteTable {
     private(set) var blocks = IntegerMap<StoredBlock>()
     private(set) var ranges = BlockMap<BlockRoute>()
     private(set) var keptLRNs = BlockMap<[KeptLRN]>()
+    private(set) var replaced = ReplacedBlocks()
     private(set) var countries: [UInt16: RoutePage.Country] = [:]
     /// Keyed by the packed OCN.
     private(set) var carriers = IntegerMap<UnsafeMutablePointer<RoutePage.Carrier>>()
@@ -82,18 +83,23 @@ public final class RouteTable {
         let code = codes[Self.listKey(number)] ?? Code()
         let destination = profile(of: number, in: code).flatMap { profiles.destination($0, at: now) }
         let prefix = code.hasThousandsBlocks ? BlockPrefix.thousandsBlock(of: number) : nil
+        let isRange = number.nanp == nil
         var route = NumberRoute(
             of: number,
             own: destination?.route,
             thousandsBlock: prefix.flatMap { blocks[Self.blockKey($0)]?.route },
-            coCode: code.block.version != 0 ? code.block.route : number.nanp == nil ? ranges[number] : nil,
-            kept: code.hasKeptLRNs || number.nanp == nil ? keptLRN(of: number, destination?.route) : nil,
-            plan: number.nanp == nil ? countries[number.callingCode]?.plan : nil,
+            coCode: code.block.version != 0 ? code.block.route : isRange ? range(of: number) : nil,
+            kept: code.hasKeptLRNs || isRange ? keptLRN(of: number, destination?.route) : nil,
+            plan: isRange ? countries[number.callingCode]?.plan : nil,
             routesByBlock: routesByBlock
         ) { carriers[UInt64($0.packed)]?.pointee.routing.routingNumber(for: number) }
         route.findRoutingPrefix { countries[$0]?.routingForms ?? [] }
         let addresses = destination?.addresses ?? UnsafeRawBufferPointer(start: nil, count: 0)
         return Entry(route: route, type: destination?.route?.type, addresses: addresses)
+    }
+
+    private func range(of number: TelephoneNumber) -> BlockRoute? {
+        ranges[number] ?? replaced.standIn(for: number, among: ranges).flatMap { replaced[$0]?.route }
     }
 
     private func keptLRN(of number: TelephoneNumber, _ own: OwnRoute?) -> KeptLRN? {
@@ -138,6 +144,7 @@ public final class RouteTable {
             // A node of an earlier release may have delivered the same version without its kept LRNs.
             if !page.omitsKeptLRNs {
                 keptLRNs.note(block.prefix, keeping: block.keptLRNs, version: block.version)
+                replaced.note(block.prefix, block.succession, version: block.version)
             }
             if block.version > version(of: block.prefix) || !block.keptLRNs.isEmpty { apply(block) }
         }

@@ -97,7 +97,7 @@ struct PortOrderController: Controller {
         return Reply(
             model.warning(.noRoute(report.unrouted, at: "the gaining carrier")).warning(
                 .losingValues(in: report.ignoredFields)
-            ),
+            ).warning(.notInService(report.idle)),
             status: report.order == nil ? .ok : .created,
             version: report.order?.version,
             isReplay: answer.isReplay
@@ -132,7 +132,7 @@ struct PortOrderController: Controller {
     private func status(_ entry: Versioned<PortOrderRecord>) -> Model<API.PortOrderStatus> {
         Model(entry.record, portOrders.zone(of: entry.record)).warning(
             .noRoute(callRoutes.unrouted(in: entry.record), at: "the gaining carrier")
-        )
+        ).warning(.notInService(callRoutes.idle(in: entry.record)))
     }
 
     private static func id(_ call: APIRequest) throws(Problem) -> Identifier {

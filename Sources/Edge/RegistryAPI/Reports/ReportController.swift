@@ -14,7 +14,7 @@ struct ReportController: Controller {
     var routes: [Route] {
         let api = API.v1.reports
         return [
-            Route(api.utilization) { (call, query) throws(Problem) in try await usage(call, query, Self.utilization) },
+            Route(api.utilization) { (call, query) throws(Problem) in try await usage(call, query, utilization) },
             Route(api.exhaust) { (call, query) throws(Problem) in try await usage(call, query, Self.exhaust) },
             Route(api.disconnected, disconnected),
         ]
@@ -53,7 +53,7 @@ struct ReportController: Controller {
 
     // MARK: - Rows
 
-    @Sendable private static func utilization(_ row: UtilizationRow) -> Model<API.UtilizationRow> {
+    @Sendable private func utilization(_ row: UtilizationRow) -> Model<API.UtilizationRow> {
         let numbers = row.utilization
         return Model {
             $0.key = row.key
@@ -66,7 +66,8 @@ struct ReportController: Controller {
             $0.available = numbers.available
             $0.capacity = numbers.capacity
             $0.outsideBlocks = numbers.outsideBlocks
-            $0.utilizationPercent = rounded(numbers.percent)
+            $0.utilizationPercent = Self.rounded(numbers.percent)
+            if let company = row.ocn.flatMap(registry.records.tables.company) { $0.company = company }
         }
     }
 

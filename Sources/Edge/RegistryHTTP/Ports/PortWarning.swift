@@ -13,7 +13,7 @@ package struct PortWarning: Sendable {
         -> Self?
     {
         guard let first = numbers.first else { return nil }
-        let (which, them) = numbers.count == 1 ? ("\(first)", "it") : ("\(first) and \(numbers.count - 1) more", "them")
+        let (which, them) = (name(numbers), numbers.count == 1 ? "it" : "them")
         return Self(
             code: "no-route",
             detail:
@@ -22,6 +22,19 @@ package struct PortWarning: Sendable {
                     "gives \(them) an LRN or a SIP address, or sets a default LRN for +\(first.callingCode) or for the area code."
                 )
         )
+    }
+
+    /// For a port order's released or unregistered numbers. Returns `nil` if there are none.
+    package static func notInService(_ numbers: [TelephoneNumber]) -> Self? {
+        guard !numbers.isEmpty else { return nil }
+        return Self(
+            code: "not-in-service",
+            detail: "The registry doesn't list \(name(numbers)) as in service, so this order is never auto-approved."
+        )
+    }
+
+    private static func name(_ numbers: [TelephoneNumber]) -> String {
+        "\(numbers[0])" + (numbers.count > 1 ? " and \(numbers.count - 1) more" : "")
     }
 
     package static let routeRequired = Self(
@@ -34,7 +47,7 @@ package struct PortWarning: Sendable {
         RouteImpact(lost: count).sentences.first.map {
             Self(
                 code: "no-route",
-                detail: $0 + " The block's former holder, or whichever carrier has the numbers, must set an LRN."
+                detail: $0 + " The carrier that has the numbers must give them an LRN, or set its default LRN."
             )
         }
     }

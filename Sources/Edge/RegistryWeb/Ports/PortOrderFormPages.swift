@@ -37,6 +37,7 @@ struct PortOrderFormPages: Sendable {
             let run = request.form["run"]
             let list = try request.routedNumbers(limit: PortOrderRecord.maximumCount)
             let (numbers, unread) = Self.rows(list.texts, request)
+            request.country.follow(number: numbers.first)
             var draft = try await Self.draft(numbers, unread, request)
             draft.routing = try await PortRoutingForm(request: request).orderChanges(with: list)
             draft.leavesOut = run == "rest" || request.form.flag("leaveOut")
@@ -49,8 +50,8 @@ struct PortOrderFormPages: Sendable {
             // not portable does.
             var isPlaced = (run == "real" || confirmsCheck) && !wasEdited && (unread.isEmpty || draft.leavesOut)
             let command = try request.command()
-            // An order that would interrupt calls is placed only from the check that says so.
-            if isPlaced, !confirmsCheck { isPlaced = await portOrders.keepsRoutes(draft, command) }
+            // An order that needs a warning is placed only from the check that says so.
+            if isPlaced, !confirmsCheck { isPlaced = await portOrders.needsNoWarning(draft, command) }
             let answer = isPlaced ? await portOrders.place(draft, command) : await portOrders.check(draft, command)
             try PortRoutingForm.checkRows(answer, draft.routing)
             let report = try answer.value(request.site, zone: zone)
@@ -66,6 +67,7 @@ struct PortOrderFormPages: Sendable {
             results["wasEdited"] = wasEdited
             results["noRoute"] =
                 PortWarning.noRoute(report.unrouted, at: "the gaining carrier", terms: PageCountry.terms)?.detail
+            results["notInService"] = PortWarning.notInService(report.idle)?.detail
             results["unusedColumns"] = unused
             results["hasRouting"] = report.routing != PortOrderRouting.none
             let free = report.numbers.filter { report.obstacles[$0] == nil }

@@ -27,6 +27,7 @@ struct PortOrderModel {
             model["waitsFor"] = isForVisitor ? "you" : site.carrier(order.losing)
             model["respondBy"] = site.deadline(min(order.respondBy, order.closesAt), zone)
             model["silence"] = PortWords.silence(ofOrder: order.silence)
+            model["hasIdleNumbers"] = order.hasIdleNumbers
             model["unanswered"] = Self.count(order.asked.count)
         }
         return model
@@ -185,6 +186,9 @@ struct PortOrderModel {
                 "class": PortWords.tag(line.state.portState), "detail": line.reason, "isIn": line.state.isOpen,
                 "isTicked": ticked.contains(line.number.description),
             ]
+            if order.hasIdleNumbers, line.state.isOpen, site.routes.route(of: line.number).ocn == nil {
+                row["detail"] = "Not listed as in service"
+            }
             row["ownRouting"] = PortRoutingForm(request: request).summary(order.routing.own(of: line.number))
             if let customer = customers[line.number] { row["ownCustomer"] = PortDetailsModel.customer(customer) }
             return row

@@ -14,6 +14,7 @@ final class BlockDirectory: Sendable {
     let coCodes = COCodeHolders()
     private let map = Mutex(BlockMap<BlockListing>())
     private let kept = Mutex(BlockMap<[KeptLRN]>())
+    private let replaced = Mutex(ReplacedBlocks())
     /// The carriers whose ranges have each LRN.
     let lrnUsers = LRNUsers()
 
@@ -24,6 +25,7 @@ final class BlockDirectory: Sendable {
             let former = map.entries[block.prefix]
             guard version > former?.version ?? 0 else { return }
             kept.withLock { $0.note(block.prefix, keeping: block.keptLRNs, version: version) }
+            replaced.withLock { $0.note(block.prefix, block.succession, version: version) }
             lrnUsers.replace(former?.value.lrnUses ?? [], with: block.lrnUses)
             map.note(block.prefix, block, version: version, occupies: !block.isFree)
         }
@@ -41,12 +43,22 @@ final class BlockDirectory: Sendable {
         number.nanp == nil ? range(of: number).map { [$0.prefix] } ?? [] : BlockPrefix.enclosing(number)
     }
 
-    /// Returns the enclosing blocks, followed by former ranges that keep an LRN.
-    func routing(_ number: TelephoneNumber) -> [BlockPrefix] {
-        var blocks = enclosing(number)
-        guard number.nanp == nil else { return blocks }
-        for kept in keptLRNs(in: number...number) where !blocks.contains(kept.block) { blocks.append(kept.block) }
-        return blocks
+    /// Returns the blocks that route a number, followed by the other ranges that keep an LRN for it. Ranges never come
+    /// from the store, which can be behind the directory.
+    func routing(_ number: TelephoneNumber, stored: (BlockPrefix) -> BlockRecord?) -> [BlockListing] {
+        guard number.nanp == nil else {
+            return BlockPrefix.enclosing(number).compactMap { stored($0).map(BlockListing.init) }
+        }
+        return map.withLock { locked in
+            let ranges = locked
+            let range =
+                ranges[number]
+                ?? replaced.withLock { $0.standIn(for: number, among: ranges) }.flatMap {
+                    ranges.entries[$0]?.value.beforeReplacement
+                }
+            let keeping = Set(keptLRNs(in: number...number).map(\.block)).filter { $0 != range?.prefix }
+            return ([range] + keeping.sorted().map { ranges.entries[$0]?.value }).compactMap(\.self)
+        }
     }
 
     // MARK: - Ranges
@@ -55,6 +67,9 @@ final class BlockDirectory: Sendable {
     func keptLRNs(in range: ClosedRange<TelephoneNumber>) -> [KeptLRN] {
         kept.withLock { $0.values(in: range).flatMap(\.self) }
     }
+
+    /// Whether a range is free because a split or a join gave its numbers to others.
+    func isReplaced(_ range: BlockPrefix) -> Bool { map.withLock { $0.entries[range]?.value.isReplaced ?? false } }
 
     func version(of range: BlockPrefix) -> UInt64 { map.withLock { $0.entries[range]?.version ?? 0 } }
 
@@ -91,7 +106,9 @@ final class BlockDirectory: Sendable {
 
     /// Returns recorded ranges that can be granted and have numbers that start with `digits`, in ascending order.
     func freeRanges(startingWith digits: String, limit: Int) -> [BlockPrefix] {
-        let free = map.withLock { $0.entries.values.compactMap { $0.value.isFree ? $0.value.prefix : nil } }.filter {
+        let free = map.withLock {
+            $0.entries.values.compactMap { $0.value.isFree ? $0.value.prefix : nil }
+        }.filter {
             ClosedRange(startingWith: digits, length: $0.numbers.lowerBound.digitCount)?.overlaps($0.numbers) == true
         }
         return Array(free.sorted().lazy.filter { self.overlapping($0) == nil }.prefix(limit))
@@ -100,6 +117,7 @@ final class BlockDirectory: Sendable {
 
 extension BlockListing {
     fileprivate var isFree: Bool { holder == nil && availability == .open && !isChanging }
+    fileprivate var isReplaced: Bool { isFree && succession != nil }
 }
 
 extension ReferenceData {
