@@ -15,7 +15,8 @@ import Testing
             "country": "GB", "name": "Britain", "code": "44", "trunkPrefix": "0", "timeZone": "Europe/London",
             "numbers": [["prefix": "2", "digits": "10", "kind": "geographic"]], "porting": ["otherDays": "7"],
             "withheld": [["prefix": "20 7946 005"], ["prefix": "29", "unless": "areaOpen"]],
-            "routing": "7XXX", "words": ["pin": "PAC", "postalCode": "postcode"],
+            "kinds": ["mobile": ["routing": "9XX"]], "routing": "7XXX",
+            "words": ["pin": "PAC", "postalCode": "postcode"],
         ]
         let request = RegistryFixture.request("plan", web.core.administrator)
         _ = try WebFixture.value(await web.core.registry.countries.put(plan, request))
@@ -44,6 +45,51 @@ import Testing
     func find(query: String) async throws {
         let text = try await page("/find?" + query)
         #expect(text.contains(number) && !text.contains("id=\"map\"") && !text.contains("Rate center"))
+    }
+
+    @Test("Blocks and routing prefixes are printed and read as the country writes them")
+    func notation() async throws {
+        _ = await web.core.registry.policies.set(
+            ["homeCountry": "GB"],
+            RegistryFixture.request("home", web.core.administrator)
+        )
+        for (text, path) in [
+            ("020 7946 0000 to 020 7946 0119", block), ("020 7946 0000 to 0119", block),
+            ("+442079460000-442079460119", block),
+            ("020 7947 XXXX", "/blocks/442079470000-442079479999"),
+        ] {
+            #expect(
+                try await web.ask(.get, "/lookup?q=" + WebFixture.encoded(text), as: .carrier).location == path,
+                "\(text)"
+            )
+        }
+        #expect(
+            try await web.post("/blocks", as: .systemAdministrator, ["block": "020 7948 x1xx", "ocn": "9104"]).status
+                == 422
+        )
+        #expect(try await web.post(number + "/allocate", as: .carrier).status == 303)
+        #expect(
+            try await web.post(number + "/update", as: .carrier, ["routingNumber": "7612", "version": "1"]).status
+                == 303
+        )
+        let text = try await page(number)
+        #expect(text.contains(#"value="7612""#) && !text.contains("+447612"))
+        #expect(try await web.ask(.get, "/lookup?q=212-555-1xxx", as: .carrier).location == "/blocks/1212555-1")
+        #expect(
+            try await web.post("/ocns/9104/routing", as: .ocnManager, ["routing": "020 912"]).text.contains("form 7XXX")
+        )
+        #expect(try await web.post("/ocns/9104/routing", as: .ocnManager, ["routing": "020 7613"]).status == 303)
+        #expect(try await web.ask(.get, "/ocns/9104", as: .ocnManager).text.contains("44-20 7613"))
+    }
+
+    @Test("The page of a block that was split lists its parts, and doesn't call it free")
+    func split() async throws {
+        let fields = ["change": "transfer", "ocn": "073H", "part": "020 7946 001x"]
+        #expect(try await web.post(block + "/change", as: .systemAdministrator, fields).status == 303)
+        let text = try await page(block)
+        #expect(
+            text.contains("/blocks/442079460010-442079460019") && text.contains("Telnyx") && !text.contains(", free")
+        )
     }
 
     @Test("A number's page has its country's words and postal codes")

@@ -7,13 +7,13 @@ struct CountryTests {
         (
             "define the plan of +1, its numbers and its words",
             [
-                "NumberingPlan+NorthAmerica", "NumberingPolicy", "NANPNumber", "CountryCode", "AreaCode", "BlockPrefix",
-                "BlockPrefix+Written", "FreeNumbers+Places", "PageHints",
+                "NumberingPlan+NorthAmerica", "NumberingPolicy", "NANPNumber", "AreaCode", "BlockPrefix",
+                "BlockPrefix+Written", "FreeNumbers+Places",
             ]
         ),
         (
             "look up +1 numbers faster",
-            ["BlockDirectory", "BlockView", "ReferenceData", "RouteTable", "NumberRoute", "ENUMName"]
+            ["BlockDirectory", "BlockView", "RouteTable", "ENUMName"]
         ),
         (
             "read numbers as people write them",

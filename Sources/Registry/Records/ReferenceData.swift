@@ -25,8 +25,6 @@ public final class ReferenceData: Sendable {
 
     private struct Tables {
         var areaCodes: [AreaCode: Versioned<AreaCodeRecord>] = [:]
-        /// The area codes under +1, keyed by number for the hot path.
-        var nanp: [UInt16: Versioned<AreaCodeRecord>] = [:]
         var ocns: [OCN: Versioned<OCNRecord>] = [:]
         /// Each carrier's certificates, keyed by fingerprint.
         var certificates: [OCN: [[UInt8]: Versioned<CarrierCertificate>]] = [:]
@@ -60,14 +58,11 @@ public final class ReferenceData: Sendable {
 
     /// Returns a number's area code, or `nil` if the area code has no record.
     public func areaCode(of number: TelephoneNumber) -> AreaCodeRecord? {
-        guard let nanp = number.nanp else {
-            let codes = number.possibleAreaCodes
-            return tables.withLock { tables in
-                for code in codes { if let found = tables.areaCodes[code] { return found.record } }
-                return nil
-            }
+        let codes = number.possibleAreaCodes
+        return tables.withLock { tables in
+            for code in codes { if let found = tables.areaCodes[code] { return found.record } }
+            return nil
         }
-        return tables.withLock { $0.nanp[nanp.areaCode]?.record }
     }
 
     /// Returns the aging periods that a number's plan or else its area code sets.
@@ -241,9 +236,7 @@ public final class ReferenceData: Sendable {
         guard let record else { return }
         tables.withLock { tables in
             guard tables.areaCodes[record.areaCode].map({ $0.version < version }) ?? true else { return }
-            let entry = Versioned(record, version: version)
-            tables.areaCodes[record.areaCode] = entry
-            if let code = record.areaCode.nanp { tables.nanp[code] = entry }
+            tables.areaCodes[record.areaCode] = Versioned(record, version: version)
         }
     }
 

@@ -19,7 +19,10 @@ extension BlockPrefix {
         let plain = String(text.drop { $0 == " " })
         // Without this distinction, `+44 7400` would be CO code 447-400.
         let isInternational = plain.first == "+" && plain.first(where: \.isNumber) != "1"
-        guard let block = isInternational ? Self(range: plain) : Self(northAmerican: plain) ?? Self(plain) else {
+        guard
+            let block = isInternational
+                ? Self(range: plain) ?? Self(plain.dropFirst()) : Self(northAmerican: plain) ?? Self(plain)
+        else {
             return nil
         }
         self = block
@@ -27,7 +30,8 @@ extension BlockPrefix {
 
     package static let longestText = 48
     /// What a block must look like, for error messages.
-    package static let rule = "must be a block, such as 212-555, 212-555-1 or +44 20 7946 0xxx"
+    package static let rule =
+        "must be a block, such as 212-555 or 212-555-1, or have a country code, as in +44 20 7946 0xxx"
 
     private var writtenRange: String {
         let (first, last, common) = (numbers.lowerBound, numbers.upperBound, numbers.commonDigits)

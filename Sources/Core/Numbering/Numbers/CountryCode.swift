@@ -30,8 +30,8 @@ extension TelephoneNumber {
 
     /// The country code as an integer.
     public var callingCode: UInt16 {
-        guard nanp == nil else { return 1 }
-        var start = value
+        // Most numbers have at least eleven digits, and every route lookup comes here.
+        var start = value >= 10_000_000_000 ? value / 100_000_000 : value
         while start > 999 { start /= 10 }
         guard start > 9 else { return UInt16(start) }
         let pair = start > 99 ? start / 10 : start

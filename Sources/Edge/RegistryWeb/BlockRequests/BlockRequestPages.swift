@@ -77,7 +77,8 @@ struct BlockRequestPages: Sendable {
     private static func model(_ entry: Versioned<BlockRequestRecord>, _ site: Site) -> Model {
         let record = entry.record
         var model: Model = [
-            "id": record.id.text, "path": "/block-requests/\(record.id)", "areaCode": record.area.written,
+            "id": record.id.text, "path": "/block-requests/\(record.id)",
+            "areaCode": PageCountry.current.written(record.area),
             "purpose": record.purpose,
             "size": !site.records.tables.policy.plan(code: record.area.countryCode).has(.coCodes)
                 ? "" : record.isWholeCode ? "10,000" : "1,000",

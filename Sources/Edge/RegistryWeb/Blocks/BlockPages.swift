@@ -89,13 +89,10 @@ struct BlockPages: Sendable {
     /// A link to a block: the key for its address, and its text.
     static func link(_ prefix: BlockPrefix) -> Model { ["block": prefix.description, "text": prefix.written] }
 
-    /// What a field for a block must be.
-    static var rule: String {
-        PageCountry.current.hasSeveral ? BlockPrefix.rule : "must be a block, such as 212-555 or 212-555-1"
-    }
-
     static func prefix(_ text: String) throws -> BlockPrefix {
-        guard let prefix = BlockPrefix(written: text) else { throw Explanation.field("block", rule) }
+        guard let prefix = PageCountry.current.block(text) else {
+            throw Explanation.field("block", PageCountry.current.blockRule)
+        }
         return prefix
     }
 
@@ -106,6 +103,7 @@ struct BlockPages: Sendable {
 
     private func grant(_ request: PageRequest) async throws -> Response {
         do {
+            try request.chooseCountry(request.form)
             let prefix = try Self.prefix(request.form["block"] ?? "")
             guard let ocn = try request.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
             let start = ContinuousClock.now
@@ -137,9 +135,10 @@ struct BlockPages: Sendable {
             default: throw Explanation.field("change", "must be transfer, donate or reclaim")
             }
             let start = ContinuousClock.now
+            request.country.follow(prefix.numbers.lowerBound.callingCode)
             let part =
                 try request.form.read("part", "must be a block inside \(prefix.written), and written like it") {
-                    BlockPrefix(written: $0).flatMap { prefix.encloses($0) ? $0 : nil }
+                    request.country.block($0).flatMap { prefix.encloses($0) ? $0 : nil }
                 } ?? prefix
             let grant = try await blocks.change(part, change, request.command()).value(request.site)
             return request.redirect("/blocks/\(part)", notice: Self.notice(grant, start, request))
@@ -178,22 +177,25 @@ struct BlockPages: Sendable {
 
     // MARK: - The grid
 
+    /// The most blocks that the page of a wider range lists.
+    private static let partLimit = 200
+
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let prefix = try Self.prefix(try request.parameter("block"))
         let first = prefix.numbers.lowerBound
         guard request.country.policy.plan(of: first) != nil else { throw Explanation.notFound }
         request.country.follow(first.callingCode)
         // Any range can be written as a block, but its numbers belong to the block that is recorded.
-        if prefix.isRange, problem == nil, let other = request.records.tables.block(of: first),
-            other != prefix, blocks.show(prefix) == nil
-        {
-            return request.redirect("/blocks/\(other)")
+        let others = blocks.show(prefix)?.record.isFree == false ? [] : blocks.ranges(overlapping: prefix)
+        if problem == nil, blocks.show(prefix) == nil, others.count == 1, others[0].contains(first) {
+            return request.redirect("/blocks/\(others[0])")
         }
+        let parts = prefix.parts + others.prefix(Self.partLimit)
         let record = blocks.show(prefix) ?? blocks.show(prefix.wholeCode)
         var model: Model = [
-            "block": prefix.description, "text": prefix.written, "hasParts": !prefix.parts.isEmpty,
+            "block": prefix.description, "text": prefix.written, "hasParts": !parts.isEmpty,
             "isClosed": record?.record.availability == .closed, "isWithheld": record?.record.availability == .withheld,
-            "hasRecord": blocks.show(prefix) != nil, "canManage": request.may(.manageBlocks, .common),
+            "hasRecord": blocks.show(prefix) != nil && others.isEmpty, "canManage": request.may(.manageBlocks, .common),
             "isAdministrator": request.caller?.role == .systemAdministrator, "formOCN": request.form["ocn"] ?? "",
         ]
         model["range"] = [prefix.numbers.lowerBound, prefix.numbers.upperBound]
@@ -202,14 +204,15 @@ struct BlockPages: Sendable {
             request.may(.setRouting, .init(ocn: carrier))
         {
             model["canRoute"] = true
-            model["routingNumber"] = request.form["routingNumber"] ?? own.lrn(of: carrier)?.description ?? ""
+            model["routingNumber"] = request.form["routingNumber"] ?? request.country.written(lrn: own.lrn(of: carrier))
             model["isKept"] = own.keptLRNs.contains { $0.carrier == carrier }
         }
         if let carrier = request.site.carrierModel(record?.record.holder) { model["carrier"] = carrier }
         if let record { model["updated"] = request.site.timeModel(record.record.updatedAt) }
         if let center = record?.record.rateCenter { model["rateCentre"] = center.text }
-        if !prefix.parts.isEmpty {
-            model["parts"] = prefix.parts.map { part -> Model in
+        if !others.isEmpty { model["overlaps"] = CountWords.counted(others.count, "block") }
+        if !parts.isEmpty {
+            model["parts"] = parts.map { part -> Model in
                 var row: Model = ["block": part.description, "text": part.written]
                 let holder = blocks.show(part)?.record.holder ?? record?.record.holder
                 if let carrier = request.site.carrierModel(holder) { row["carrier"] = carrier }

@@ -127,8 +127,7 @@ struct ExperimentPages: Sendable {
             absent: Set(before.filter(\.isAbsent).map(\.id)).intersection(nodes.filter(\.isAbsent).map(\.id))
         )
         let runners = attempts.map { attempt in
-            let company = request.records.tables.company(of: attempt.ocn) ?? "\(FieldWords.label("ocn")) \(attempt.ocn)"
-            return RaceTrace.Runner(company: company, node: attempt.node, outcome: attempt.outcome)
+            RaceTrace.Runner(company: request.site.company(attempt.ocn), node: attempt.node, outcome: attempt.outcome)
         }
         let verdict = trace.verdict(on: runners, size: nodes.count)
         var model = formModel(request, nodes: nodes)
@@ -242,13 +241,7 @@ struct ExperimentPages: Sendable {
 
     /// Returns the number in the form. If the field is empty, returns an available number, a fictional one if possible.
     private func number(_ request: PageRequest) async throws -> TelephoneNumber {
-        if let text = request.form["number"] {
-            do {
-                return try request.site.configuration.api.number(text)
-            } catch {
-                throw Explanation(error)
-            }
-        }
+        if let text = request.form["number"] { return try request.number(text, typedIn: "number") }
         let home = try SearchPlace().resolved(freeNumbers)
         let fictional = home == .everywhere ? [try NumberPattern(startsWith: "55501")] : []
         for pattern in fictional + [.any] {

@@ -59,13 +59,13 @@ struct CountryPages: Sendable {
         let (rules, own) = (
             request.site.ports.policy.following(calendar), plan.document["kinds"]?[kind?.rawValue ?? ""]
         )
-        let afterRelease = own?["porting"]?["afterReleaseDays"] ?? plan.document["porting"]?["afterReleaseDays"] ?? "0"
+        let afterRelease = plan.porting(of: kind).afterReleaseDays
         return [
             "kind": kind?.rawValue.replacing("tollFree", with: "toll-free")
                 ?? (plan.hasRulesByKind ? "all others" : "all"),
             "response": "\(rules.responseDays)", "simple": "\(rules.simpleDays)", "other": "\(rules.otherDays)",
-            "pin": "\(own?["words"]?["pin"] ?? .text(plan.pinWord)), \(rules.pinDays) days",
-            "afterRelease": afterRelease == "0" ? "No" : "For \(afterRelease) days",
+            "pin": "\(plan.porting(of: kind).pinWord), \(rules.pinDays) days",
+            "afterRelease": afterRelease == 0 ? "No" : "For \(afterRelease) days",
             "routing": text(.list(items(own?["routing"]) + items(plan.document["routing"]))),
         ]
     }

@@ -54,7 +54,7 @@ final class PageCountry: Sendable {
 
     /// Whether the country has a use for a field.
     func uses(_ field: NumberField) -> Bool {
-        plan.has(.americanTerms) || ![.otc, .rao, .bsp, .collect, .altSPID].contains(field)
+        plan.has(.americanTerms) || ![.otc, .rao, .bsp, .collect, .altSPID, .serviceIndicator].contains(field)
     }
 
     /// Rewords one of the console's own texts. It must not contain anything that a user entered.
@@ -97,19 +97,11 @@ extension PageRequest {
         return plan
     }
 
-    /// Reads an area code. Digits alone must be one of the page's country, such as `212` or `020`.
     func areaCode(_ values: FormValues, _ name: String = "areaCode") throws(Explanation) -> AreaCode? {
         let rule =
             country.hasSeveral
             ? "must have a country code and a hyphen, such as 44-20 or 1-212" : "must be three digits, such as 212"
-        let plan = country.plan
-        let areaCode = try values.read(name, rule) { text -> AreaCode? in
-            if let area = AreaCode(text.dropping(prefix: "+")), text.contains("-") || area.countryCode == plan.code {
-                return area
-            }
-            guard plan.trunkPrefix == "0", text.hasPrefix("0") else { return nil }
-            return AreaCode(countryCode: plan.code, digits: String(text.dropFirst()))
-        }
+        let areaCode = try values.read(name, rule) { country.areaCode($0) }
         do throws(Problem) {
             try country.policy.requireNoTrunkPrefix(in: areaCode, field: name)
         } catch {

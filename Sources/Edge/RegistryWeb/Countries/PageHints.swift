@@ -3,14 +3,14 @@ import Numbering
 /// The examples and short labels that forms show for a country. Templates have them under `local.hint`.
 enum PageHints {
     static func hints(code: UInt16, plan: NumberingPlan) -> [String: String] {
-        if plan.code == 1 { return northAmerica }
+        if plan.has(.americanTerms) { return northAmerica }
         let number = "+\(code) …"
         return [
             "number": number, "typedNumber": number, "numberList": number, "lrn": number, "areaCode": "\(code)-…",
             "block": "+\(code) …xxx", "blockForm": "Block", "areaRouting": "\(code)-… +\(code)…",
             "postalLabel": plan.postalCodeWord.capitalizedFirst, "search": "A number, a block or a carrier",
             "searchAdvice": "Try a number, a block or a carrier.", "blockList": "list its blocks.",
-            "state": "", "importRow": "", "routingRow": "", "migrationRow": "",
+            "state": "", "importRows": "number,type,tags", "routingRow": "", "migrationRow": "",
         ]
     }
 
@@ -21,7 +21,8 @@ enum PageHints {
         "search": "(212) 555-0123, or a word such as PIZZA",
         "searchAdvice": "Try a number such as (212) 555-0123, a carrier, a city, a ZIP code or an area code.",
         "blockList": "list CO codes such as 212-736 and thousands-blocks such as 212-736-1.", "state": "NY",
-        "importRow": "+12125550123,JANE DOE,mobile,10025", "routingRow": "212-555-0123,212-555-0000,FRONT DESK",
+        "importRows": "number,cnam,type,location_zip\n+12125550123,JANE DOE,mobile,10025",
+        "routingRow": "212-555-0123,212-555-0000,FRONT DESK",
         "migrationRow": "+12125550123,9104,assigned,,2019-03-05,073H",
     ]
 }

@@ -115,7 +115,7 @@ struct FindPages: Sendable {
     private func place(_ request: PageRequest) throws -> AvailableQuery.Place {
         let query = request.query
         var plan = try request.chooseCountry(query)
-        var block = try query.read("block", BlockPages.rule) { BlockPrefix(written: $0) }
+        var block = try query.read("block", PageCountry.current.blockRule) { PageCountry.current.block($0) }
         if let text = query["like"], let number = try? request.site.configuration.api.number(text) {
             // If another request allocated the visitor's chosen number first, suggest similar numbers.
             (plan, block) = (request.country.policy.plan(of: number), request.records.tables.block(of: number))

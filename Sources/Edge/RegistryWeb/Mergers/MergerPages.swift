@@ -81,11 +81,14 @@ struct MergerPages: Sendable {
         // A range can have spaces.
         let entries = (request.form["blocks"] ?? "").split { $0.isNewline || $0 == "," || $0 == ";" }
         let texts = entries.flatMap {
-            BlockPrefix(written: $0)?.isRange == true ? [$0] : $0.split(whereSeparator: \.isWhitespace)
+            request.country.block($0)?.isRange == true ? [$0] : $0.split(whereSeparator: \.isWhitespace)
         }
         let blocks = try texts.map { text in
-            guard let block = BlockPrefix(written: text) else {
-                throw Explanation.field("blocks", "must be written like 212-736 or 212-736-1, not “\(text.prefix(20))”")
+            guard let block = request.country.block(text) else {
+                throw Explanation.field(
+                    "blocks",
+                    "has “\(text.prefix(20))”, but each entry \(request.country.blockRule)"
+                )
             }
             return block
         }

@@ -19,6 +19,7 @@ enum FieldWords {
     /// A field's label, or its name if it has no label.
     static func label(_ name: String) -> String {
         if let entry = byName[name] { return PageCountry.current.reworded(entry.label) }
+        if name == "routingNumbers" { return label("routing") }
         if let edit = TagEdit(rawValue: name) { return edit == .add ? "Tags to add" : "Tags to remove" }
         if let setting = PolicySetting.all.first(where: { $0.name == name }) { return setting.label }
         // The rows of a carrier's contacts have fields such as `contactMail0`.

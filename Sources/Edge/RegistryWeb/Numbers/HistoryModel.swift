@@ -26,10 +26,14 @@ enum HistoryModel {
     static func make(_ history: TableHistory, _ site: Site, limit: Int) -> [Model] {
         history.entries.reversed().prefix(limit).map { entry in
             var model = frame(entry, site)
-            model["changes"] = entry.changes.map { change -> Model in
-                [
-                    "field": change.field, "label": FieldWords.label(change.field), "old": shown(change.old),
-                    "new": shown(change.new), "hasOld": change.old != nil, "hasNew": change.new != nil,
+            let hasTypes = PageCountry.current.plan.has(.americanTerms)
+            model["changes"] = entry.changes.filter { hasTypes || $0.field != "companyType" }.map { change -> Model in
+                let texts = [change.old, change.new].map {
+                    change.field == "routingNumber" ? shown($0, of: .routingNumber, site) : shown($0)
+                }
+                return [
+                    "field": change.field, "label": FieldWords.label(change.field), "old": texts[0],
+                    "new": texts[1], "hasOld": change.old != nil, "hasNew": change.new != nil,
                     "isSecret": false,
                 ]
             }
@@ -78,6 +82,8 @@ enum HistoryModel {
         switch field {
         case .stateUntil, .createdAt: site.replacingTimestamps(in: text ?? "", .utc)
         case .ocn, .portedFrom, .originalOCN: text.flatMap { OCN($0) }.map(site.carrier) ?? ""
+        case .routingNumber:
+            text.flatMap { TelephoneNumber(e164: $0) }.map(PageCountry.current.written(lrn:)) ?? shown(text)
         default: shown(text)
         }
     }

@@ -126,7 +126,7 @@ struct HoldingsPages: Sendable {
         var holdings = HoldingsQuery(limit: limit)
         if let text = values["ocn"] { holdings.ocn = try request.carrier(named: text, field: "ocn") }
         holdings.areaCode = try request.areaCode(values)
-        holdings.block = try values.read("block", BlockPages.rule) { BlockPrefix(written: $0) }
+        holdings.block = try values.read("block", PageCountry.current.blockRule) { PageCountry.current.block($0) }
         holdings.state = try values.read("state", "must be selected from the list") { NumberState(rawValue: $0) }
         holdings.type = try values.read("type", "must be selected from the list") { LineType(rawValue: $0) }
         holdings.text = try values.read("q", "must be at most 100 characters, with a letter or digit") {

@@ -65,7 +65,7 @@ struct LookUpPages: Sendable {
     /// Parses a range, or a thousands-block such as `212-555-1`. Seven digits without that last hyphen are
     /// more likely a local number.
     private func block(_ text: String) -> BlockPrefix? {
-        if let block = BlockPrefix(written: text), block.isRange { return block }
+        if let block = PageCountry.current.block(text), block.isRange { return block }
         guard text.dropLast().last == "-" || text.lowercased().hasSuffix("xxx") else { return nil }
         return BlockPrefix(written: text).flatMap { $0.thousandsDigit == nil ? nil : $0 }
     }

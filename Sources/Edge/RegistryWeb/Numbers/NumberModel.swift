@@ -181,7 +181,8 @@ struct NumberModel {
         {
             return customer.choice
         }
-        return record.text(of: field) ?? ""
+        return field == .routingNumber
+            ? request.country.written(lrn: record.routingNumber) : record.text(of: field) ?? ""
     }
 
     // MARK: - The form

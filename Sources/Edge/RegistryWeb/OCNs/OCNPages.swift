@@ -139,7 +139,7 @@ struct OCNPages: Sendable {
         let routing = EditForm(
             request,
             [
-                ("routingNumber", record.routing.standard?.description ?? ""),
+                ("routingNumber", request.country.written(lrn: record.routing.standard)),
                 ("routing", RoutingForm.text(record.routing)),
             ]
         )

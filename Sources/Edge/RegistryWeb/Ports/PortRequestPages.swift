@@ -77,6 +77,7 @@ struct PortRequestPages: Sendable {
 
     private static func routing(_ request: PageRequest) async throws -> PortRouting.Changes {
         let first = (try? items(request))?.first?.number
+        request.country.follow(number: first.flatMap { try? request.site.configuration.api.number($0) })
         return try await PortRoutingForm(request: request).changes(
             in: first.flatMap(request.site.configuration.api.reader.plan)
         )

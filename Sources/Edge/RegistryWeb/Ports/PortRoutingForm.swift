@@ -48,6 +48,7 @@ struct PortRoutingForm {
     }
 
     private func text(of field: NumberField, in routing: PortRouting) -> String {
+        if field == .routingNumber { return request.country.written(lrn: routing.routingNumber) }
         guard field == .customer, let id = routing.customer, let caller = request.caller,
             let known = request.site.customers.known(id, caller: caller)
         else { return Self.cell(of: field, in: routing) }

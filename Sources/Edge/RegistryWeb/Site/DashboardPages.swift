@@ -90,7 +90,7 @@ struct DashboardPages: Sendable {
                 let size = !hasSize ? "A block" : pending.isWholeCode ? "10,000 numbers" : "1,000 numbers"
                 return [
                     "href": "/block-requests/\(pending.id)", "asker": request.site.carrier(pending.ocn),
-                    "wanted": "\(size) in \(pending.area.written)",
+                    "wanted": "\(size) in \(request.country.written(pending.area))",
                     "purpose": pending.purpose, "created": request.site.timeModel(pending.createdAt),
                 ]
             },
