@@ -6,7 +6,7 @@ import RegistryHTTP
 import RegistryTestSupport
 import Testing
 
-@Suite("Changes over HTTP", .timeLimit(.minutes(Hang.minutes)))
+@Suite("Changes over HTTP", .inEachCountry, .timeLimit(.minutes(Hang.minutes)))
 struct ChangeTests {
     @Test("Changes to accounts, sessions, and keys contain no credentials")
     func people() async throws {
@@ -37,11 +37,11 @@ struct ChangeTests {
         let start = try await api.ask(.get, "/v1/changes?after=latest", as: api.core.telnyxToken)
         let cursor = try #require(start["next"]?.string)
         let body = #"{"cnam": "ANNA", "notes": "secret remark"}"#
-        _ = try await api.ask(.post, "/v1/numbers/+12122200001/allocate", as: api.core.verizonToken, body)
+        _ = try await api.ask(.post, "/v1/numbers/\(home)2122200001/allocate", as: api.core.verizonToken, body)
         let other = try await api.ask(.get, "/v1/changes?after=\(cursor)&kind=number", as: api.core.telnyxToken)
         #expect(other.status == 200)
         let item = try #require(other["items"]?.elements?.first)
-        #expect(item["key"] == .string("+12122200001"))
+        #expect(item["key"] == .string("\(home)2122200001"))
         #expect(item["record"]?["cnam"] == .string("ANNA"))
         #expect(item["record"]?["notes"] == nil)
         #expect(item["actor"] == nil)
@@ -57,15 +57,15 @@ struct ChangeTests {
     func stream() async throws {
         let api = try await APIFixture()
         let (path, token) = ("/v1/changes?kind=number", api.core.verizonToken)
-        _ = try await api.ask(.post, "/v1/numbers/+12122200001/allocate", as: token)
-        async let pending = api.events(path, as: token, untilHeartbeatAfter: "+12122200002")
+        _ = try await api.ask(.post, "/v1/numbers/\(home)2122200001/allocate", as: token)
+        async let pending = api.events(path, as: token, untilHeartbeatAfter: "\(home)2122200002")
         // The change is sent once, whether it happens before or after the stream's first poll.
-        _ = try await api.ask(.post, "/v1/numbers/+12122200002/allocate", as: token)
+        _ = try await api.ask(.post, "/v1/numbers/\(home)2122200002/allocate", as: token)
         let events = try await pending.filter { $0.contains("event: number") }
         #expect(events.count == 2)
         #expect(events.allSatisfy { $0.hasPrefix("id: ") && $0.contains("\ndata: {\"kind\":\"number\"") })
         let id = String(try #require(events.first?.split(separator: "\n").first?.dropFirst(4)))
-        let resumed = try await api.events(path, as: token, lastEvent: id, untilHeartbeatAfter: "+12122200002")
+        let resumed = try await api.events(path, as: token, lastEvent: id, untilHeartbeatAfter: "\(home)2122200002")
         #expect(resumed.count { $0.contains("event: number") } == 1)
     }
 
@@ -73,7 +73,7 @@ struct ChangeTests {
     func stale(isDiskFull: Bool) async throws {
         let api = try await APIFixture()
         let (path, token) = ("/v1/changes?kind=number", api.core.verizonToken)
-        _ = try await api.ask(.post, "/v1/numbers/+12122200001/allocate", as: token)
+        _ = try await api.ask(.post, "/v1/numbers/\(home)2122200001/allocate", as: token)
         #expect(try await api.ask(.get, path, as: token)["isCurrent"] == .bool(true))
         if isDiskFull { api.core.registers.setDiskFull(true) } else { api.core.registers.setQuorumReachable(false) }
         let page = try await api.ask(.get, path, as: token)

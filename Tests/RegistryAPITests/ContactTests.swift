@@ -6,10 +6,10 @@ import RegistryAPI
 import RegistryTestSupport
 import Testing
 
-@Suite("Contacts over HTTP")
+@Suite("Contacts over HTTP", .inEachCountry)
 struct ContactTests {
     let api: APIFixture
-    let path = "/v1/numbers/+12127360001"
+    let path = "/v1/numbers/\(home)2127360001"
 
     init() async throws {
         api = try await APIFixture()
@@ -83,7 +83,7 @@ struct ContactTests {
         #expect(unknown.status == 422 && unknown.code == "unknown-field")
         let body = #"{"telephone": "(212) 220-0001", "channel": "voice"}"#
         #expect(try await api.ask(.post, path + "/contact", as: verizon, body).status == 202)
-        #expect(api.core.outbox.entries.first?.recipient == .voice(RegistryFixture.number("+12122200001")))
+        #expect(api.core.outbox.entries.first?.recipient == .voice(RegistryFixture.number("\(home)2122200001")))
         let soon = try await api.ask(.post, path + "/contact", as: verizon, #"{"mail": "a@b.example"}"#)
         #expect(soon.status == 429 && soon.code == "rate-limited")
     }
@@ -104,7 +104,7 @@ struct ContactTests {
             #expect(try await api.ask(method, path + end, nil).status == 401)
             let nobody = try await api.ask(
                 method,
-                "/v1/numbers/+12127360002" + end,
+                "/v1/numbers/\(home)2127360002" + end,
                 as: api.core.administratorToken,
                 body
             )
@@ -116,7 +116,7 @@ struct ContactTests {
     @Test("A password reset code goes to the requested destination, and the response reveals nothing")
     func forgotten() async throws {
         var replies: [Reply] = []
-        for number in ["+12127360001", "+12127360009"] {
+        for number in ["\(home)2127360001", "\(home)2127360009"] {
             for body in ["", #"{"to": "mail"}"#, #"{"to": "telephone"}"#, #"{"to": "number"}"#] {
                 replies.append(
                     try await api.ask(.post, "/v1/numbers/\(number)/reset", as: nil, body.isEmpty ? nil : body)

@@ -5,10 +5,10 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Who reads past and overwritten values")
+@Suite("Who reads past and overwritten values", .inEachCountry)
 struct FormerHolderTests {
     let api: APIFixture
-    let path = "/v1/numbers/+12127360001"
+    let path = "/v1/numbers/\(home)2127360001"
 
     init() async throws {
         api = try await APIFixture()
@@ -72,7 +72,7 @@ struct FormerHolderTests {
                 .post,
                 "/v1/numbers/import?dryRun=true",
                 as: token,
-                "number,notes\n+12127360001,new\n",
+                "number,notes\n\(home)2127360001,new\n",
                 headers: [.contentType: "text/csv"]
             )
             #expect(reply.text.contains("own note") == (token == verizon), "\(reply.text)")

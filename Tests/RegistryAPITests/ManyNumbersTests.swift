@@ -5,9 +5,9 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("References, bulk lookups, and bulk orders over HTTP")
+@Suite("References, bulk lookups, and bulk orders over HTTP", .inEachCountry)
 struct ManyNumbersTests {
-    private let path = "/v1/numbers/+12122200123"
+    private let path = "/v1/numbers/\(home)2122200123"
 
     private func held() async throws -> APIFixture {
         let api = try await APIFixture()
@@ -43,7 +43,7 @@ struct ManyNumbersTests {
     func disconnectedSince() async throws {
         let api = try await held()
         func answer(since day: String) async throws -> [JSONValue?] {
-            let body = #"{"numbers": ["+12122200123"], "since": "\#(day)"}"#
+            let body = #"{"numbers": ["\#(home)2122200123"], "since": "\#(day)"}"#
             let reply = try await api.ask(.post, "/v1/numbers/lookup", as: api.core.telnyxToken, body)
             return ["disconnected", "isDisconnected"].map { reply["items"]?.elements?.first?[$0] }
         }
@@ -52,7 +52,7 @@ struct ManyNumbersTests {
         #expect(try await answer(since: "2026-01-31") == ["no", false])
         api.core.clock.advance(days: 1)
         let release = RegistryFixture.request("release", api.core.verizonCaller)
-        _ = await api.core.registry.numbers.release(RegistryFixture.number("+12122200123"), release)
+        _ = await api.core.registry.numbers.release(RegistryFixture.number("\(home)2122200123"), release)
         #expect(try await answer(since: "2026-02-01") == ["yes", true])
         #expect(try await answer(since: "2026-02-02") == ["no", false])
     }
@@ -60,12 +60,13 @@ struct ManyNumbersTests {
     @Test("A bulk lookup keeps the request order, and an invalid number has the reason in its row")
     func lookUp() async throws {
         let api = try await held()
-        let body = #"{"numbers": ["212 220 0123", "+12122200124", "--", "+12122200123"], "since": "2026-01-01"}"#
+        let body =
+            #"{"numbers": ["212 220 0123", "\#(home)2122200124", "--", "\#(home)2122200123"], "since": "2026-01-01"}"#
         let reply = try await api.ask(.post, "/v1/numbers/lookup", as: api.core.telnyxToken, body)
         #expect(reply.status == 200)
         let items = try #require(reply["items"]?.elements)
         #expect(items.map { $0["state"] } == [.string("assigned"), .string("available"), nil, .string("assigned")])
-        #expect(items[0]["number"] == .string("+12122200123") && items[0]["ocn"] == .string("9104"))
+        #expect(items[0]["number"] == .string("\(home)2122200123") && items[0]["ocn"] == .string("9104"))
         #expect(items[0]["obstacles"] == .array([]) && items[0]["disconnected"] == "no-data")
         #expect(items[1]["obstacles"] == .array([.string("not-assigned")]))
         #expect(items[2]["number"] == .string("--") && items[2]["code"] == .string("number"))
@@ -85,7 +86,8 @@ struct ManyNumbersTests {
     func orders() async throws {
         let api = try await held()
         let token = api.core.verizonToken
-        let update = #"{"operation": "update", "numbers": ["+12122200123", "+12122200124"], "fields": {"cnam": "JIM"}}"#
+        let update =
+            #"{"operation": "update", "numbers": ["\#(home)2122200123", "\#(home)2122200124"], "fields": {"cnam": "JIM"}}"#
         let report = try await api.ask(.post, "/v1/orders", as: token, update)
         #expect(report["counts"]?["done"] == .number("1") && report["counts"]?["rejected"] == .number("1"))
         let suspend = #"{"operation": "suspend", "where": {"q": "jim", "state": "assigned"}}"#

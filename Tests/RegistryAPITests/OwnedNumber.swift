@@ -7,8 +7,8 @@ import Testing
 
 /// A number of Verizon's customer Acme, with the people around it.
 struct OwnedNumber {
-    static let number = "+12127360001"
-    static let path = "/v1/numbers/" + number
+    static var number: String { "\(home)2127360001" }
+    static var path: String { "/v1/numbers/" + number }
 
     let api: APIFixture
     /// The session of cat@acme.example.

@@ -5,10 +5,10 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Port orders over HTTP")
+@Suite("Port orders over HTTP", .inEachCountry)
 struct PortOrderTests {
     let api: APIFixture
-    let numbers = (1...3).map { "+1212736000\($0)" }
+    let numbers = (1...3).map { "\(home)212736000\($0)" }
 
     init() async throws {
         api = try await APIFixture()
@@ -73,7 +73,10 @@ struct PortOrderTests {
         let order = try await api.ask(.post, "/v1/port-orders", as: telnyx, body(numbers))
         #expect(order.status == 201 && order["state"] == .string("requested"), "\(order.text)")
         #expect(order["dueAt"] == .string("2026-02-08T03:00:00.000Z"))
-        #expect(order["dueAtLocal"] == .string("2026-02-08 03:00 UTC") || order.text.contains("America/New_York"))
+        #expect(
+            order["dueAtLocal"] == .string("2026-02-08 03:00 UTC")
+                || order.text.contains(home.choose(us: "America/New_York", gb: "Europe/London"))
+        )
         let path = "/v1/port-orders/" + (try #require(order["id"]?.string))
         let inbox = try await api.ask(.get, "/v1/port-orders?side=losing", as: verizon)
         #expect(inbox["items"]?.elements?.first?["counts"]?["numbers"] == .number("3"))
@@ -95,7 +98,7 @@ struct PortOrderTests {
     @Test("All portability problems and invalid numbers are reported, and nothing is ordered")
     func obstacles() async throws {
         _ = try await api.ask(.post, "/v1/numbers/\(numbers[0])/lock", as: verizon)
-        let wanted = numbers + ["+12127369999", "nonsense"]
+        let wanted = numbers + ["\(home)2127369999", "nonsense"]
         let refused = try await api.ask(.post, "/v1/port-orders", as: telnyx, body(wanted))
         #expect(refused.status == 200 && refused["id"] == .null, "\(refused.text)")
         let codes = refused["numbers"]?.elements?.compactMap { $0["obstacles"]?.elements?.first?["code"]?.string }
@@ -109,7 +112,7 @@ struct PortOrderTests {
         let customer = try #require(
             try await api.ask(.post, "/v1/customers", as: verizon, #"{"name": "Acme"}"#)["id"]?.string
         )
-        for number in ["+12127360007", "+12127360008"] {
+        for number in ["\(home)2127360007", "\(home)2127360008"] {
             let body = #"{"customer": "\#(customer)"}"#
             _ = try await api.ask(.post, "/v1/numbers/\(number)/allocate", as: verizon, body)
         }
@@ -120,7 +123,7 @@ struct PortOrderTests {
             return try await api.ask(.post, "/v1/port-orders", as: telnyx, body)
         }
         let wrong = try await order("7Q4M-K2XD-9F3T", #", "dryRun": true"#)
-        #expect(wrong.status == 403 && wrong["code"] == .string("wrong-pin") && !wrong.text.contains("+1212"))
+        #expect(wrong.status == 403 && wrong["code"] == .string("wrong-pin") && !wrong.text.contains("\(home)212"))
         let placed = try await order(pin)
         #expect(placed.status == 201 && placed["state"] == .string("approved"), "\(placed.text)")
         #expect(placed["counts"]?["numbers"] == .number("2") && placed["hasPIN"] == .bool(true))

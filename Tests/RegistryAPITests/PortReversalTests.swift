@@ -7,16 +7,16 @@ import RegistryTestSupport
 import Testing
 import Wire
 
-@Suite("Reversing a port")
+@Suite("Reversing a port", .inEachCountry)
 struct PortReversalTests {
     private let owned: OwnedNumber
     private var api: APIFixture { owned.api }
-    private static let reverse = OwnedNumber.path + "/port/reverse"
+    private static var reverse: String { OwnedNumber.path + "/port/reverse" }
 
     init() async throws {
         owned = try await OwnedNumber()
         let fields = """
-            {"reference": "SECRET-1", "notes": "SECRET-2", "routing_number": "+12127360000",
+            {"reference": "SECRET-1", "notes": "SECRET-2", "routing_number": "\(home)2127360000",
              "reachability": "sip:sales@acme.example"}
             """
         try await api.must(.patch, OwnedNumber.path, as: owned.verizon, fields)
@@ -207,7 +207,7 @@ struct PortReversalTests {
 
     @Test("One action reverses a whole order, skips what has changed, and survives a failure halfway")
     func order() async throws {
-        let others = (2...4).map { "+1212736000\($0)" }
+        let others = (2...4).map { "\(home)212736000\($0)" }
         for number in others {
             try await api.must(.post, "/v1/numbers/\(number)/allocate", as: owned.verizon, #"{"customer": "acme"}"#)
         }

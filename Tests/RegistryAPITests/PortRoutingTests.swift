@@ -10,16 +10,16 @@ import Testing
 import Wire
 
 /// Telnyx ports numbers in from Verizon, for its customer Zenith.
-@Suite("A port carries its routing")
+@Suite("A port carries its routing", .inEachCountry)
 struct PortRoutingTests: MergerFixture {
     let owned: OwnedNumber
     private let zenith: String
     private let number = OwnedNumber.number
-    private let others = (2...4).map { "+1212736000\($0)" }
+    private let others = (2...4).map { "\(home)212736000\($0)" }
     private let port = OwnedNumber.path + "/port"
-    private let lrn = RegistryFixture.number("+12127390000")
+    private let lrn = RegistryFixture.number("\(home)2127390000")
     private let routing = """
-        {"routingNumber": "+12127390000", "reachability": "sip:hidden@sbc.example.net", "cnam": "HIDDEN NAME",
+        {"routingNumber": "\(home)2127390000", "reachability": "sip:hidden@sbc.example.net", "cnam": "HIDDEN NAME",
          "customer": "zenith"}
         """
 
@@ -58,7 +58,7 @@ struct PortRoutingTests: MergerFixture {
         let body = orderBody(
             """
             "numbers": ["\(number)", "\(others.joined(separator: "\", \""))"], "routing": \(routing), "numberRouting": [
-              {"numbers": ["\(others[0])"], "routingNumber": "+12127380000", "reachability": "sip:\(others[0])@hidden.example"},
+              {"numbers": ["\(others[0])"], "routingNumber": "\(home)2127380000", "reachability": "sip:\(others[0])@hidden.example"},
               {"numbers": ["\(others[1])"], "reachability": "sip:\(others[1])@hidden.example", "cnam": "HIDDEN DESK"}]
             """
         )
@@ -140,7 +140,7 @@ struct PortRoutingTests: MergerFixture {
         }
         #expect(!lrns().contains(lrn))
         api.core.clock.advance(seconds: 2)
-        #expect(lrns() == (isOrder ? [lrn, RegistryFixture.number("+12127380000"), lrn, lrn] : [lrn]))
+        #expect(lrns() == (isOrder ? [lrn, RegistryFixture.number("\(home)2127380000"), lrn, lrn] : [lrn]))
         #expect(try record(number).ocn == RegistryFixture.verizon)
     }
 
@@ -171,7 +171,7 @@ struct PortRoutingTests: MergerFixture {
         try await request()
         try await api.must(.post, port + "/approve", as: verizon)
         let (before, notices) = (try record(number), await api.noticeNames())
-        let change = #"{"cnam": null, "customer": null, "routingNumber": "+12127380000"}"#
+        let change = #"{"cnam": null, "customer": null, "routingNumber": "\#(home)2127380000"}"#
         #expect(try await api.ask(.post, port + "/routing", as: telnyx, change, key: "once").status == 202)
         let after = try record(number)
         #expect(try await api.ask(.post, port + "/routing", as: telnyx, change, key: "once").status == 202)
@@ -179,7 +179,7 @@ struct PortRoutingTests: MergerFixture {
         #expect(await api.noticeNames() == notices)
         await api.passDueDate()
         let ported = try record(number)
-        #expect(ported.routingNumber?.description == "+12127380000" && ported.reachability.count == 1)
+        #expect(ported.routingNumber?.description == "\(home)2127380000" && ported.reachability.count == 1)
         #expect(ported.cnam == "ACME SALES" && ported.customer == nil)
         #expect(try await api.ask(.post, port + "/routing", as: telnyx, change).code == "port-state")
     }
@@ -284,7 +284,7 @@ struct PortRoutingTests: MergerFixture {
             for page in pages { shown.append(try await api.ask(.get, page, as: token).text) }
             #expect(
                 try await api.must(.get, port, as: token)["number"]?["port"]?["routing"] == [
-                    "routingNumber": "+12127390000"
+                    "routingNumber": .string("\(home)2127390000")
                 ]
             )
         }
@@ -323,7 +323,7 @@ struct PortRoutingTests: MergerFixture {
         let body = orderBody(#""corrects": "\#(path.suffix(36))", "routing": {"cnam": "AGAIN"}"#)
         try await api.must(.post, "/v1/port-orders", as: telnyx, body)
         await api.passDueDate()
-        #expect(try record(others[0]).routingNumber?.description == "+12127380000")
+        #expect(try record(others[0]).routingNumber?.description == "\(home)2127380000")
         #expect(try record(others[0]).cnam == "AGAIN" && record(others[1]).cnam == "HIDDEN DESK")
     }
 
@@ -348,7 +348,7 @@ struct PortRoutingTests: MergerFixture {
     @Test("A reversal undoes the port's caller name, even if the subscriber's update stored the port")
     func reversal() async throws {
         let subscriber = try await owned.subscriber()
-        let body = #"{"routing": {"cnam": "HIDDEN NAME", "routingNumber": "+12127390000"}}"#
+        let body = #"{"routing": {"cnam": "HIDDEN NAME", "routingNumber": "\#(home)2127390000"}}"#
         try await api.must(.post, port, as: telnyx, body)
         let soon = #"{"dueAt": "\#(api.core.clock.now.adding(milliseconds: 5_000))"}"#
         try await api.must(.post, port + "/approve", as: verizon, soon)
@@ -405,8 +405,12 @@ struct PortRoutingTests: MergerFixture {
     func merger(isOrder: Bool, kind: Int) async throws {
         _ = try await owned.thirdCarrier()
         if isOrder { _ = try await order() } else { try await request() }
-        let scope = [#""from": "9104""#, #""from": "073H""#, #""from": "073H", "blocks": ["1212736"]"#][kind]
-        if kind == 2 { try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736", "ocn": "073H"}"#) }
+        let scope = [
+            #""from": "9104""#, #""from": "073H""#, #""from": "073H", "blocks": ["\#(home.block("212736"))"]"#,
+        ][kind]
+        if kind == 2 {
+            try await api.must(.post, "/v1/blocks", as: root, #"{"block": "\#(home.block("212736"))", "ocn": "073H"}"#)
+        }
         try await api.must(.post, "/v1/mergers", as: root, #"{\#(scope), "to": "6529"}"#)
         await api.core.registry.mergers.workOnce()
         await api.passDueDate()
@@ -444,19 +448,24 @@ struct PortRoutingTests: MergerFixture {
         try await api.must(.post, path + "/cancel", as: telnyx)
         #expect(await isStored("hidden"))
         // An older release would report the order as erased, and keep its routing.
-        #expect(await api.core.registry.nodes.featuresInUse().names.contains("ports with routing") == isOrder)
+        let features = await api.core.registry.nodes.featuresInUse().names
+        #expect(
+            home.choose(us: features.contains("ports with routing") == isOrder, gb: features == ["numbering plans"])
+        )
         let scopes = #""ocn": "073H", "role": "carrier", "scopes": ["eraseData"],"#
         let eraser = try await api.makeKey(scopes, as: root).token
         try await api.must(.post, (isOrder ? path : OwnedNumber.path) + "/erase", as: eraser)
         #expect(await !isStored("hidden"))
-        #expect(try await api.must(.get, path, as: telnyx).text.contains("+12127390000"))
+        #expect(try await api.must(.get, path, as: telnyx).text.contains("\(home)2127390000"))
     }
 
     // MARK: - Size
 
     @Test("An order with too many different values is refused before its numbers are read")
     func tooLarge() async throws {
-        let rows = (0..<3_000).map { #"{"numbers": ["+1212737\#(1_000 + $0)"], "cnam": "EXTENSION \#(10_000 + $0)"}"# }
+        let rows = (0..<3_000).map {
+            #"{"numbers": ["\#(home)212737\#(1_000 + $0)"], "cnam": "EXTENSION \#(10_000 + $0)"}"#
+        }
         let members = #""numbers": ["2127371000-3999"], "numberRouting": [\#(rows.joined(separator: ","))]"#
         let refused = try await api.ask(.post, "/v1/port-orders", as: telnyx, orderBody(members))
         #expect(refused.status == 422 && refused.text.contains("several orders"), "\(refused.text.prefix(300))")
@@ -464,7 +473,7 @@ struct PortRoutingTests: MergerFixture {
 
     @Test("20,000 numbers with an address each take a few bytes")
     func compact() {
-        let numbers = (0..<20_000).map { RegistryFixture.number("+121273\(60_000 + $0)") }
+        let numbers = (0..<20_000).map { RegistryFixture.number("\(home)21273\(60_000 + $0)") }
         func own(_ number: TelephoneNumber) -> PortRouting {
             let address = ReachabilityEntry(service: "sip", uri: "sip:\(number)@sbc.example.net")
             return PortRouting(routingNumber: number < numbers[7_000] ? nil : lrn, reachability: [address])

@@ -5,10 +5,10 @@ import RegistryAPI
 import RegistryTestSupport
 import Testing
 
-@Suite("Porting over HTTP")
+@Suite("Porting over HTTP", .inEachCountry)
 struct PortTests {
     let api: APIFixture
-    let path = "/v1/numbers/+12127360001"
+    let path = "/v1/numbers/\(home)2127360001"
 
     init() async throws {
         api = try await APIFixture()
@@ -55,11 +55,11 @@ struct PortTests {
     func inbox() async throws {
         let asked = try await api.ask(.post, path + "/port", as: telnyx)
         #expect(asked.status == 202 && asked["state"] == .string("pending"))
-        #expect(asked["completes_at"] == .string("2026-02-03T05:00:00.000Z"))
+        #expect(asked["completes_at"] == .string("2026-02-03T\(home.choose(us: "05", gb: "00")):00:00.000Z"))
         let inbox = try await api.ask(.get, "/v1/ports?side=losing", as: verizon)
         let item = try #require(inbox["items"]?.elements?.first)
         #expect(item["port"]?["state"] == .string("requested") && item["port"]?["gaining"] == .string("073H"))
-        #expect(item["port"]?["respondBy"] == .string("2026-02-03T05:00:00.000Z"))
+        #expect(item["port"]?["respondBy"] == .string("2026-02-03T\(home.choose(us: "05", gb: "00")):00:00.000Z"))
         let stranger = try await api.ask(.get, path)
         #expect(stranger["port"] == nil, "a port is the parties' business")
         let bad = try await api.ask(.post, path + "/port/reject", as: verizon, #"{"cause": "too-dear"}"#)
@@ -86,10 +86,10 @@ struct PortTests {
     @Test("Each number in a request gets its own result, and one failure does not affect the rest")
     func several() async throws {
         let pin = try await pin()
-        _ = try await api.ask(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
+        _ = try await api.ask(.post, "/v1/numbers/\(home)2127360002/allocate", as: verizon)
         let body = """
-            {"ports": [{"number": "+12127360001", "pin": "\(pin)"}, {"number": "nonsense"}, {"number": "+12127360002"},
-                {"number": "+12127360003"}, {"number": "(212) 736-0001"}, {"number": "+12127360004", "pin": "12"}]}
+            {"ports": [{"number": "\(home)2127360001", "pin": "\(pin)"}, {"number": "nonsense"}, {"number": "\(home)2127360002"},
+                {"number": "\(home)2127360003"}, {"number": "(212) 736-0001"}, {"number": "\(home)2127360004", "pin": "12"}]}
             """
         let reply = try await api.ask(.post, "/v1/ports", as: telnyx, body)
         #expect(reply.status == 200, "\(reply.text)")

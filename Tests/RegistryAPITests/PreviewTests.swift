@@ -6,10 +6,10 @@ import RegistryTestSupport
 import Replication
 import Testing
 
-@Suite("Previews of losses") struct PreviewTests {
+@Suite("Previews of losses", .inEachCountry) struct PreviewTests {
     private let api: APIFixture
     private let carrier: String
-    private let number = "/v1/numbers/+12122200123"
+    private let number = "/v1/numbers/\(home)2122200123"
 
     /// Acme has the number, with a caller name, a location and a PIN.
     init() async throws {
@@ -51,7 +51,7 @@ import Testing
         #expect(alone.filter { !$0.hasPrefix("customer: 9104-") } == expected && alone.count == 5)
         for dryRun in ["true", "false"] {
             let order = """
-                {"operation": "update", "numbers": ["+12122200123", "+12122200999"], "fields": {"customer": "B"},
+                {"operation": "update", "numbers": ["\(home)2122200123", "\(home)2122200999"], "fields": {"customer": "B"},
                  "dryRun": \(dryRun)}
                 """
             #expect(try await losses(.post, "/v1/orders", order) == alone)
@@ -63,15 +63,16 @@ import Testing
         func order(_ numbers: String) -> String {
             #"{"operation": "release", "numbers": [\#(numbers)], "allOrNothing": true, "dryRun": \#(isDryRun)}"#
         }
-        #expect(try await losses(.post, "/v1/orders", order(#""+12122200123""#)).contains("pin: - -> -"))
-        #expect(try await losses(.post, "/v1/orders", order(#""+12122200123", "+12122200999""#)).isEmpty)
+        #expect(try await losses(.post, "/v1/orders", order(#""\#(home)2122200123""#)).contains("pin: - -> -"))
+        #expect(try await losses(.post, "/v1/orders", order(#""\#(home)2122200123", "\#(home)2122200999""#)).isEmpty)
     }
 
     @Test("A preview fails if it would leave out a number that could not be read")
     func partial() async throws {
-        try await api.must(.post, "/v1/numbers/+12122200124/allocate", as: carrier)
-        let order = #"{"operation": "release", "numbers": ["+12122200123", "+12122200124"], "dryRun": true}"#
-        api.core.registers.refuseReads(of: RegisterKey("n12122200124"))
+        try await api.must(.post, "/v1/numbers/\(home)2122200124/allocate", as: carrier)
+        let order =
+            #"{"operation": "release", "numbers": ["\#(home)2122200123", "\#(home)2122200124"], "dryRun": true}"#
+        api.core.registers.refuseReads(of: RegisterKey("n\(home.code)2122200124"))
         let reply = try await api.ask(.post, "/v1/orders?preview=true&dryRun=true", as: carrier, order)
         #expect(reply.status == 503, "\(reply.text)")
     }
@@ -97,9 +98,14 @@ import Testing
         #expect(try await losses(.delete, "/v1/customers/B", nil).contains("status: active -> removed"))
         let deactivation = try await losses(.patch, "/v1/ocns/9104", #"{"status": "inactive"}"#, as: root)
         #expect(deactivation == ["status: active -> closing"])
-        let block = #"{"block": "1212220-1", "ocn": "9104"}"#
+        let block = #"{"block": "\#(home.block("212220-1"))", "ocn": "9104"}"#
         #expect(try await api.ask(.post, "/v1/blocks", as: root, block).status == 201)
-        let moved = try await losses(.post, "/v1/blocks/1212220-1/transfer", #"{"ocn": "073H"}"#, as: root)
+        let moved = try await losses(
+            .post,
+            "/v1/blocks/\(home.block("212220-1"))/transfer",
+            #"{"ocn": "073H"}"#,
+            as: root
+        )
         #expect(moved.contains("ocn: 9104 -> 073H"))
         let hook = try await api.ask(.post, "/v1/hooks", as: root, #"{"url": "https://a.example/e", "ocn": "9104"}"#)
         let path = "/v1/hooks/" + (try #require(hook["id"]?.string, "\(hook.text)"))

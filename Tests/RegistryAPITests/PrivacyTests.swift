@@ -4,7 +4,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Who sees what")
+@Suite("Who sees what", .inEachCountry)
 struct PrivacyTests {
     let owned: OwnedNumber
     let path = OwnedNumber.path
@@ -15,9 +15,9 @@ struct PrivacyTests {
     @Test("An owner who stops a port sees only its own numbers of the order, and an auditor sees no details")
     func portOrder() async throws {
         let subscriber = try await owned.subscriber()
-        _ = try await api.ask(.post, "/v1/numbers/+12127360002/allocate", as: owned.verizon)
+        _ = try await api.ask(.post, "/v1/numbers/\(home)2127360002/allocate", as: owned.verizon)
         let body = """
-            {"numbers": ["\(OwnedNumber.number)", "+12127360002"], "dueAt": "2026-02-07T22:00-05:00", "name": "MARK-name",
+            {"numbers": ["\(OwnedNumber.number)", "\(home)2127360002"], "dueAt": "2026-02-07T22:00-05:00", "name": "MARK-name",
              "accountNumber": "MARK-account", "reference": "MARK-reference", "remarks": "MARK-remarks"}
             """
         let placed = try await api.ask(.post, "/v1/port-orders", as: owned.telnyx, body)
@@ -31,7 +31,7 @@ struct PrivacyTests {
         for (token, query) in [(subscriber, "?dryRun=true"), (owned.acme, "?dryRun=true"), (subscriber, "")] {
             let reply = try await api.ask(.post, order + "/cancel" + query, as: token, stop)
             #expect(reply.status == 200 && reply["numbers"]?.elements?.count == 1, "\(reply.text)")
-            #expect(!reply.text.contains("MARK") && !reply.text.contains("+12127360002"))
+            #expect(!reply.text.contains("MARK") && !reply.text.contains("\(home)2127360002"))
         }
         let desk = try await api.ask(.get, order, as: owned.verizon)
         #expect(desk["accountNumber"] == "MARK-account" && desk["remarks"] == "MARK-remarks")

@@ -5,10 +5,10 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("How subscribers and customers' users get in")
+@Suite("How subscribers and customers' users get in", .inEachCountry)
 struct SubscriberAccountTests {
     let api: APIFixture
-    let path = "/v1/numbers/+12127360001"
+    let path = "/v1/numbers/\(home)2127360001"
     let ann = "/v1/accounts/ann@acme.example"
     let customer: String
 
@@ -24,7 +24,7 @@ struct SubscriberAccountTests {
     private var telnyx: String { api.core.telnyxToken }
 
     private func record() async throws -> NumberRecord {
-        let number = RegistryFixture.number("+12127360001")
+        let number = RegistryFixture.number("\(home)2127360001")
         guard case .done(.held(let entry), _) = await api.core.registry.numbers.show(number, caller: nil) else {
             throw UnexpectedAnswer()
         }
@@ -35,7 +35,7 @@ struct SubscriberAccountTests {
     private func expectHold(_ isHeld: Bool, pin: Reply) async throws {
         let pin = try #require(pin["pin"]?.string, "\(pin.text)")
         let soon = api.core.clock.now.adding(milliseconds: 3_600_000)
-        let order = #"{"numbers": ["+12127360001"], "pin": "\#(pin)", "dueAt": "\#(soon)", "dryRun": true}"#
+        let order = #"{"numbers": ["\#(home)2127360001"], "pin": "\#(pin)", "dueAt": "\#(soon)", "dryRun": true}"#
         let check = try await api.ask(.post, "/v1/port-orders", as: telnyx, order)
         #expect(check.text.contains("hold period") == isHeld, "\(check.text)")
         let port = try await api.ask(.post, path + "/port", as: telnyx, #"{"pin": "\#(pin)"}"#)
@@ -44,7 +44,7 @@ struct SubscriberAccountTests {
 
     @Test("A reset of a number that has no password sends nothing, and looks like any other from outside")
     func noAccount() async throws {
-        let other = "/v1/numbers/+12127360002"
+        let other = "/v1/numbers/\(home)2127360002"
         _ = try await api.ask(.post, other + "/allocate", as: verizon)
         let asked = try await api.ask(.post, path + "/reset")
         #expect(asked.status == 202 && api.lastCode == nil)
@@ -85,7 +85,7 @@ struct SubscriberAccountTests {
             let reset = try await record()
             #expect(reset.portProtection.passwordResetAt == reset.provenance.time)
         }
-        let session = try await api.logIn("number", "+12127360001")
+        let session = try await api.logIn("number", "\(home)2127360001")
         try await expectHold(
             way != nil,
             pin: try await api.ask(.post, path + "/pin", as: session, #"{"mode": "generate"}"#)
@@ -165,13 +165,13 @@ struct SubscriberAccountTests {
                 from: RequestOrigin()
             )
         }
-        guard case .done(let first, _) = try await signUp("+12127360011") else { throw UnexpectedAnswer() }
+        guard case .done(let first, _) = try await signUp("\(home)2127360011") else { throw UnexpectedAnswer() }
         #expect(first.version == 1)
-        let session = try await api.logIn("number", "+12127360011")
-        guard case .rejected(.denied(.quotaReached)) = try await signUp("+12127360012") else {
+        let session = try await api.logIn("number", "\(home)2127360011")
+        guard case .rejected(.denied(.quotaReached)) = try await signUp("\(home)2127360012") else {
             throw UnexpectedAnswer()
         }
-        #expect(try await api.ask(.post, "/v1/numbers/+12127360011/release", as: session).status == 200)
-        guard case .done = try await signUp("+12127360012") else { throw UnexpectedAnswer() }
+        #expect(try await api.ask(.post, "/v1/numbers/\(home)2127360011/release", as: session).status == 200)
+        guard case .done = try await signUp("\(home)2127360012") else { throw UnexpectedAnswer() }
     }
 }

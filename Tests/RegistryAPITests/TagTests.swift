@@ -6,18 +6,18 @@ import RegistryTestSupport
 import Testing
 import Wire
 
-@Suite("Adding, removing and selecting single tags")
+@Suite("Adding, removing and selecting single tags", .inEachCountry)
 struct TagTests {
     private let api: APIFixture
     private let token: String
-    private let path = "/v1/numbers/+12122200101"
+    private let path = "/v1/numbers/\(home)2122200101"
 
     init() async throws {
         api = try await APIFixture()
         token = api.core.verizonToken
         let bodies = [#"{"tags": ["fax", "lobby"]}"#, #"{"cnam": "FAXON LLC"}"#, #"{"tags": ["fax-old", "Fax"]}"#]
         for (place, body) in bodies.enumerated() {
-            try await api.must(.post, "/v1/numbers/+1212220010\(place + 1)/allocate", as: token, body)
+            try await api.must(.post, "/v1/numbers/\(home)212220010\(place + 1)/allocate", as: token, body)
         }
     }
 
@@ -31,7 +31,7 @@ struct TagTests {
 
     @Test("An edit that waits for another applies to the other's result")
     func concurrent() async throws {
-        let key = RegisterKeys.key(RegistryFixture.number("+12122200101"))
+        let key = RegisterKeys.key(RegistryFixture.number("\(home)2122200101"))
         api.core.registers.pause(key)
         async let first = api.ask(.patch, path, as: token, #"{"addTags": "a"}"#)
         await api.core.registers.arrival(key)
@@ -58,7 +58,7 @@ struct TagTests {
         for (body, field) in wrong {
             #expect(try await api.ask(.patch, path, as: token, body)["field"] == .string(field), "\(body)")
         }
-        let release = #"{"operation": "release", "numbers": ["+12122200101"], "fields": {"removeTags": "fax"}}"#
+        let release = #"{"operation": "release", "numbers": ["\#(home)2122200101"], "fields": {"removeTags": "fax"}}"#
         #expect(try await api.ask(.post, "/v1/orders", as: token, release)["field"] == "operation")
         #expect(try await api.ask(.get, "/v1/numbers?tag=fax,lobby", as: token)["field"] == "tag")
         #expect(try await tags(path) == ["fax", "lobby"])
@@ -79,7 +79,7 @@ struct TagTests {
         let order = Order(operation: .update, selection: .holdings(query), changes: changes)
         #expect(try await world.finish(order, world.request(caller)).total == 1)
         #expect(try await tags(path) == ["audit", "fax", "lobby"])
-        #expect(try await tags("/v1/numbers/+12122200103") == ["Fax", "fax-old"])
+        #expect(try await tags("/v1/numbers/\(home)2122200103") == ["Fax", "fax-old"])
     }
 
     @Test("Customers and other carriers cannot filter by a carrier's tags")

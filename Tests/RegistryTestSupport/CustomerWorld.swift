@@ -71,13 +71,13 @@ public final class CustomerWorld: Sendable {
             .token.text
     }
 
-    /// The next unused numbers, from +1 212 736 0000 on.
+    /// The next unused numbers, from 212 736 0000 on.
     public func numbers(_ count: Int) -> [TelephoneNumber] {
         let end = counters.withLock {
             $0.numbers += count
             return $0.numbers
         }
-        return (end - count..<end).map { RegistryFixture.number("+\(12_127_360_000 + $0)") }
+        return (end - count..<end).map { RegistryFixture.number("\(home)\(2_127_360_000 + $0)") }
     }
 
     public func allocate(_ count: Int, to customer: CustomerID) async throws -> [TelephoneNumber] {

@@ -120,6 +120,11 @@ public struct RegistryFixture: Sendable {
     }
 
     private static func addTables(to registry: Registry, _ administrator: Caller) async throws {
+        if home == .gb {
+            guard case .done = await registry.countries.put(TestCountry.britishPlan, request("plan", administrator)),
+                case .done = await registry.policies.set(["homeCountry": "GB"], request("home", administrator))
+            else { throw FixtureError() }
+        }
         let companies = [
             (verizon, "Verizon New York, Inc.", true), (telnyx, "Telnyx LLC", true), (defunct, "Embarq", false),
         ]
@@ -136,7 +141,7 @@ public struct RegistryFixture: Sendable {
             ("800", .nongeographic, .open, 0, 0),
         ]
         for (code, kind, status, latitude, longitude) in areas {
-            guard let areaCode = AreaCode(code) else { throw FixtureError() }
+            guard let areaCode = AreaCode("\(home.code)-" + code) else { throw FixtureError() }
             var draft = AreaCodeDraft()
             draft.kind = kind
             draft.status = status
@@ -157,7 +162,7 @@ public struct RegistryFixture: Sendable {
 
     /// Gives both carriers a default LRN, so that their ports leave no number without a route.
     package func setDefaultLRNs() async {
-        for (ocn, lrn) in [(Self.verizon, "+12129990000"), (Self.telnyx, "+13129990000")] {
+        for (ocn, lrn) in [(Self.verizon, "\(home)2129990000"), (Self.telnyx, "\(home)3129990000")] {
             var draft = OCNDraft()
             draft.routingNumber = Self.number(lrn)
             _ = await registry.ocns.put(ocn, draft, Self.request("lrn", administrator))

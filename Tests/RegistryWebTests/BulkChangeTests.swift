@@ -1,7 +1,8 @@
 import HTTPTypes
+import RegistryTestSupport
 import Testing
 
-@Suite("Bulk actions ask first")
+@Suite("Bulk actions ask first", .inEachCountry)
 struct BulkChangeTests {
     private let web: WebFixture
 
@@ -15,7 +16,7 @@ struct BulkChangeTests {
 
     @Test("Erasing a field is previewed with the count and the old values, and the result names the field")
     func erase() async throws {
-        let fields = ["number": "+12122200123", "operation": "update", "field": "cnam", "value": ""]
+        let fields = ["number": "\(home)2122200123", "operation": "update", "field": "cnam", "value": ""]
         let preview = try await web.post("/numbers/actions", as: .carrier, fields).text
         for text in ["Erase the Caller name field.", "JANE DOE", "existing value on 1 number", ">Update 1 number<"] {
             #expect(preview.contains(text), "\(text)")
@@ -41,7 +42,7 @@ struct BulkChangeTests {
         let fields = ["how": "list", "csv": "2122200123", "operation": "release"]
         let preview = try await web.post("/orders", as: .carrier, fields).text
         #expect(preview.contains(">Release 1 number<") && preview.contains("<del>Acme Inc.</del>"))
-        #expect(try await web.ask(.get, "/v1/numbers/+12122200123/state").text == "assigned")
+        #expect(try await web.ask(.get, "/v1/numbers/\(home)2122200123/state").text == "assigned")
     }
 
     @Test("A mistyped number stops an all-or-nothing order")
@@ -49,7 +50,7 @@ struct BulkChangeTests {
         let fields = ["how": "list", "csv": "2122200150\n21222001512122200152", "allOrNothing": "1", "run": "real"]
         let reply = try await web.post("/orders", as: .carrier, fields)
         #expect(reply.status == 422 && reply.text.contains("“21222001512122200152”"))
-        #expect(try await web.ask(.get, "/v1/numbers/+12122200150/state").text == "available")
+        #expect(try await web.ask(.get, "/v1/numbers/\(home)2122200150/state").text == "available")
     }
 
     @Test("An order that is too large to preview at once is previewed as a job")

@@ -6,7 +6,7 @@ import RegistryTestSupport
 import RegistryWeb
 import Testing
 
-@Suite("Forms show their losses first") struct ConfirmationTests {
+@Suite("Forms show their losses first", .inEachCountry) struct ConfirmationTests {
     /// Routes that are the last step of a task whose earlier step showed the node's dry run, or that ask a question
     /// of their own.
     private static let reviewed: Set<String> = [
@@ -38,7 +38,7 @@ import Testing
     ]
 
     private let web: WebFixture
-    private let number = "/numbers/+12122200123"
+    private let number = "/numbers/\(home)2122200123"
 
     /// Acme's number has a caller name and a location, and Bolt is another customer.
     init() async throws {
@@ -63,7 +63,9 @@ import Testing
     @Test("Every form of a previewed route asks for its preview")
     func marked() async throws {
         let patterns = PageRoute.previewed.union(PageRoute.rerouting).map { $0.split(separator: "/") }
-        let pages = [number, "/my-numbers", "/customers/A-1077", "/people", "/me", "/ocns/9104", "/area-codes/1-212"]
+        let pages = [
+            number, "/my-numbers", "/customers/A-1077", "/people", "/me", "/ocns/9104", "/area-codes/\(home.code)-212",
+        ]
         var count = 0
         for visitor in WebFixture.Visitor.allCases {
             for page in pages {
@@ -84,10 +86,10 @@ import Testing
 
     @Test("Moving a number to another customer in bulk lists every loss")
     func bulk() async throws {
-        let fields = ["number": "+12122200123", "operation": "update", "field": "customer", "value": "Bolt"]
+        let fields = ["number": "\(home)2122200123", "operation": "update", "field": "customer", "value": "Bolt"]
         let preview = try await web.post("/numbers/actions", as: .carrier, fields).text
         for old in ["JANE DOE", "10025", "Lobby", "Acme Inc."] { #expect(preview.contains("<del>\(old)</del>")) }
-        for label in ["Caller name", "ZIP code", "Location", "Password"] {
+        for label in ["Caller name", home.choose(us: "ZIP code", gb: "Postal code"), "Location", "Password"] {
             #expect(preview.contains("\(label): this removes or replaces the existing value on 1 number."), "\(label)")
         }
         #expect(try await isUnchanged)
@@ -106,7 +108,8 @@ import Testing
         let fields = ["customer": "Bolt", "confirm": "", "confirmTitle": "Save changes"]
         let asked = try await web.post(number + "/update", as: .carrier, fields)
         let lines = [
-            "Caller name: “JANE DOE” is removed", "ZIP code: “10025” is removed", "Location: “Lobby” is removed",
+            "Caller name: “JANE DOE” is removed",
+            home.choose(us: "ZIP code", gb: "Postal code") + ": “10025” is removed", "Location: “Lobby” is removed",
             "Customer: “Acme Inc.” becomes “Bolt”", "Password: removed",
         ]
         for line in lines { #expect(asked.text.contains("<li>\(line)</li>"), "\(line)") }

@@ -5,7 +5,7 @@ import RegistryTestSupport
 import RegistryWeb
 import Testing
 
-@Suite("Contacts on the pages")
+@Suite("Contacts on the pages", .inEachCountry)
 struct ContactPagesTests {
     private let path = "/numbers/\(WebFixture.number)"
 

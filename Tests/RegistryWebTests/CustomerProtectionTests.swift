@@ -4,7 +4,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("A customer's stop and lock in the console")
+@Suite("A customer's stop and lock in the console", .inEachCountry)
 struct CustomerProtectionTests {
     let web: WebFixture
     let world: CustomerWorld
@@ -30,7 +30,8 @@ struct CustomerProtectionTests {
     @Test("One banner leads to the port's numbers and stops all of them")
     func stop() async throws {
         let list = try await page()
-        #expect(list.contains("53 of your numbers will be ported to Telnyx LLC on Sat, Feb 14, 7:00 AM ET."))
+        let due = home.choose(us: "Sat, Feb 14, 7:00 AM ET", gb: "Sat 14 Feb, 12:00 London time")
+        #expect(list.contains("53 of your numbers will be ported to Telnyx LLC on \(due)."))
         #expect(list.ranges(of: "Stop this port").count == 1 && list.contains("Stop the port of 53 numbers"))
         let id = String(try #require(list.firstMatch(of: /name="port" value="(\w+)"/)).1)
         let review = try await page("?port=\(id)")

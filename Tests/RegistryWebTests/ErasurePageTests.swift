@@ -4,7 +4,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Erasure in the console")
+@Suite("Erasure in the console", .inEachCountry)
 struct ErasurePageTests {
     @Test("The review says what will be erased and changes nothing; the confirmation erases it")
     func reviewAndConfirm() async throws {

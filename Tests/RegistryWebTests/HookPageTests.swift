@@ -5,7 +5,7 @@ import RegistryTestSupport
 import RegistryWeb
 import Testing
 
-@Suite("Webhooks on the pages")
+@Suite("Webhooks on the pages", .inEachCountry)
 struct HookPageTests {
     @Test("A carrier makes a webhook, sees its secret once, pauses it, switches it on, and removes it")
     func life() async throws {
@@ -40,7 +40,7 @@ struct HookPageTests {
         func problem(of address: WebAddress) -> String? { nil }
 
         func deliveries(of hook: String) -> [HookDelivery] {
-            let body = #"{"data":{"number":"+12127360001","port":{"orderReference":"<b>PO-77"}}}"#
+            let body = #"{"data":{"number":"\#(home)2127360001","port":{"orderReference":"<b>PO-77"}}}"#
             return [
                 HookDelivery(
                     id: "d1",
@@ -73,7 +73,7 @@ struct HookPageTests {
         #expect(try await web.ask(.get, "/hooks", as: .carrier).text.contains(">failing</span>"))
         let page = try await web.ask(.get, "/hooks/" + id, as: .carrier).text
         #expect(page.contains(">failing</span>") && page.contains("Pause webhook"))
-        #expect(page.contains(#"href="/numbers/+12127360001""#) && page.contains("&lt;b&gt;PO-77"))
+        #expect(page.contains(#"href="/numbers/\#(home)2127360001""#) && page.contains("&lt;b&gt;PO-77"))
         #expect(try await web.post("/hooks/\(id)/pause", as: .carrier).status == 303)
         #expect(try await web.ask(.get, "/hooks", as: .carrier).text.contains(">paused</span>"))
     }

@@ -5,6 +5,7 @@ import Testing
 import Workbooks
 
 /// The import, migration and list lookup pages.
+@Suite(.inEachCountry)
 struct ImportPageTests {
     private static func words(_ page: String) -> String {
         page.replacing(/<[^>]*>/, with: " ").split(whereSeparator: \.isWhitespace).joined(separator: " ")
@@ -18,10 +19,10 @@ struct ImportPageTests {
         let preview = try await web.post("/import", as: .carrier, ["csv": "From,To,cnam\n2122200900,0909,NEW NAME"])
         #expect(Self.words(preview.text).contains("9 new , 1 overwritten"), "\(Self.words(preview.text))")
         #expect(Self.words(preview.text).contains("OLD NAME NEW NAME"))
-        #expect(try await web.ask(.get, "/numbers/+12122200900").text.contains("state-available"))
+        #expect(try await web.ask(.get, "/numbers/\(home)2122200900").text.contains("state-available"))
         let form = try #require(PageForm.all(in: preview.text, at: "/import").first { $0.action == "/import" })
         _ = try await web.post("/import", as: .carrier, form.values.merging(["run": "real"]) { $1 })
-        #expect(try await web.ask(.get, "/numbers/+12122200909").text.contains("NEW NAME"))
+        #expect(try await web.ask(.get, "/numbers/\(home)2122200909").text.contains("NEW NAME"))
     }
 
     @Test("A preview counts the values that blank cells clear, and its button keeps the choice to keep them")
@@ -34,7 +35,7 @@ struct ImportPageTests {
         let keeping = try await web.post("/import", as: .carrier, ["csv": csv, "keepBlank": "1"]).text
         let form = try #require(PageForm.all(in: keeping, at: "/import").first { $0.action == "/import" })
         _ = try await web.post("/import", as: .carrier, form.values.merging(["run": "real"]) { $1 })
-        let number = try await web.ask(.get, "/numbers/+12122200905", as: .carrier).text
+        let number = try await web.ask(.get, "/numbers/\(home)2122200905", as: .carrier).text
         #expect(number.contains("OLD NAME") && number.contains("B-2"))
     }
 
@@ -53,7 +54,7 @@ struct ImportPageTests {
             form["column"] = String(choice)
             let answered = try await web.post(path, as: .systemAdministrator, form)
             #expect(answered.status == 200 && answered.text.contains("<option value=\"\(choice)\" selected>"))
-            #expect(answered.text.contains("+12122200123") && !answered.text.contains("+12122200777"))
+            #expect(answered.text.contains("\(home)2122200123") && !answered.text.contains("\(home)2122200777"))
         }
     }
 
@@ -76,8 +77,8 @@ struct ImportPageTests {
         #expect(preview.text.contains("<option value=\"W=suspended\">") && preview.text.contains("id=\"rejects\""))
         (form["status"], form["run"]) = ("W=suspended", "real")
         _ = try await web.post("/take-over", as: .systemAdministrator, form)
-        #expect(try await web.ask(.get, "/numbers/+12122200911").text.contains("state-suspended"))
-        #expect(try await web.ask(.get, "/numbers/+12122200912").text.contains("state-available"))
+        #expect(try await web.ask(.get, "/numbers/\(home)2122200911").text.contains("state-suspended"))
+        #expect(try await web.ask(.get, "/numbers/\(home)2122200912").text.contains("state-available"))
     }
 
     @Test("An import stops at a column that may be the status, and offers only to assign or skip its values")
@@ -97,8 +98,8 @@ struct ImportPageTests {
         (form["status"], form["run"]) = ("D=skip", "real")
         let result = Self.words(try await web.post("/import", as: .carrier, form).text)
         #expect(result.contains("1 rejected") && result.contains("1 skipped"), "\(result)")
-        #expect(try await web.ask(.get, "/numbers/+12122200911").text.contains("state-assigned"))
-        #expect(try await web.ask(.get, "/numbers/+12122200912").text.contains("state-available"))
+        #expect(try await web.ask(.get, "/numbers/\(home)2122200911").text.contains("state-assigned"))
+        #expect(try await web.ask(.get, "/numbers/\(home)2122200912").text.contains("state-available"))
     }
 
     @Test("An uploaded workbook becomes text, whose ranges a lookup expands and returns as a workbook")

@@ -1,7 +1,8 @@
 import HTTPTypes
+import RegistryTestSupport
 import Testing
 
-@Suite("Tags, columns and consecutive numbers in the console")
+@Suite("Tags, columns and consecutive numbers in the console", .inEachCountry)
 struct InventoryTests {
     private let web: WebFixture
 
@@ -13,7 +14,7 @@ struct InventoryTests {
     func tagsAndColumns() async throws {
         for tag in ["fax", "audit"] {
             let fields = [
-                "number": "+12122200123", "operation": "update", "field": "addTags", "value": tag, "run": "real",
+                "number": "\(home)2122200123", "operation": "update", "field": "addTags", "value": tag, "run": "real",
             ]
             #expect(try await web.post("/numbers/actions", as: .carrier, fields).text.contains("Add “\(tag)”"))
         }
@@ -30,16 +31,16 @@ struct InventoryTests {
 
     @Test("A run is found and allocated as a whole")
     func find() async throws {
-        let found = try await page("/find?areaCode=212&startsWith=2200&consecutive=200")
-        #expect(found.contains(#"name="runStart" value="+12122200"#) && !found.contains("+12122200122"))
+        let found = try await page("/find?areaCode=\(home.trunk)212&startsWith=2200&consecutive=200")
+        #expect(found.contains(#"name="runStart" value="\#(home)2122200"#) && !found.contains("\(home)2122200122"))
         #expect(found.contains("200 numbers in a row"))
-        let fields = ["runStart": "+12122201000", "consecutive": "10"]
+        let fields = ["runStart": "\(home)2122201000", "consecutive": "10"]
         #expect(try await web.post("/find", as: .carrier, fields).text.contains("10 numbers are yours."))
     }
 
     @Test("An order for consecutive numbers passes over scattered ones")
     func order() async throws {
-        var fields = ["how": "matching", "areaCode": "212", "contains": "777777", "count": "11"]
+        var fields = ["how": "matching", "areaCode": home.trunk + "212", "contains": "777777", "count": "11"]
         #expect(try await web.post("/orders", as: .carrier, fields).text.contains("Allocate 11 numbers"))
         fields["consecutive"] = "1"
         #expect(try await web.post("/orders", as: .carrier, fields).text.contains("more numbers in a row"))

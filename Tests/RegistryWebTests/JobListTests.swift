@@ -4,7 +4,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("The list of jobs")
+@Suite("The list of jobs", .inEachCountry)
 struct JobListTests {
     private let web: WebFixture
 

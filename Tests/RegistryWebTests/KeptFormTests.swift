@@ -3,10 +3,10 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Forms that outlast a session or a quorum")
+@Suite("Forms that outlast a session or a quorum", .inEachCountry)
 struct KeptFormTests {
     private let web: WebFixture
-    private let number = "/numbers/+12122200123"
+    private let number = "/numbers/\(home)2122200123"
 
     init() async throws { web = try await WebFixture() }
 
@@ -73,12 +73,12 @@ struct KeptFormTests {
 
     @Test("A later step of a task, which has no page to return to, is offered as a summary with every value")
     func laterStep() async throws {
-        let body = "operation=suspend&number=%2B12122200123&run=real"
+        let body = "operation=suspend&number=%2B\(home.code)2122200123&run=real"
         let reply = try await submitLate("/numbers/actions", from: "/numbers/actions", body)
         let page = try await logIn("carrier", after: reply)
         let form = try #require(PageForm.all(in: page.text, at: "/").first { $0.action == "/numbers/actions" })
-        #expect(page.status == 200 && form.values["number"] == "+12122200123" && form.values["run"] == "real")
-        #expect(try await web.ask(.get, "/v1/numbers/+12122200123/state").text == "assigned")
+        #expect(page.status == 200 && form.values["number"] == "\(home)2122200123" && form.values["run"] == "real")
+        #expect(try await web.ask(.get, "/v1/numbers/\(home)2122200123/state").text == "assigned")
     }
 
     @Test("Without JavaScript, a destructive action asks on a page of its own")
@@ -91,7 +91,7 @@ struct KeptFormTests {
             ["confirm": "Gone.", "confirmTitle": "Release"]
         )
         #expect(asked.status == 200 && asked.text.contains("<h1>Release?</h1>"))
-        #expect(try await web.ask(.get, "/v1/numbers/+12122200123/state").text == "assigned")
+        #expect(try await web.ask(.get, "/v1/numbers/\(home)2122200123/state").text == "assigned")
         let form = try #require(PageForm.all(in: asked.text, at: "/").first { $0.action.hasSuffix("/release") })
         #expect(try await web.post(form.action, as: .carrier, form.values).status == 303)
     }
@@ -100,13 +100,13 @@ struct KeptFormTests {
     func noQuorum() async throws {
         web.core.registers.setQuorumReachable(false)
         let paths = [
-            number, "/numbers/+12122200999", number + "/history", "/customers/A-1077", "/ocns/9104", "/numbers",
+            number, "/numbers/\(home)2122200999", number + "/history", "/customers/A-1077", "/ocns/9104", "/numbers",
         ]
         for path in paths {
             let page = try await web.ask(.get, path, as: .carrier)
             #expect(page.status == 200 && page.text.contains("local copy"), "\(path)")
         }
-        #expect(try await web.ask(.get, "/v1/numbers/+12122200123").status == 503)
+        #expect(try await web.ask(.get, "/v1/numbers/\(home)2122200123").status == 503)
         let refused = try await web.post(number + "/update", as: .carrier, ["cnam": "LATER", "old.cnam": "JANE DOE"])
         #expect(refused.status == 503 && refused.text.contains(#"value="LATER""#))
         let fields = ["name": "Acme Two", "old.name": "Acme Inc.", "reference": ""]

@@ -5,12 +5,12 @@ import RegistryTestSupport
 import RegistryWeb
 import Testing
 
-@Suite("Pages for many numbers")
+@Suite("Pages for many numbers", .inEachCountry)
 struct ManyNumbersTests {
     /// Three more numbers of the carrier, `+12122201000` to `+12122201002`.
     private func fixture() async throws -> WebFixture {
         let web = try await WebFixture()
-        let first = RegistryFixture.number("+12122201000")
+        let first = RegistryFixture.number("\(home)2122201000")
         let order = Order(operation: .allocate, selection: .range(first: first, count: 3))
         let request = RegistryFixture.request("many", web.core.verizonCaller)
         _ = try await web.core.registry.orders.place(order, request)
@@ -26,12 +26,12 @@ struct ManyNumbersTests {
         let web = try await fixture()
         #expect(try await web.ask(.get, "/lookup").location == "/")
         #expect(try await web.ask(.get, "/lookup", as: .carrier).text.contains("look-up-form"))
-        let list = "(212) 220-1000\n+12122201999\n12"
+        let list = "(212) 220-1000\n\(home)2122201999\n12"
         let table = try await web.post("/lookup", as: .carrier, ["csv": list, "since": "2026-01-31"])
         #expect(table.status == 200 && table.text.contains("Verizon") && table.text.contains("available"))
         let file = try await web.post("/lookup", as: .carrier, ["csv": list, "run": "csv"])
         let lines = file.text.split(separator: "\n")
-        #expect(lines.count == 4 && lines[1].hasPrefix("+12122201000,assigned,9104,"), "\(file.text)")
+        #expect(lines.count == 4 && lines[1].hasPrefix("\(home)2122201000,assigned,9104,"), "\(file.text)")
         #expect(try await web.post("/lookup", as: .carrier, ["csv": "none"]).status == 422)
     }
 
@@ -39,14 +39,17 @@ struct ManyNumbersTests {
     func ticked() async throws {
         let web = try await fixture()
         let list = try await web.ask(.get, "/numbers", as: .carrier)
-        #expect(list.text.contains(#"name="number" value="+12122201000""#) || list.text.contains("12122201000"))
-        var fields = ["number": "+12122201000", "operation": "suspend", "run": "dry"]
+        #expect(
+            list.text.contains(#"name="number" value="\#(home)2122201000""#)
+                || list.text.contains("\(home.code)2122201000")
+        )
+        var fields = ["number": "\(home)2122201000", "operation": "suspend", "run": "dry"]
         let tried = try await web.post("/numbers/actions", as: .carrier, fields)
         #expect(tried.status == 200 && tried.text.contains("Preview of changes"))
-        #expect(try await state(web, "+12122201000") == "assigned")
+        #expect(try await state(web, "\(home)2122201000") == "assigned")
         fields["run"] = "real"
         #expect(try await web.post("/numbers/actions", as: .carrier, fields).text.contains("Results"))
-        #expect(try await state(web, "+12122201000") == "suspended")
+        #expect(try await state(web, "\(home)2122201000") == "suspended")
         let nothing = try await web.post("/numbers/actions", as: .carrier, ["operation": "suspend", "run": "real"])
         #expect(nothing.status == 422)
     }
@@ -55,7 +58,7 @@ struct ManyNumbersTests {
     func all() async throws {
         let web = try await fixture()
         let fields = [
-            "all": "1", "block": "1212220-1", "operation": "update", "field": "reference", "value": "B-4711",
+            "all": "1", "block": home.block("212220-1"), "operation": "update", "field": "reference", "value": "B-4711",
             "run": "real",
         ]
         let order = try #require(try await web.post("/numbers/actions", as: .carrier, fields).location)

@@ -4,9 +4,10 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Mergers and port reversals in the console")
+@Suite("Mergers and port reversals in the console", .inEachCountry)
 struct MergerAndReversalPageTests {
-    private static let page = "/numbers/\(WebFixture.number)"
+    private let zone = home.choose(us: "ET", gb: "London time")
+    private static var page: String { "/numbers/\(WebFixture.number)" }
 
     @Test("A merger is reviewed with its counts and conflicts before it starts")
     func merger() async throws {
@@ -15,11 +16,14 @@ struct MergerAndReversalPageTests {
         let typo = try await web.post("/mergers/review", as: .systemAdministrator, fields)
         #expect(typo.status == 422 && typo.text.contains("“212-22”") && typo.text.contains("Verizon New York"))
 
-        fields["blocks"] = "1212220-0, 1212221"
+        fields["blocks"] = "\(home.block("212220-0")), \(home.block("212221"))"
         let review = try await web.post("/mergers/review", as: .systemAdministrator, fields)
         #expect(review.text.contains("Neither carrier holds a chosen block"), "\(review.text)")
         let form = try #require(PageForm.all(in: review.text, at: "").first { $0.action == "/mergers" })
-        #expect(form.values["from"] == "9104" && form.values["blocks"] == "212-220-0 212-221")
+        #expect(
+            form.values["from"] == "9104"
+                && form.values["blocks"] == home.choose(us: "212-220-0 212-221", gb: "+44 2122200xxx, +44 212221xxxx")
+        )
         #expect(try await !web.ask(.get, Self.page, as: .systemAdministrator).text.contains("carrier merger"))
 
         let started = try await web.post("/mergers", as: .systemAdministrator, form.values)
@@ -55,7 +59,7 @@ struct MergerAndReversalPageTests {
         let again = try await web.ask(.get, Self.page + "/reverse", as: .carrier)
         #expect(again.status == 200 && !again.text.contains("Request reversal"))
         let decided = try await web.ask(.get, path, as: .carrier).text
-        #expect(decided.contains(/Decided by<.dt><dd>carrier@test.example, for Verizon[^<]*<br>.*ET</))
+        #expect(decided.contains(try Regex("Decided by<.dt><dd>carrier@test.example, for Verizon[^<]*<br>.*\(zone)<")))
     }
 
     @Test("The carrier that asks for a reversal sees its request, and then who asked, why, and who approved")
@@ -72,7 +76,7 @@ struct MergerAndReversalPageTests {
             #expect(text.contains(path) && !text.contains("/reverse\""), "\(address)")
         }
         #expect(try await !page("/ports?view=attention").contains(path))
-        #expect(try await page(path).contains(/Respond by<.dt><dd>[^<]* ET</))
+        #expect(try await page(path).contains(Regex("Respond by<.dt><dd>[^<]* \(zone)<")))
 
         let id = try #require(Identifier(uuid: String(path.suffix(36))))
         let approval = RegistryFixture.request("approve", web.core.telnyxCaller)

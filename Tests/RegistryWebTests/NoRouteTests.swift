@@ -4,10 +4,10 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("What the console says about a port without a route")
+@Suite("What the console says about a port without a route", .inEachCountry)
 struct NoRouteTests {
     private let web: WebFixture
-    private let number = "+12127360777"
+    private let number = "\(home)2127360777"
 
     init() async throws {
         web = try await WebFixture()
@@ -35,7 +35,7 @@ struct NoRouteTests {
             ["number": "\(WebFixture.number)", "ocn": "073H", "confirm": "Sure?"]
         )
         #expect(own.text.contains("The new carrier is Telnyx LLC") && own.text.contains("have no route"))
-        let routed = ["number": number, "routingNumber": "+12129990000", "confirm": ""]
+        let routed = ["number": number, "routingNumber": "\(home)2129990000", "confirm": ""]
         #expect(try await web.post("/ports/request", as: .carrier, routed).status == 303)
     }
 
@@ -64,14 +64,15 @@ struct NoRouteTests {
 
     @Test(
         "Granting a block asks first, but only if a number in it would lose its route",
-        arguments: ["1212736-0", "1212737-0"]
+        arguments: ["212736-0", "212737-0"]
     )
-    func granting(block: String) async throws {
+    func granting(digits: String) async throws {
+        let block = home.block(digits)
         let reply = try await web.post(
             "/blocks",
             as: .systemAdministrator,
             ["block": block, "ocn": "9104", "confirm": ""]
         )
-        #expect(block == "1212736-0" ? reply.text.contains("will have no route") : reply.status == 303)
+        #expect(block == home.block("212736-0") ? reply.text.contains("will have no route") : reply.status == 303)
     }
 }

@@ -4,10 +4,10 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Pages offer the actions that the rules accept")
+@Suite("Pages offer the actions that the rules accept", .inEachCountry)
 struct OfferedActionTests {
     private let web: WebFixture
-    private let second = RegistryFixture.number("+12127360777")
+    private let second = RegistryFixture.number("\(home)2127360777")
     private let numberPath = "/numbers/\(WebFixture.number)"
 
     init() async throws {

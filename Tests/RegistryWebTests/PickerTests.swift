@@ -4,9 +4,9 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Picking carriers and customers by name")
+@Suite("Picking carriers and customers by name", .inEachCountry)
 struct PickerTests {
-    private let number = "/numbers/+12122200123"
+    private let number = "/numbers/\(home)2122200123"
 
     private func add(_ name: String, _ reference: String, to web: WebFixture) async throws -> CustomerID {
         var draft = CustomerDraft()
@@ -20,7 +20,7 @@ struct PickerTests {
     func carrier(text: String) async throws {
         let web = try await WebFixture()
         let page = try await web.ask(.get, "/numbers?ocn=" + WebFixture.encoded(text), as: .systemAdministrator)
-        #expect(page.text.contains("+12122200123"))
+        #expect(page.text.contains("\(home)2122200123"))
     }
 
     @Test("A part of a word selects nothing, and the error offers the closest names")
@@ -36,7 +36,7 @@ struct PickerTests {
         let web = try await WebFixture()
         let bolt = try await add("Bolt Inc", "B-1", to: web)
         #expect(try await web.post(number + "/update", as: .carrier, ["customer": "bolt inc"]).status == 303)
-        #expect(try await web.ask(.get, "/numbers?customer=Bolt", as: .carrier).text.contains("+12122200123"))
+        #expect(try await web.ask(.get, "/numbers?customer=Bolt", as: .carrier).text.contains("\(home)2122200123"))
         #expect(try await web.ask(.get, number, as: .carrier).text.contains(#"value="Bolt Inc, B-1 (\#(bolt))""#))
 
         let twin = try await add("Bolt Inc", "B-2", to: web)
@@ -46,6 +46,6 @@ struct PickerTests {
         #expect(refused.text.contains(choice))
         #expect(try await web.ask(.get, "/pick/customers?q=b-2", as: .carrier).text == #"["\#(choice)"]"#)
         #expect(try await web.post(number + "/update", as: .carrier, ["customer": choice]).status == 303)
-        #expect(try await web.ask(.get, "/numbers?customer=B-2", as: .carrier).text.contains("+12122200123"))
+        #expect(try await web.ask(.get, "/numbers?customer=B-2", as: .carrier).text.contains("\(home)2122200123"))
     }
 }

@@ -5,7 +5,7 @@ import RegistryTestSupport
 import Testing
 
 /// Verizon's staff are the losing desk for Telnyx's ports, and the gaining desk for the numbers that Telnyx holds.
-@Suite("The porting desk")
+@Suite("The porting desk", .inEachCountry)
 struct PortDeskTests {
     private let web: WebFixture
     private let world: CustomerWorld
@@ -86,10 +86,10 @@ struct PortDeskTests {
         let issued = try world.value(await registry.ports.setPIN(ofCustomer: customer, nil, world.request(telnyx)))
         let pin = try #require(issued.pin).text
         // It is 7:00 AM in New York, and this time has already passed in UTC.
-        let typed = ["pin": pin, "due": "2026-01-31T07:05", "run": "dry"]
+        let typed = ["pin": pin, "due": home.choose(us: "2026-01-31T07:05", gb: "2026-01-31T12:05"), "run": "dry"]
         let check = try await web.post("/port-orders/new", as: .carrier, typed).text
         #expect(check.contains("4 numbers can be ported") && check.contains("PIN verified") && !check.contains(pin))
-        #expect(check.contains("<li>+12127360000 to +12127360003 (4 numbers)</li>"))
+        #expect(check.contains("<li>\(home)2127360000 to \(home)2127360003 (4 numbers)</li>"))
         var fields = try form("/port-orders/new", in: check)
         fields["run"] = "checked"
         let lost = try await web.post("/port-orders/new", as: .carrier, fields.merging(["pin.kept": ""]) { $1 })
@@ -219,7 +219,7 @@ struct PortDeskTests {
         for visitor in [WebFixture.Visitor.carrier, .ocnManager] {
             #expect(try await page("/home", as: visitor).contains("Approve or reject"))
         }
-        let draft = BlockRequestDraft(areaCode: AreaCode(nanp: 212), purpose: "A new campus")
+        let draft = BlockRequestDraft(areaCode: try #require(AreaCode("\(home.code)-212")), purpose: "A new campus")
         _ = try world.value(await registry.blockRequests.ask(draft, for: nil, world.request(telnyx)))
         #expect(!(try await page("/home")).contains("A new campus"))
         let quiet = try await page("/home", as: .systemAdministrator)

@@ -4,7 +4,7 @@ import Registry
 import RegistryTestSupport
 import Testing
 
-@Suite("Port orders on the pages")
+@Suite("Port orders on the pages", .inEachCountry)
 struct PortOrderTests {
     @Test(
         "A desk orders numbers after a check, and the other finds the order, rejects one number and approves the rest"
@@ -12,7 +12,7 @@ struct PortOrderTests {
     func desks() async throws {
         let web = try await WebFixture()
         await web.core.setDefaultLRNs()
-        let second = RegistryFixture.number("+12127360777")
+        let second = RegistryFixture.number("\(home)2127360777")
         let allocate = RegistryFixture.request("second", web.core.verizonCaller)
         _ = await web.core.registry.numbers.allocate(second, to: nil, changes: .none, allocate)
         var fields = [
@@ -22,7 +22,7 @@ struct PortOrderTests {
         let check = try await web.post("/port-orders/new", as: .systemAdministrator, fields)
         #expect(check.status == 200 && check.text.contains("2 numbers can be ported"), "\(check.text)")
         // By the clocks where the numbers are.
-        #expect(check.text.contains("Sat, Feb 7, 10:00 PM ET"))
+        #expect(check.text.contains(home.choose(us: "Sat, Feb 7, 10:00 PM ET", gb: "Sat 7 Feb, 22:00 London time")))
         fields["run"] = "real"
         let placed = try await web.post("/port-orders/new", as: .systemAdministrator, fields)
         let path = try #require(placed.location)
@@ -41,7 +41,7 @@ struct PortOrderTests {
     @Test("A long order has pages, and a list in which no number can be read is not taken for all of them")
     func pages() async throws {
         let web = try await WebFixture()
-        let range = Order.Selection.range(first: RegistryFixture.number("+12127360000"), count: 201)
+        let range = Order.Selection.range(first: RegistryFixture.number("\(home)2127360000"), count: 201)
         let allocation = Order(operation: .allocate, selection: range, changes: .none)
         let taken = RegistryFixture.request("many", web.core.verizonCaller)
         let numbers = try await web.core.registry.orders.place(allocation, taken).results.map(\.number)

@@ -5,18 +5,21 @@ import RegistryTestSupport
 import Testing
 
 /// Verizon's staff are the gaining desk for the numbers that Telnyx holds, and the losing desk for Telnyx's ports.
-@Suite("The routing of ports, on the pages")
+@Suite("The routing of ports, on the pages", .inEachCountry)
 struct PortRoutingPageTests {
     private let web: WebFixture
     private let world: CustomerWorld
     /// Three numbers of Telnyx.
     private let numbers: [TelephoneNumber]
 
-    private static let typed = [
-        "routingNumber": "(212) 555-0000", "reachability": "sip:trunk@private.example", "cnam": "NEW NAME",
-        "customer": "bolt",
-    ]
-    private static let lrn = RegistryFixture.number("+12125550000")
+    private static var typed: [String: String] {
+        [
+            "routingNumber": "(\(home.trunk)212) 555-0000", "reachability": "sip:trunk@private.example",
+            "cnam": "NEW NAME",
+            "customer": "bolt",
+        ]
+    }
+    private static var lrn: TelephoneNumber { RegistryFixture.number("\(home)2125550000") }
 
     private var registry: Registry { web.core.registry }
     private var telnyx: RegistryRequest { world.request(web.core.telnyxCaller) }
@@ -65,7 +68,7 @@ struct PortRoutingPageTests {
     @Test("A number gets the routing of its request when it ports")
     func requested() async throws {
         let shown = try await page(try await requestPort())
-        for value in ["+12125550000", "NEW NAME"] { #expect(shown.contains("<dd>\(value)</dd>")) }
+        for value in ["\(home)2125550000", "NEW NAME"] { #expect(shown.contains("<dd>\(value)</dd>")) }
         _ = try world.value(await registry.ports.move(of: numbers[0], .approve(dueAt: web.core.clock.now), telnyx))
         let status = try world.value(await registry.numbers.show(numbers[0], caller: web.core.verizonCaller))
         guard case .held(let entry) = status else { throw RequestFailure.unknown }
@@ -100,7 +103,7 @@ struct PortRoutingPageTests {
     func losing() async throws {
         let own = try await world.allocate(3, to: world.acme)
         let routing = try PortRouting.Changes(
-            routingNumber: "+12125550000",
+            routingNumber: "\(home)2125550000",
             reachability: "sip:trunk@private.example",
             cnam: "NEW NAME"
         )
@@ -110,8 +113,8 @@ struct PortRoutingPageTests {
         _ = try world.value(await registry.portOrders.setRouting(of: id, changes, telnyx))
         for path in ["/numbers/\(own[0])/port", "/port-orders/" + id.uuid] {
             let text = try await page(path)
-            #expect(text.contains("<dd>+12125550000</dd>") && !text.contains(path + "/routing"))
-            let reply = try await web.post(path + "/routing", as: .carrier, ["routingNumber": "+12125550001"])
+            #expect(text.contains("<dd>\(home)2125550000</dd>") && !text.contains(path + "/routing"))
+            let reply = try await web.post(path + "/routing", as: .carrier, ["routingNumber": "\(home)2125550001"])
             #expect((400..<500).contains(reply.status))
             let download = try await page("/port-orders/\(id.uuid)/export")
             for seen in [text, reply.text, download] {
@@ -136,10 +139,10 @@ struct PortRoutingPageTests {
         _ = try world.value(await registry.ports.move(of: numbers[0], .reject(.notAuthorised), telnyx))
         let rejected = try await page(path)
         #expect(!rejected.contains(path + "/routing"))
-        let resubmitted = try await submit(path + "/resubmit", on: rejected, ["routingNumber": "+12125550001"])
+        let resubmitted = try await submit(path + "/resubmit", on: rejected, ["routingNumber": "\(home)2125550001"])
         #expect(resubmitted.location == path)
         let corrected = try await page(path)
-        #expect(corrected.contains("<dd>+12125550001</dd>") && corrected.contains("<dd>OTHER</dd>"))
+        #expect(corrected.contains("<dd>\(home)2125550001</dd>") && corrected.contains("<dd>OTHER</dd>"))
     }
 
     @Test("An order's routing survives the check, can be changed, and can be corrected")
@@ -148,7 +151,7 @@ struct PortRoutingPageTests {
         let list = ["csv": "212-736-0000 to 212-736-0002", "due": "2026-02-20T22:00", "run": "checked"]
         let typed = Self.typed.merging(list) { $1 }.merging(["run": "dry"]) { $1 }
         let check = try await web.post(new, as: .carrier, typed).text
-        #expect(check.contains("<dd>+12125550000</dd>"))
+        #expect(check.contains("<dd>\(home)2125550000</dd>"))
         let edited = try await submit(new, on: check, list.merging(["cnam": "OTHER"]) { $1 })
         #expect(edited.location == nil && edited.text.contains("You changed the form"))
         let placed = try await submit(new, on: check, list)
@@ -171,8 +174,9 @@ struct PortRoutingPageTests {
     @Test("The rows of an order's file give numbers their own routing, and can change it later")
     func file() async throws {
         let new = "/port-orders/new"
-        let table = "Number,LRN,Floor\n212-736-0000,212-555-0001,A\n212-736-0001,,B\n212-736-0002,212-555-0001,C"
-        let list = ["csv": table, "due": "2026-02-20T22:00", "routingNumber": "+12125550000", "run": "checked"]
+        let table =
+            "Number,LRN,Floor\n212-736-0000,\(home.trunk)212-555-0001,A\n212-736-0001,,B\n212-736-0002,\(home.trunk)212-555-0001,C"
+        let list = ["csv": table, "due": "2026-02-20T22:00", "routingNumber": "\(home)2125550000", "run": "checked"]
         let check = try await web.post(new, as: .carrier, list.merging(["run": "dry"]) { $1 }).text
         #expect(check.contains("With their own routing</dt><dd>2 numbers") && check.contains("were not read"))
         let other = list.merging(["csv": table.replacing("555-0001", with: "555-0002")]) { $1 }
@@ -184,25 +188,29 @@ struct PortRoutingPageTests {
             let routing = try await order(at: path).routing
             return numbers.map { routing.routing(of: $0).routingNumber?.description ?? "" }
         }
-        #expect(try await lrns() == ["+12125550001", "+12125550000", "+12125550001"])
+        #expect(try await lrns() == ["\(home)2125550001", "\(home)2125550000", "\(home)2125550001"])
         let shown = try await page(path)
-        #expect(shown.contains("LRN: +12125550001"))
+        #expect(shown.contains(home.choose(us: "LRN", gb: "Routing prefix") + ": \(home)2125550001"))
 
         let refused = try await submit(path + "/routing", on: shown, ["csv": "Number,Customer\n212-736-0000,nobody"])
         #expect(refused.status == 422 && refused.text.contains(#"data-problem="csv""#))
         // The table must not return in the form that removes numbers from the order.
         #expect(refused.text.ranges(of: "212-736-0000,nobody").count == 1)
-        let foreign = try await submit(path + "/routing", on: shown, ["csv": "Number,LRN\n212-736-0000,+442079460000"])
+        let foreign = try await submit(
+            path + "/routing",
+            on: shown,
+            ["csv": "Number,LRN\n212-736-0000,\(home.choose(us: "+442079460000", gb: "+12125550000"))"]
+        )
         #expect(foreign.status == 422 && foreign.text.contains(#"data-problem="csv""#))
-        let rows = "Number,LRN\n212-736-0000,\n212-736-0001,212-555-0002"
+        let rows = "Number,LRN\n212-736-0000,\n212-736-0001,\(home.trunk)212-555-0002"
         let saved = try await submit(path + "/routing", on: shown, ["csv": rows])
         #expect(saved.location == path)
-        #expect(try await lrns() == ["+12125550000", "+12125550002", "+12125550001"])
+        #expect(try await lrns() == ["\(home)2125550000", "\(home)2125550002", "\(home)2125550001"])
 
         // The download can be edited and read again.
         let download = try await page(path + "/export").replacing("5550002", with: "5550003")
         let reloaded = try await submit(path + "/routing", on: try await page(path), ["csv": download])
         #expect(reloaded.location == path)
-        #expect(try await lrns() == ["+12125550000", "+12125550003", "+12125550001"])
+        #expect(try await lrns() == ["\(home)2125550000", "\(home)2125550003", "\(home)2125550001"])
     }
 }

@@ -5,7 +5,7 @@ import RegistryTestSupport
 import RegistryWeb
 import Testing
 
-@Suite("Porting on the pages")
+@Suite("Porting on the pages", .inEachCountry)
 struct PortTests {
     private let path = "/numbers/\(WebFixture.number)"
 
@@ -82,7 +82,7 @@ struct PortTests {
         let web = try await WebFixture()
         let pin = try secret(try await web.post(path + "/pin", as: .subscriber, ["mode": "generate"]))
         let request = RegistryFixture.request("other", web.core.verizonCaller)
-        let other = RegistryFixture.number("+12122200124")
+        let other = RegistryFixture.number("\(home)2122200124")
         _ = try WebFixture.value(await web.core.registry.numbers.allocate(other, to: nil, changes: .none, request))
         let list = "2122200123, \(pin)\n(212) 220-0124\nnonsense 1\n2122200999\n"
         let reply = try await web.post("/ports/request", as: .systemAdministrator, ["list": list, "ocn": "073H"])
@@ -111,7 +111,11 @@ struct PortTests {
         let own = path + "/port"
         let answering = try await web.ask(.get, own, as: .carrier).text
         #expect(desk.text.contains(own) && answering.contains("port/approve") && !answering.contains("port/cancel"))
-        #expect(answering.contains("Acme Inc.") && answering.contains("11:59 PM ET") && !answering.contains("12:00 AM"))
+        #expect(
+            answering.contains("Acme Inc.")
+                && answering.contains(home.choose(us: "11:59 PM ET", gb: "23:59 London time"))
+                && !answering.contains(home.choose(us: "12:00 AM", gb: "00:00 London"))
+        )
         let general = try await web.post(path + "/port/reject", as: .carrier, ["cause": "general", "next": own])
         #expect(general.status == 422, "\(general.text)")
         let none = try await web.post(path + "/port/reject", as: .carrier, ["cause": "<script>"])

@@ -5,6 +5,7 @@ import RegistryTestSupport
 import Testing
 
 /// Forms that are shown again must not do something else when they are submitted again.
+@Suite(.inEachCountry)
 struct SecondClickTests {
     private static let path = "/ports/request"
 

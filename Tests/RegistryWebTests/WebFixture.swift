@@ -27,7 +27,7 @@ struct WebFixture: Sendable {
     /// The tokens of open sessions.
     let sessions: [Visitor: String]
 
-    static let number = RegistryFixture.number("+12122200123")
+    static var number: TelephoneNumber { RegistryFixture.number("\(home)2122200123") }
     static let password = "correct horse battery"
 
     init(
