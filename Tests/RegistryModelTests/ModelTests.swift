@@ -20,8 +20,8 @@ struct ModelTests {
     func randomWorlds() async throws {
         var coverage = RouteCoverage()
         var violations: [Rule: Violation] = [:]
-        let required = Array(Self.seeds) + Self.onceFailed([1014, 2020, 2040])
-        for seed in required + Array(Self.seeds.upperBound..<Self.seedLimit)
+        let required = Array(Self.seeds) + Self.onceFailed([9, 1014, 2020, 2040])
+        for seed in required + (Self.seeds.upperBound..<Self.seedLimit).filter({ !required.contains($0) })
         where required.contains(seed) || !coverage.gaps.isEmpty {
             let world = try await World(seed: seed)
             do {

@@ -172,11 +172,12 @@ extension Oracle {
         let sincePort = model.versions.reversed().prefix { $0.facts.carrier != facts.carrier }.map(\.facts)
         let wasErased = sincePort.contains { $0.operation == .eraseData }
         // The subscriber's own caller name and contacts are not undone.
-        let names = ([former.facts] + sincePort.filter(\.isBySubscriber)).map { $0.fields[0] }
+        let names = ([former.facts] + sincePort.filter(\.isBySubscriber)).map { $0.portedFields[0] }
         let isBack =
-            names.contains(facts.fields[0]) && facts.fields.dropFirst() == former.facts.fields.dropFirst()
+            names.contains(facts.fields[0]) && facts.fields.dropFirst() == former.facts.portedFields.dropFirst()
             && Set(facts.contacts) == model.returningContacts
-        if !isBack && !(wasErased && facts.values.isEmpty) || facts.state != former.facts.state
+        if !isBack && !(wasErased && facts.values.isEmpty)
+            || facts.state != (former.facts.isInService ? former.facts.state : "assigned")
             || facts.customer != nil
                 && facts.customer != former.facts.customer.map({ (facts.carrier ?? "") + $0.dropFirst(4) })
         {

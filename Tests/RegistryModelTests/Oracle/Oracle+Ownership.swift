@@ -139,7 +139,8 @@ extension Oracle {
             let customerLeft = customerChanged && !isPort && old.customer != nil && facts.isInService
             if !wasTaken || customerLeft { model.present.holder = (model.periods.map(\.holder).max() ?? 0) + 1 }
         }
-        if isPort || !facts.isInService { model.port = nil }
+        // Rule T6 lets a released or unregistered number have a port.
+        if isPort || old.isInService && !facts.isInService || facts.state == "available" { model.port = nil }
     }
 
     /// Whether the request accepts an invitation to a number that already has a subscriber.
@@ -165,7 +166,7 @@ extension Oracle {
         if port.isApproved { return nil }
         if port.hasPIN { return now < port.holdUntil ? "during the hold period after a password reset" : nil }
         guard let autoApproval = port.autoApproval else { return port.pinFault }
-        if ["aging", "reserved"].contains(model.facts.state) { return "by silence, although it was not in service" }
+        if !model.facts.isInService { return "by silence, although it was not in service" }
         return now < autoApproval ? "before its carrier's time to answer was over" : nil
     }
 }

@@ -100,7 +100,7 @@ extension Oracle {
                         && facts.routingNumber.map(routing.inherited.contains) == true
             ),
             ("SIP address", facts.addresses.first == routing["reachability"]),
-            ("caller name", facts.fields[0] == (isLocked ? nil : routing["cnam"]) ?? model.facts.fields[0]),
+            ("caller name", facts.fields[0] == (isLocked ? nil : routing["cnam"]) ?? model.facts.portedFields[0]),
             ("customer", hasCustomer),
         ]
         for (field, isRight) in results where !isRight {

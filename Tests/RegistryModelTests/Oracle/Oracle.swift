@@ -71,6 +71,10 @@ final class Oracle {
         checkToken(exchange)
         checkRevocationLists(exchange)
         if exchange.tookEffect {
+            // The port of an unregistered number writes its first version.
+            for facts in effects.numbers where facts.hasOpenPort && numbers[facts.number] == nil {
+                observe(facts, during: exchange)
+            }
             learnConsent(exchange)
             learnRouting(exchange)
             learnMerger(exchange)

@@ -220,8 +220,13 @@ struct NumberFacts {
 
     var isInService: Bool { ["assigned", "suspended", "intermediate"].contains(state) }
 
+    /// The fields that a port takes along. A number that is not in service loses its caller name and location.
+    var portedFields: [String?] { isInService ? fields : [nil, nil] + fields.dropFirst(2) }
+
     /// Whether any carrier may take the number.
-    func isAvailable(at time: Timestamp) -> Bool { state == "available" || stateUntil.map { $0 <= time } ?? false }
+    func isAvailable(at time: Timestamp) -> Bool {
+        state == "available" || !hasOpenPort && stateUntil.map { $0 <= time } ?? false
+    }
 }
 
 extension MergedRecord {
