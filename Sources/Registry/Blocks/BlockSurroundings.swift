@@ -12,7 +12,7 @@ struct BlockSurroundings {
         self.records = records
         var doubtful = stale
         for block in blocks {
-            let others = records.tables.blocks.occupying(block.numbers).map(\.prefix).filter { $0 != block }
+            let others = records.tables.blocks.overlapping(block)
             (known[block], neighbors[block]) = (records.local(RegisterKeys.key(block)), others)
             doubtful.formUnion(others)
             if known[block]?.version ?? 0 < records.tables.blocks.version(of: block) { doubtful.insert(block) }

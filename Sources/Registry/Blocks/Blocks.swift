@@ -111,7 +111,7 @@ public final class Blocks: Sendable {
             if let whole, purpose != .grant, purpose != .correction {
                 put.replaced = [whole]
             } else {
-                put.overlapped = records.tables.blocks.overlapping(prefix)
+                put.overlapped = records.tables.blocks.overlapping(prefix).first
             }
             return put
         }
@@ -240,7 +240,7 @@ public final class Blocks: Sendable {
 
     /// Returns the other held or withheld ranges that share numbers with a block.
     package func ranges(overlapping block: BlockPrefix) -> [BlockPrefix] {
-        records.tables.blocks.occupying(block.numbers).map(\.prefix).filter { $0 != block }
+        records.tables.blocks.overlapping(block)
     }
 
     /// Lists blocks from the local replica, in ascending order, with each CO code before its thousands-blocks.
@@ -269,18 +269,14 @@ public final class Blocks: Sendable {
 
     /// Returns the blocks that have a record, without those that a split or a join has replaced.
     func recorded(startingWith digits: String, after: BlockPrefix?, limit: Int) async -> [BlockPrefix] {
-        var (blocks, last) = ([BlockPrefix](), after.map { RegisterKeys.key($0) })
-        repeat {
-            let found = await records.registers.scan(
-                prefix: RegisterKeys.blockPrefix(digits),
-                after: last,
-                limit: limit
-            )
-            blocks += found.compactMap { BlockPrefix($0.key.text.dropFirst()) }.filter {
+        var blocks: [BlockPrefix] = []
+        let start = after.map { RegisterKeys.key($0) }
+        for await page in records.registers.pages(prefix: RegisterKeys.blockPrefix(digits), after: start, size: limit) {
+            blocks += page.compactMap { BlockPrefix($0.key.text.dropFirst()) }.filter {
                 !records.tables.blocks.isReplaced($0)
             }
-            last = found.count == limit ? found.last?.key : nil
-        } while last != nil && blocks.count < limit
+            if blocks.count >= limit { break }
+        }
         return Array(blocks.prefix(limit))
     }
 

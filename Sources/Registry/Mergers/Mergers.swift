@@ -37,7 +37,7 @@ public final class Mergers: Sendable {
             if let refusal = scope.refusal(source: source?.record, target: target?.record) { return .rejected(refusal) }
             // Any other range would move numbers without their block. On a lagging node, the survey reports it as not held.
             for block in scope.blocks {
-                guard let other = records.tables.blocks.overlapping(block) else { continue }
+                guard let other = records.tables.blocks.overlapping(block).first else { continue }
                 return .rejected(
                     .field(
                         FieldError(

@@ -6,7 +6,9 @@ extension PortOrders {
         let (now, gaining) = (records.now, place.gaining)
         let takesIdle = draft.pin == nil && !records.hasMembers(below: .fifth)
         let plan = takesIdle ? wanted.numbers.first.flatMap(records.tables.policy.plan(of:)) : nil
-        let unregistered = wanted.numbers.map { takesIdle ? records.unregistered($0, wantedBy: gaining) : nil }
+        let unregistered = zip(wanted.numbers, wanted.records).map { number, record in
+            takesIdle && record?.state != .assigned ? records.unregistered(number, wantedBy: gaining) : nil
+        }
         let starts = zip(wanted.records, unregistered).map(place.context.record)
         func mainCarrier(of records: [NumberRecord?]) -> OCN? {
             var counts: [OCN: Int] = [:]

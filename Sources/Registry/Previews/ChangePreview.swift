@@ -70,11 +70,7 @@ public final class ChangePreview: Sendable {
     private func changes(from old: any PreviewedRecord, to new: any PreviewedRecord) -> [Change] {
         let now = new.provenance.time
         guard !old.hasNothingToLose(at: now) else { return [] }
-        // A block that is split or joined passes its values on.
-        if let block = new as? BlockRecord, let succession = block.succession, (old as? BlockRecord)?.isFree == false {
-            let successors = succession.successors.map(\.block.written).joined(separator: ", ")
-            return [Change(field: "block", old: block.prefix.written, new: successors, isLoss: true)]
-        }
+        if let change = new.replacement(of: old) { return [change] }
         return zip(old.facts(for: caller, at: now), new.facts(for: caller, at: now)).compactMap { $0.change(to: $1) }
     }
 

@@ -10,10 +10,14 @@ protocol PreviewedRecord: RegistryRecord {
 
     /// Whether the record's values are only left over, as those of a number that is available again.
     func hasNothingToLose(at now: Timestamp) -> Bool
+
+    /// Returns the one change to show if this version passes an earlier one's values on to other records.
+    func replacement(of old: any PreviewedRecord) -> ChangePreview.Change?
 }
 
 extension PreviewedRecord {
     func hasNothingToLose(at now: Timestamp) -> Bool { false }
+    func replacement(of old: any PreviewedRecord) -> ChangePreview.Change? { nil }
 }
 
 extension [RecordFact] {
@@ -152,6 +156,12 @@ extension AuditedRecord {
 
 extension BlockRecord: PreviewedRecord {
     var previewName: String { "block \(prefix.written)" }
+
+    func replacement(of old: any PreviewedRecord) -> ChangePreview.Change? {
+        guard let succession, (old as? BlockRecord)?.isFree == false else { return nil }
+        let successors = succession.successors.map(\.block.written).joined(separator: ", ")
+        return .init(field: "block", old: prefix.written, new: successors, isLoss: true)
+    }
 }
 
 extension AreaCodeRecord: PreviewedRecord {

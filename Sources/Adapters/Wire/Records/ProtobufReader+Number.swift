@@ -21,7 +21,8 @@ extension ProtobufReader {
             switch tag {
             case .varint(6): state = try code("state")
             case .varint(7): until = try time("state_until")
-            case .bytes(62): hasOpenPort = try port().isOpen
+            // Fields are written in ascending order, and most ported numbers have no end time.
+            case .bytes(62) where until != nil: hasOpenPort = try port().isOpen
             default: try skip(tag)
             }
         }

@@ -185,22 +185,23 @@ struct BlockPages: Sendable {
         let first = prefix.numbers.lowerBound
         guard request.country.policy.plan(of: first) != nil else { throw Explanation.notFound }
         request.country.follow(first.callingCode)
+        let stored = blocks.show(prefix)
         // Any range can be written as a block, but its numbers belong to the block that is recorded.
-        let others = blocks.show(prefix)?.record.isFree == false ? [] : blocks.ranges(overlapping: prefix)
-        if problem == nil, blocks.show(prefix) == nil, others.count == 1, others[0].contains(first) {
+        let others = stored?.record.isFree == false ? [] : blocks.ranges(overlapping: prefix)
+        if problem == nil, stored == nil, others.count == 1, others[0].contains(first) {
             return request.redirect("/blocks/\(others[0])")
         }
         let parts = prefix.parts + others.prefix(Self.partLimit)
-        let record = blocks.show(prefix) ?? blocks.show(prefix.wholeCode)
+        let record = stored ?? blocks.show(prefix.wholeCode)
         var model: Model = [
             "block": prefix.description, "text": prefix.written, "hasParts": !parts.isEmpty,
             "isClosed": record?.record.availability == .closed, "isWithheld": record?.record.availability == .withheld,
-            "hasRecord": blocks.show(prefix) != nil && others.isEmpty, "canManage": request.may(.manageBlocks, .common),
+            "hasRecord": stored != nil && others.isEmpty, "canManage": request.may(.manageBlocks, .common),
             "isAdministrator": request.caller?.role == .systemAdministrator, "formOCN": request.form["ocn"] ?? "",
         ]
         model["range"] = [prefix.numbers.lowerBound, prefix.numbers.upperBound]
             .map { request.site.configuration.national($0) }.joined(separator: " to ")
-        if let own = blocks.show(prefix)?.record, let carrier = own.carrier(routedBy: request.caller),
+        if let own = stored?.record, let carrier = own.carrier(routedBy: request.caller),
             request.may(.setRouting, .init(ocn: carrier))
         {
             model["canRoute"] = true

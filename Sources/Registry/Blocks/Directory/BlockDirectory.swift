@@ -81,9 +81,9 @@ final class BlockDirectory: Sendable {
         map.withLock { $0.values(in: range) }
     }
 
-    /// Returns another block that is not free and shares numbers with this one.
-    func overlapping(_ block: BlockPrefix) -> BlockPrefix? {
-        occupying(block.numbers).first { $0.prefix != block }?.prefix
+    /// Returns the other blocks that are not free and share numbers with this one.
+    func overlapping(_ block: BlockPrefix) -> [BlockPrefix] {
+        occupying(block.numbers).map(\.prefix).filter { $0 != block }
     }
 
     /// Returns the ranges that are not free and have numbers that start with `digits`, each with those numbers.
@@ -111,7 +111,7 @@ final class BlockDirectory: Sendable {
         }.filter {
             ClosedRange(startingWith: digits, length: $0.numbers.lowerBound.digitCount)?.overlaps($0.numbers) == true
         }
-        return Array(free.sorted().lazy.filter { self.overlapping($0) == nil }.prefix(limit))
+        return Array(free.sorted().lazy.filter { self.overlapping($0).isEmpty }.prefix(limit))
     }
 }
 
