@@ -23,8 +23,9 @@ struct ReferenceTests {
 
     @Test("FIELDS lists every field of a number, with the console's help")
     func fields() throws {
-        let help = try GeneratedDocs.read("Sources/Edge/RegistryWeb/Files/fields.txt").split(separator: "\n")
-            .map { $0.split(separator: "\t").map(String.init) }
+        let help =
+            try GeneratedDocs.read("Sources/Edge/RegistryWeb/Files/fields.txt").split(separator: "\n")
+            .map { $0.split(separator: "\t").map(String.init) } + PlainField.all.map { [$0.name, $0.label, $0.help] }
         let rows = try NumberField.allCases.map { field in
             let entry = try #require(help.first { $0[0] == field.name }, "\(field.name) has no help")
             let editors =

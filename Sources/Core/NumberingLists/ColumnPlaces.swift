@@ -149,18 +149,21 @@ public struct ColumnPlaces: Hashable, Sendable {
             // Every OCN has four characters and must be in the registry, so restoring its zeros is not a guess.
             let word = word(place, record).uppercased()
             return SpreadsheetDigits.padded(word, as: field) ?? word
-        case .rao:
-            return word(place, record).uppercased()
+
         case .reference where SpreadsheetDigits.isScientific(record.fields[place]):
             throw problem(place, record, "was rounded by a spreadsheet: format the column as text and enter it again")
         case .type:
             let word = word(place, record)
             let mapped = lineTypes.isEmpty ? nil : lineTypes[Self.plainName(word)]
             return mapped ?? LineType(listed: word)?.rawValue ?? word.lowercased()
-        case .businessClass, .collect, .state:
+        case .businessClass, .state:
             return word(place, record).lowercased()
         default:
-            return record.fields[place]
+            return switch field.plain?.type {
+            case .code: word(place, record).uppercased()
+            case .choice: word(place, record).lowercased()
+            default: record.fields[place]
+            }
         }
     }
 

@@ -59,8 +59,8 @@ extension NumberRecord: ErasableRecord {
 
     var withoutCarrierNotes: NumberRecord {
         var record = self
-        (record.notes, record.tags, record.reference) = (nil, [], nil)
-        (record.otc, record.rao, record.bsp) = (nil, nil, nil)
+        record.tags = []
+        for row in PlainField.all where !row.handling.survivesPort { row.set(&record, nil) }
         return record
     }
 

@@ -10,23 +10,16 @@ public struct FieldEdit: Hashable, Sendable {
 
     /// The new value. `nil` or an empty list clears the field.
     enum Value: Hashable, Sendable {
+        case plain(PlainField, String?)
         case cnam(String?)
         case certificate(CheckedCertificate?)
         case locationZIP(String?)
         case location(String?)
-        case otc(String?)
-        case rao(String?)
-        case bsp(String?)
-        case collect(CollectCalls?)
         case altSPID(OCN?)
-        case serviceIndicator(ServiceIndicator?)
         case reachability([ReachabilityEntry])
-        case type(LineType?)
         case businessClass(BusinessClass?)
-        case notes(String?)
         case tags([String])
         case someTags(TagEdit, [String])
-        case reference(String?)
         case routingNumber(TelephoneNumber?)
         case customer(CustomerName?)
     }
@@ -106,24 +99,17 @@ public struct FieldEdit: Hashable, Sendable {
     /// Applies the change to a record.
     func apply(to record: inout NumberRecord) {
         switch value {
+        case .plain(let field, let text): field.set(&record, text)
         case .cnam(let cnam): record.cnam = cnam
         case .certificate(let checked): record.certificate = checked?.certificate
         case .locationZIP(let zip): record.locationZIP = zip
         case .location(let location): record.location = location
-        case .otc(let otc): record.otc = otc
-        case .rao(let rao): record.rao = rao
-        case .bsp(let bsp): record.bsp = bsp
-        case .collect(let collect): record.collect = collect
         case .altSPID(let ocn): record.altSPID = ocn
-        case .serviceIndicator(let indicator): record.serviceIndicator = indicator
         case .reachability(let entries): record.reachability = entries
-        case .type(let type): record.type = type
         case .businessClass(let businessClass): record.businessClass = businessClass
-        case .notes(let notes): record.notes = notes
         case .tags(let tags): record.tags = tags
         case .someTags(.add, let tags): record.tags = Set(record.tags).union(tags).sorted()
         case .someTags(.remove, let tags): record.tags.removeAll(where: tags.contains)
-        case .reference(let reference): record.reference = reference
         case .routingNumber(let number): record.routingNumber = number
         case .customer(.id(let customer)): record.customer = customer
         case .customer(nil): record.customer = nil

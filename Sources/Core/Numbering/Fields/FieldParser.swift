@@ -14,19 +14,15 @@ struct FieldParser {
         case .certificate: .certificate(try noCertificate())
         case .locationZIP: .locationZIP(try plan.has(.places) ? locationZIP() : postalCode())
         case .location: .location(try plainText(upTo: 100))
-        case .otc: .otc(try code("must be 6 digits") { FieldText.isDigits($0, count: 6) })
-        case .rao:
-            .rao(try code("must be 3 digits or capital letters") { FieldText.isCode($0, count: 3) })
-        case .bsp: .bsp(try plainText(upTo: 40))
-        case .collect: .collect(try choice())
         case .altSPID: .altSPID(try optional("must be 4 digits or capital letters") { OCN(written: $0) })
-        case .serviceIndicator: .serviceIndicator(try choice())
         case .reachability: .reachability(try ReachabilityParser(text: text).parse())
-        case .type: .type(try choice())
-        case .businessClass: .businessClass(try choice())
-        case .notes: .notes(try notes())
+        case .businessClass:
+            .businessClass(
+                try FieldType.choice(BusinessClass.allCases.map(\.rawValue)).value(of: text, field: field.name).flatMap(
+                    BusinessClass.init
+                )
+            )
         case .tags: .tags(try tags())
-        case .reference: .reference(try plainText(upTo: 64))
         case .routingNumber:
             .routingNumber(text.isEmpty ? nil : try TelephoneNumber(routing: text, in: plan))
         case .customer: .customer(try plainText(upTo: 64).map { CustomerName($0) })
@@ -36,6 +32,7 @@ struct FieldParser {
         case .id, .number, .ocn, .assignee, .gusi, .createdAt, .updatedAt, .state, .stateUntil, .lock,
             .version, .portedFrom, .originalOCN:
             throw refusal("cannot be changed by an update")
+        default: try plain(PlainField.of(field))
         }
     }
 
@@ -86,11 +83,10 @@ struct FieldParser {
         return ["99999-9999", "A9A9A9", "A9A 9A9"].contains { shape.elementsEqual($0.utf8) }
     }
 
-    private func notes() throws(FieldError) -> String? {
-        if let problem = FieldText.problem(in: text, length: 0...1000, allowsLines: true) {
-            throw refusal(problem)
+    private func plain(_ row: PlainField) throws(FieldError) -> FieldEdit.Value {
+        do { return .plain(row, try row.type.value(of: text, field: row.name)) } catch {
+            throw refusal(ofForm: error.rule)
         }
-        return text.isEmpty ? nil : text
     }
 
     /// Parses comma-separated tags, and returns them sorted and without duplicates.
@@ -120,19 +116,7 @@ struct FieldParser {
     // MARK: - Shapes
 
     private func plainText(upTo length: Int) throws(FieldError) -> String? {
-        if let problem = FieldText.problem(in: text, length: 0...length) {
-            throw refusal(problem)
-        }
-        return text.isEmpty ? nil : text
-    }
-
-    private func choice<Choice>() throws(FieldError) -> Choice?
-    where Choice: RawRepresentable<String> & CaseIterable {
-        try optional("must be one of " + Choice.allCases.map(\.rawValue).joined(separator: ", ")) {
-            if let exact = Choice(rawValue: $0) { return exact }
-            let word = $0.lowercased()
-            return Choice.allCases.first { $0.rawValue.lowercased() == word }
-        }
+        try FieldType.text(limit: length).value(of: text, field: field.name)
     }
 
     private func code(_ rule: String, isRight: (String) -> Bool) throws(FieldError) -> String? {
@@ -150,11 +134,13 @@ struct FieldParser {
         guard !text.isEmpty else {
             return nil
         }
-        guard let value = read(text) else {
-            let isShort = SpreadsheetDigits.padded(text, as: field) != nil
-            throw refusal(rule() + (isShort ? "; a spreadsheet may have dropped its leading zeros" : ""))
-        }
+        guard let value = read(text) else { throw refusal(ofForm: rule()) }
         return value
+    }
+
+    private func refusal(ofForm rule: String) -> FieldError {
+        let isShort = SpreadsheetDigits.padded(text, as: field) != nil
+        return refusal(rule + (isShort ? "; a spreadsheet may have dropped its leading zeros" : ""))
     }
 
     private func refusal(_ rule: String) -> FieldError {

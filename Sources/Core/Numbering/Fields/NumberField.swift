@@ -53,13 +53,10 @@ public enum NumberField: String, CaseIterable, Sendable {
         switch self {
         case .cnam, .collect, .reachability:
             .carrierAndSubscriber
-        // The carrier submits a certificate, and the registry validates it.
-        case .certificate, .locationZIP, .location, .otc, .rao, .bsp, .altSPID, .serviceIndicator, .type,
-            .businessClass, .notes, .tags, .reference, .routingNumber, .customer:
-            .carrier
         case .id, .number, .ocn, .assignee, .gusi, .pin, .password, .accessCode, .createdAt, .updatedAt,
             .state, .stateUntil, .lock, .version, .portedFrom, .originalOCN:
             .registry
+        default: .carrier
         }
     }
 

@@ -12,14 +12,8 @@ extension NumberRecord {
         case .certificate: certificate?.pemChain
         case .locationZIP: locationZIP
         case .location: location
-        case .otc: otc
-        case .rao: rao
-        case .bsp: bsp
-        case .collect: collect?.rawValue
         case .altSPID: altSPID?.description
-        case .serviceIndicator: serviceIndicator?.rawValue
         case .reachability: joined(reachability.map(\.description), separator: " | ")
-        case .type: type?.rawValue
         case .gusi: gusi.base32
         case .createdAt: createdAt.description
         case .updatedAt: updatedAt.description
@@ -29,12 +23,11 @@ extension NumberRecord {
         case .businessClass: businessClass?.rawValue
         case .portedFrom: portedFrom?.description
         case .originalOCN: originalOCN?.description
-        case .notes: notes
         case .tags: joined(tags, separator: ",")
-        case .reference: reference
         case .routingNumber: routingNumber?.description
         case .customer: customer?.description
         case .assignee, .version, .pin, .password, .accessCode: nil
+        default: PlainField.of(field).get(self)
         }
     }
 

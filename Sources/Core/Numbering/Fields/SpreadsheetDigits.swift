@@ -25,10 +25,10 @@ package enum SpreadsheetDigits {
         let widths: ClosedRange<Int>
         switch field {
         case .locationZIP: widths = 3...5
-        case .otc: widths = 1...6
-        case .rao: widths = 1...3
         case .ocn, .altSPID, .portedFrom, .originalOCN: widths = 1...4
-        default: return nil
+        default:
+            guard let width = field.plain?.type.width else { return nil }
+            widths = 1...width
         }
         let digits = WrittenCode.plain(text).utf8
         guard widths.dropLast().contains(digits.count), digits.allSatisfy(FieldText.isDigit), digits.first != 0x30

@@ -1,7 +1,7 @@
 /// A stored property of `NumberRecord`, with the same name as in that type.
 ///
 /// Each case must define who can see the property (`access`) and what happens to it when the number changes hands
-/// (`fate(on:)`). `access` and `fate(on:)` are exhaustive switches, and every `NumberField` must name its property.
+/// (`fate(on:)`). A plain field's row does that for it, and every `NumberField` must name its property.
 /// `ClassificationTests` fails if a stored property has no case here.
 public enum NumberProperty: String, CaseIterable, Sendable {
     case id, number, gusi
@@ -17,16 +17,17 @@ public enum NumberProperty: String, CaseIterable, Sendable {
     public var access: FieldAccess {
         switch self {
         case .id, .number, .state, .stateUntil, .locks, .createdAt, .ocn, .portedFrom, .originalOCN, .cnam,
-            .certificate, .altSPID, .type, .routingNumber, .arrivalLRN:
+            .certificate, .altSPID, .routingNumber, .arrivalLRN:
             .public
-        case .gusi, .otc, .rao, .bsp, .collect, .serviceIndicator, .reachability, .businessClass: .semiRestricted
-        case .notes, .tags, .provenance: .restricted
-        case .reference, .customer: .own
+        case .gusi, .reachability, .businessClass: .semiRestricted
+        case .tags, .provenance: .restricted
+        case .customer: .own
         case .port, .gainingRoutingNumber: .portParties
         case .locationZIP, .location: .personal
         case .contacts, .portProtection: .personalAccount
         case .pin, .password, .accessCode, .passwordAttempts, .sessionGeneration, .allocatedBy, .tenure, .requests:
             .secret
+        default: PlainField.of(property: self).handling.privacy.access
         }
     }
 
@@ -46,14 +47,8 @@ extension NumberField {
         case .certificate: .certificate
         case .locationZIP: .locationZIP
         case .location: .location
-        case .otc: .otc
-        case .rao: .rao
-        case .bsp: .bsp
-        case .collect: .collect
         case .altSPID: .altSPID
-        case .serviceIndicator: .serviceIndicator
         case .reachability: .reachability
-        case .type: .type
         case .gusi: .gusi
         case .pin: .pin
         case .password: .password
@@ -65,11 +60,10 @@ extension NumberField {
         case .businessClass: .businessClass
         case .portedFrom: .portedFrom
         case .originalOCN: .originalOCN
-        case .notes: .notes
         case .tags: .tags
-        case .reference: .reference
         case .routingNumber: .routingNumber
         case .customer: .customer
+        default: PlainField.of(self).property
         }
     }
 }

@@ -36,15 +36,9 @@ extension NumberRecord {
         case .certificate: certificate = nil
         case .locationZIP: locationZIP = nil
         case .location: location = nil
-        case .otc: otc = nil
-        case .rao: rao = nil
-        case .bsp: bsp = nil
-        case .collect: collect = nil
         case .altSPID: altSPID = nil
         case .reachability: reachability = []
-        case .notes: notes = nil
         case .tags: tags = []
-        case .reference: reference = nil
         case .customer: customer = nil
         case .routingNumber: routingNumber = nil
         case .pin: pin = nil
@@ -57,9 +51,7 @@ extension NumberRecord {
         case .arrivalLRN: arrivalLRN = nil
         case .gainingRoutingNumber: gainingRoutingNumber = nil
         case .portProtection: portProtection = .none
-        case .id, .number, .state, .stateUntil, .locks, .createdAt, .ocn, .portedFrom, .originalOCN, .type,
-            .serviceIndicator, .businessClass, .tenure, .provenance, .requests:
-            preconditionFailure("no transition resets \(property)")
+        default: PlainField.of(property: property).set(&self, nil)
         }
     }
 

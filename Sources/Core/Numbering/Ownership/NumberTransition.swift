@@ -29,10 +29,10 @@ extension NumberProperty {
     ///
     /// Sources: RFC 8396, section 4.2.3; RFC 8226, section 10, for the certificate.
     public func fate(on transition: NumberTransition) -> PropertyFate {
-        let row: (port: PropertyFate, release: PropertyFate, customer: PropertyFate, subscriber: PropertyFate) =
+        let row: (port: PropertyFate, release: PropertyFate, customer: PropertyFate, subscriber: PropertyFate)? =
             switch self {
-            case .id, .number, .state, .stateUntil, .createdAt, .ocn, .portedFrom, .originalOCN, .type,
-                .serviceIndicator, .businessClass, .tenure, .provenance, .requests:
+            case .id, .number, .state, .stateUntil, .createdAt, .ocn, .portedFrom, .originalOCN,
+                .businessClass, .tenure, .provenance, .requests:
                                                            (.kept,    .kept,    .kept,    .kept)
             // Credentials and contacts.
             case .pin, .accessCode:                        (.reset,   .reset,   .reset,   .reset)
@@ -45,14 +45,15 @@ extension NumberProperty {
             case .certificate, .reachability:              (.reset,   .reset,   .reset,   .kept)
             // Properties that describe the number's owner.
             case .gusi:                                    (.kept,    .reset,   .reset,   .kept)
-            case .cnam, .locationZIP, .location, .collect: (.kept,    .kept,    .reset,   .kept)
+            case .cnam, .locationZIP, .location:           (.kept,    .kept,    .reset,   .kept)
             // Properties that belong to the carrier.
             case .customer:                                (.reset,   .reset,   .reset,   .kept)
-            case .reference, .routingNumber, .arrivalLRN:  (.reset,   .reset,   .kept,    .kept)
-            case .otc, .rao, .bsp, .altSPID, .notes, .tags, .allocatedBy:
-                                                           (.reset,   .kept,    .kept,    .kept)
+            case .routingNumber, .arrivalLRN:              (.reset,   .reset,   .kept,    .kept)
+            case .altSPID, .tags, .allocatedBy:            (.reset,   .kept,    .kept,    .kept)
             case .gainingRoutingNumber:                    (.kept,    .reset,   .kept,    .kept)
+            default: nil
             }
+        guard let row else { return PlainField.of(property: self).handling.survives(transition) ? .kept : .reset }
         return switch transition {
         case .port: row.port
         case .release: row.release

@@ -11,6 +11,11 @@ extension NumberRecord {
         return access == .public || access.admits(caller, with: stake(of: caller))
     }
 
+    /// Whether a caller can see this record's plain fields of a class.
+    package func shows(_ privacy: FieldPrivacy, to caller: Caller?) -> Bool {
+        privacy == .public || privacy.access.admits(caller, with: stake(of: caller))
+    }
+
     /// Whether the number has a port and the caller can see the port's status.
     public func showsPort(to caller: Caller?) -> Bool {
         port != nil && shows(.port, to: caller)

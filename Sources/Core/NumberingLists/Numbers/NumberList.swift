@@ -24,13 +24,11 @@ public struct NumberList: MappableList {
         .ocn: ["operatingcompanynumber", "companycode"],
         .cnam: ["callername", "calleridname"],
         .locationZIP: ["zip", "zipcode", "postalcode", "postcode"],
-        .type: ["linetype"],
-        .reference: ["ownreference", "billingid"],
         .routingNumber: ["lrn", "locationroutingnumber"],
     ]
 
     static func names(_ field: NumberField) -> Set<String> {
-        (otherNames[field] ?? []).union([ColumnPlaces.plainName(field.name)])
+        (otherNames[field] ?? field.plain?.headings ?? []).union([ColumnPlaces.plainName(field.name)])
     }
 
     public let places: ColumnPlaces

@@ -35,24 +35,24 @@ extension JSONWriter {
         member("ocn", record.ocn?.description)
         member("assignee", assignee)
         member("cnam", record.shows(.cnam, to: caller) ? record.cnam : nil)
-        member("type", record.type?.rawValue)
+        plain(Self.rows.open, record)
         member("alt_spid", record.altSPID?.description)
         member("lock", record.locks.names)
         member("routingNumber", record.routingNumber?.description)
         // One check per access class is enough, because all fields in a class have the same visibility.
-        if NumberField.gusi.isVisible(to: caller, in: record) {
+        if record.shows(.shared, to: caller) {
             // Other carriers get the location fields as null rather than omitted, because released clients expect the
             // fields to be present.
             let isShown = NumberField.location.isVisible(to: caller, in: record)
             location(isShown ? record.location : nil, zip: isShown ? record.locationZIP : nil, isShown ? position : nil)
             semiRestricted(record, caller)
         }
-        if NumberField.notes.isVisible(to: caller, in: record) {
-            member("notes", record.notes)
+        if record.shows(.audited, to: caller) {
+            plain(Self.rows.audited, record)
             member("tags", record.tags)
         }
-        if NumberField.reference.isVisible(to: caller, in: record) {
-            member("reference", record.reference)
+        if record.shows(.private, to: caller) {
+            plain(Self.rows.own, record)
             member("customer", record.customer?.description)
         }
         certificate(record.certificate, certificateAddress, now: now)
@@ -74,6 +74,21 @@ extension JSONWriter {
         endObject()
     }
 
+    private static let rows = (
+        open: fields(in: .public), shared: fields(in: .shared), audited: fields(in: .audited), own: fields(in: .private)
+    )
+
+    private static func fields(in privacy: FieldPrivacy) -> [PlainField] {
+        PlainField.all.filter { $0.handling.privacy == privacy }
+    }
+
+    private mutating func plain(_ rows: [PlainField], _ record: NumberRecord) {
+        for row in rows {
+            name(row.name)
+            if let text = row.get(record) { string(text) } else { null() }
+        }
+    }
+
     private mutating func location(_ place: String?, zip: String?, _ position: GeographicPosition?) {
         member("location_zip", zip)
         member("location", place)
@@ -84,11 +99,7 @@ extension JSONWriter {
     }
 
     private mutating func semiRestricted(_ record: NumberRecord, _ caller: Caller?) {
-        member("otc", record.otc)
-        member("rao", record.rao)
-        member("bsp", record.bsp)
-        member("collect", record.collect?.rawValue)
-        member("service_indicator", record.serviceIndicator?.rawValue)
+        plain(Self.rows.shared, record)
         name("reachability")
         beginArray()
         for entry in record.reachability where record.shows(.reachability, to: caller) {

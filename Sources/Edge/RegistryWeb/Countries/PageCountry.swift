@@ -54,7 +54,7 @@ final class PageCountry: Sendable {
 
     /// Whether the country has a use for a field.
     func uses(_ field: NumberField) -> Bool {
-        plan.has(.americanTerms) || ![.otc, .rao, .bsp, .collect, .altSPID, .serviceIndicator].contains(field)
+        plan.has(.americanTerms) || field != .altSPID && field.plain?.isAmerican != true
     }
 
     /// Rewords one of the console's own texts. It must not contain anything that a user entered.

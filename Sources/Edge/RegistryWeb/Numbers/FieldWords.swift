@@ -9,10 +9,11 @@ enum FieldWords {
     }
 
     /// The entries from `Files/fields.txt`, in which each line has a name, a label and help text, separated by tabs.
-    static let entries: [Entry] = WebFiles.fields.split(separator: "\n").compactMap { line in
-        let parts = line.split(separator: "\t").map(String.init)
-        return parts.count == 3 ? Entry(name: parts[0], label: parts[1], help: parts[2]) : nil
-    }
+    static let entries: [Entry] =
+        WebFiles.fields.split(separator: "\n").compactMap { line in
+            let parts = line.split(separator: "\t").map(String.init)
+            return parts.count == 3 ? Entry(name: parts[0], label: parts[1], help: parts[2]) : nil
+        } + PlainField.all.map { Entry(name: $0.name, label: $0.label, help: $0.help) }
 
     private static let byName = Dictionary(entries.map { ($0.name, $0) }) { first, _ in first }
 

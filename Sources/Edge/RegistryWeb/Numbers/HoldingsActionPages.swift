@@ -17,11 +17,9 @@ struct HoldingsActionPages: Sendable {
 
     /// The names of the fields that can be set in bulk, followed by those of the edits to single tags.
     static func fields(_ caller: Caller?) -> [String] {
-        let fields: [NumberField] = [
-            .cnam, .type, .businessClass, .locationZIP, .tags, .customer, .reference, .collect, .serviceIndicator, .otc,
-            .rao,
-            .bsp, .altSPID, .routingNumber,
-        ]
+        let plain = PlainField.all.filter { if case .lines = $0.type { false } else { true } }.map(\.field)
+        let fields: [NumberField] =
+            [.cnam, .businessClass, .locationZIP, .tags, .customer, .altSPID, .routingNumber] + plain
         return fields.filter(PageCountry.current.uses).filter { $0.access != .own || caller?.ocn != nil }.map(\.name)
             + TagEdit.allCases.map(\.rawValue)
     }

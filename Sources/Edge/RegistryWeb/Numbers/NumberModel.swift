@@ -149,10 +149,10 @@ struct NumberModel {
     private static let shownGroups: [(title: String, fields: [NumberField])] = [
         (
             "Location and line",
-            [.type, .location, .locationZIP, .reachability, .routingNumber, .serviceIndicator, .businessClass]
+            PlainField.fields(in: .line) + [.location, .locationZIP, .routingNumber, .businessClass, .reachability]
         ),
-        ("Carrier's notes", [.customer, .reference, .notes, .tags]),
-        ("Billing", [.otc, .rao, .bsp, .collect, .altSPID]),
+        ("Carrier's notes", [.customer, .tags] + PlainField.fields(in: .notes)),
+        ("Billing", PlainField.fields(in: .billing) + [.altSPID]),
         ("Record", [.originalOCN, .gusi, .id]),
     ]
 
@@ -187,11 +187,7 @@ struct NumberModel {
 
     // MARK: - The form
 
-    private static let edited: [NumberField] = [
-        .cnam, .type, .locationZIP, .location, .businessClass, .reachability, .routingNumber, .collect,
-        .serviceIndicator, .otc, .rao,
-        .bsp, .altSPID, .customer, .reference, .tags, .notes,
-    ]
+    private static let edited: [NumberField] = [.cnam] + shownGroups.flatMap(\.fields)
 
     private var form: Model {
         let role = request.caller?.role ?? .subscriber
@@ -214,22 +210,13 @@ struct NumberModel {
             "picksCustomer": field == .customer, "picksCarrier": field == .altSPID,
             "isChecked": field != .customer && field != .altSPID,
         ]
-        let none = [("", "Not specified")]
-        switch field {
-        case .type:
-            model["choices"] = Choices.model(none + LineType.allCases.map { ($0.rawValue, $0.rawValue) }, chosen: value)
-        case .collect:
-            model["choices"] = Choices.model(
-                none + CollectCalls.allCases.map { ($0.rawValue, $0.rawValue) },
-                chosen: value
-            )
-        case .businessClass:
-            model["choices"] = Choices.model(
-                none + BusinessClass.allCases.map { ($0.rawValue, $0.rawValue) },
-                chosen: value
-            )
-        case .notes, .reachability: model["isLong"] = true
-        default: model["isShort"] = true
+        let type = field == .businessClass ? .choice(BusinessClass.allCases.map(\.rawValue)) : field.plain?.type
+        if let choices = type?.choices, !choices.isEmpty {
+            model["choices"] = Choices.model([("", "Not specified")] + choices.map { ($0, $0) }, chosen: value)
+        } else if case .lines = type {
+            model["isLong"] = true
+        } else {
+            model[field == .reachability ? "isLong" : "isShort"] = true
         }
         if model["choices"] != nil { model["isChoice"] = true }
         return model

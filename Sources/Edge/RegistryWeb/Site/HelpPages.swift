@@ -8,6 +8,7 @@ struct HelpPages: Sendable {
             PageRoute(.get, "/help", .anybody) { request in
                 let shown = FieldWords.entries.filter { !["code", "place", "zip"].contains($0.name) }
                     .filter { NumberField(rawValue: $0.name).map(request.country.uses) ?? true }
+                    .sorted { $0.label.lowercased() < $1.label.lowercased() }
                 return request.page(
                     "help",
                     title: "Help and glossary",
