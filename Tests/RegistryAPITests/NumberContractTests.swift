@@ -11,7 +11,7 @@ struct NumberContractTests {
 
     @Test("The request shapes declare exactly the settable fields and the edits to tags")
     func settableFields() {
-        let names = NumberField.settableNames + TagEdit.allCases.map(\.rawValue)
+        let names = NumberField.settableNames + TagEdit.allCases.map(\.rawValue) + ["custom"]
         #expect(API.NumberFields.shape.layout.slots.map(\.name) == names)
         #expect(API.NumberUpdate.shape.layout.slots.map(\.name) == names)
         #expect(API.Allocation.shape.layout.slots.map(\.name) == ["ocn"] + names)

@@ -50,7 +50,10 @@ enum PrivacyTables {
     private static var numbers: String {
         let rows = NumberProperty.allCases.map { property in
             let fields = NumberField.allCases.filter { $0.property == property }.map(\.name)
-            let access = title(property.access) + (property.identifiesSubscriber ? ", later personal" : "")
+            let access =
+                (property == .custom
+                    ? "[Each field's own](../reference/FIELDS.md#custom-fields)" : title(property.access))
+                + (property.identifiesSubscriber ? ", later personal" : "")
             return [code(fields.isEmpty ? [property.rawValue] : fields), access]
                 + NumberTransition.allCases.map { "\(property.fate(on: $0))" }
         }

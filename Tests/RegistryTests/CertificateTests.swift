@@ -72,7 +72,7 @@ struct CertificateTests {
         #expect(entry.record.certificate?.pemChain == "+12122200123")
         #expect(entry.record.certificate?.fingerprint.count == 32)
         #expect(entry.record.text(of: .certificate) == "+12122200123")
-        #expect(history.entries.last?.changes.map(\.field) == [.certificate])
+        #expect(history.entries.last?.changes.map(\.field) == ["certificate"])
     }
 
     @Test(

@@ -35,8 +35,8 @@ struct HistoryTests {
         #expect(history.flaw == nil)
         #expect(history.entries.map(\.version) == [1, 2, 3])
         #expect(history.entries.map(\.provenance.operation) == [.allocateNumber, .updateNumber, .updateNumber])
-        let change = history.entries[2].changes.first { $0.field == .cnam }
-        #expect(change == FieldChange(field: .cnam, old: "ANNA", new: "BERTA"))
+        let change = history.entries[2].changes.first { $0.field == "cnam" }
+        #expect(change == TableChange(field: "cnam", old: "ANNA", new: "BERTA"))
         #expect(history.entries[2].base == history.entries[1].hash)
     }
 
@@ -86,7 +86,7 @@ struct HistoryTests {
         guard case .done(let history, _) = await registry.numbers.history(of: number, caller: next) else {
             throw Unexpected()
         }
-        let notes = history.entries.flatMap(\.changes).filter { $0.field == .notes }
+        let notes = history.entries.flatMap(\.changes).filter { $0.field == "notes" }
         #expect(notes.allSatisfy { $0.old == nil && $0.new == nil })
     }
 
@@ -173,9 +173,9 @@ struct HistoryTests {
                 )
             else { throw Unexpected() }
             #expect(part.flaw == nil)
-            let change = part.entries.first?.changes.first { $0.field == .cnam }
+            let change = part.entries.first?.changes.first { $0.field == "cnam" }
             if present.after > 0 { #expect(change?.old == last) }
-            last = part.entries.last?.changes.first { $0.field == .cnam }?.new
+            last = part.entries.last?.changes.first { $0.field == "cnam" }?.new
             versions += part.entries.map(\.version)
             window = part.next.map { HistoryWindow(after: $0, limit: 700) }
         }

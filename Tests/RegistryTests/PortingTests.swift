@@ -270,7 +270,7 @@ struct PortingTests {
         let text = "\(history)"
         #expect(!text.contains(pin.secret) && !text.contains("scrypt"))
         let last = try #require(history.entries.last)
-        #expect(last.changes.contains(FieldChange(field: .portedFrom, old: nil, new: "9104")))
-        #expect(last.changes.contains(FieldChange(field: .pin, old: nil, new: "changed")))
+        #expect(last.changes.contains(TableChange(field: "ported_from", old: nil, new: "9104")))
+        #expect(last.changes.contains(TableChange(field: "pin", old: nil, new: "changed")))
     }
 }

@@ -88,7 +88,7 @@ struct ReferenceTests {
                 throw Unexpected()
             }
             #expect(history.entries.count == 2)
-            #expect(!history.entries.flatMap(\.changes).contains { $0.field == .reference })
+            #expect(!history.entries.flatMap(\.changes).contains { $0.field == "reference" })
         }
     }
 

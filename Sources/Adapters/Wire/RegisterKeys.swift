@@ -19,6 +19,7 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
     case identityProvider = "i"
     case policy = "p"
     case country = "g"
+    case fieldCatalog = "d"
 }
 
 /// Converts between a record's own key and its register key. No other code knows the format of register keys.
@@ -41,6 +42,7 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 ///     f9104-7K4M2XQD      customer of a carrier: its ID
 ///     r7K4M2XQD1A         request for a block: its ID
 ///     i9104               identity provider of a carrier: its OCN
+///     d9104               custom fields of a carrier: its OCN; "d" alone has those of the whole registry
 ///     policy              the cluster's policy
 ///     v3                  node: its number; never backed up
 ///     x3fa4c2d1...        displaced value of a forked record: a hash of the record's key and the value
@@ -106,6 +108,8 @@ public enum RegisterKeys {
     public static func key(identityProviderOf ocn: OCN) -> RegisterKey { RegisterKey("i\(ocn)") }
 
     public static func key(country code: UInt16) -> RegisterKey { RegisterKey("g\(code)") }
+
+    package static func key(fieldsOf ocn: OCN?) -> RegisterKey { RegisterKey("d" + (ocn?.description ?? "")) }
 
     package static func key(blockClaim place: Int) -> RegisterKey { RegisterKey("y\(place)") }
 

@@ -30,6 +30,8 @@ public struct ColumnMapping: Hashable, Sendable {
     package var carriers: CarrierNames?
     /// Whether all numbers of an inventory are ported.
     package var isPorted = false
+    /// The custom fields that a list of numbers can have columns for.
+    package var customFields: [CustomField] = []
 
     public init() {}
 

@@ -25,7 +25,12 @@ public struct ColumnPlaces: Hashable, Sendable {
             guard written.contains(name) else {
                 throw FieldError(field: name, value: "", rule: "is mapped, but the header row has no such column")
             }
-            guard field == ColumnMapping.ignore || targets.contains(where: { Self.plainName($0) == field }) else {
+            let custom = mapping.customFields.active
+            let targets = targets + custom.map(\.name)
+            guard
+                field == ColumnMapping.ignore
+                    || (targets + custom.map(\.key)).contains(where: { Self.plainName($0) == field })
+            else {
                 let rule = "must be mapped to ignore or to one of " + targets.joined(separator: ", ")
                 throw FieldError(field: name, value: field, rule: rule)
             }

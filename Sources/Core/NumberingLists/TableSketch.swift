@@ -49,7 +49,10 @@ public struct TableSketch: Sendable {
             // While one column stops the import, the others are still known by their own headings.
             let isSettled = targets != nil && mapping.columns[name] == nil
             let field = isSettled ? targets?[place] : fields[place] ?? List.field(of: heading)
-            let isImported = field.map { List.targets.contains($0) || $0 == NumberParts.target } ?? false
+            let isImported =
+                field.map {
+                    List.targets.contains($0) || CustomField.name(inKey: $0) != nil || $0 == NumberParts.target
+                } ?? false
             return Column(
                 name: heading,
                 examples: Array(Self.values(at: place, in: records.prefix(200)).filter { !$0.isEmpty }.prefix(3)),

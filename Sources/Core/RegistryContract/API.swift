@@ -3,6 +3,7 @@ public struct API: EndpointGroup {
     public static let v1 = API()
 
     public let numbers = NumberEndpoints()
+    public let fields = FieldEndpoints()
     public let routes = RouteEndpoints()
     public let search = SearchEndpoints()
     public let orders = OrderEndpoints()

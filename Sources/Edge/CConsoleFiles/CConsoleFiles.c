@@ -168,6 +168,9 @@ static const cconsole_file files[] = {
     {"templates/experiment.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/experiment.mustache"
     , 0}},
+    {"templates/fields.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/fields.mustache"
+    , 0}},
     {"templates/find-allocated.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/find-allocated.mustache"
     , 0}},

@@ -107,6 +107,7 @@ public enum RegistryAPI {
             OutboxController(registry: registry, configuration: configuration).routes,
             PolicyController(registry: registry).routes,
             CountryController(registry: registry).routes,
+            FieldController(registry: registry).routes,
             OperationsController(registry: registry, configuration: configuration, metrics: metrics).routes,
         ]
         return Array(groups.joined())

@@ -7,7 +7,7 @@ package enum ClientCommands {
             name: "Numbers",
             subcommands: [
                 NumberCommand.self, PortCommand.self, ContactCommand.self, CustomerCommand.self, OrderCommand.self,
-                BlockCommand.self,
+                BlockCommand.self, FieldCommand.self,
             ]
         ),
         CommandGroup(name: "History and reports", subcommands: [ReportCommand.self, ChangesCommand.self]),

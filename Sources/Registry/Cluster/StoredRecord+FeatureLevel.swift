@@ -23,6 +23,7 @@ extension StoredRecord {
         case let record as PolicyRecord: record.policy.porting.requiresRoute ? .fifth : .third
         case let reversal as PortReversalRecord: reversal.port.gaining == reversal.port.firstGaining ? .third : .fifth
         case is MergerRecord: .third
+        case is FieldCatalog: .fifth
         default: .current
         }
     }
@@ -32,7 +33,7 @@ extension NumberRecord {
     /// The first release would drop a port's order when it rewrites the port. It would also keep the LRN
     /// when the number changes hands. Every release before the fourth level would complete a port without its routing.
     fileprivate var contentLevel: FeatureLevel {
-        if locks.contains(.legalHold) || isIdle && port?.isOpen == true { return .fifth }
+        if locks.contains(.legalHold) || !custom.isEmpty || isIdle && port?.isOpen == true { return .fifth }
         if port?.hasPendingRouting == true { return .fourth }
         return max(routingNumber != nil || port?.order != nil ? .second : .first, port?.details.featureLevel ?? .first)
     }

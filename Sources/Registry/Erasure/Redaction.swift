@@ -92,6 +92,7 @@ public struct Redaction: Sendable {
         case .identityProvider: return IdentityProviderRecord.self
         case .policy: return PolicyRecord.self
         case .country: return CountryRecord.self
+        case .fieldCatalog: return FieldCatalog.self
         }
     }
 }

@@ -70,6 +70,7 @@ final class MergerRun {
     private func run() async throws {
         let isResumed = version > 1
         try await save()
+        try await records.customFields.copy(for: scope)
         merger.remaining = try await move(survey(recounting: isResumed), recounting: isResumed).counts
         if scope.isWhole { try await moveListedNames() }
         merger.endedAt = try await CarrierMergers(records: records).earliestEnd(of: scope)

@@ -7,6 +7,7 @@ public struct HoldingsQuery: Hashable, Sendable {
     public var ocn: OCN?
     public var areaCode: AreaCode?
     public var block: BlockPrefix?
+    package var range: ClosedRange<TelephoneNumber>?
     /// The state that the numbers must be in, either now or at the time `asOf`.
     public var state: NumberState?
     public var type: LineType?
@@ -17,6 +18,7 @@ public struct HoldingsQuery: Hashable, Sendable {
     public var customer: CustomerName?
     /// A tag that the numbers must have, which must match exactly. Customers cannot use this filter.
     public var tag: String?
+    package var custom: CustomFilter?
     /// Whether to list only numbers in service that have no route.
     package var lacksRoute = false
     /// The point in time to query, or `nil` for the present.
@@ -37,36 +39,40 @@ public struct HoldingsQuery: Hashable, Sendable {
 
     /// The digits that all matching numbers start with, or `nil` if no number can match.
     var digits: String? {
-        let area = areaCode?.prefix ?? ""
-        guard let block else { return area }
-        let digits = block.numbers.commonDigits
-        return digits.hasPrefix(area) ? digits : area.hasPrefix(digits) ? area : nil
+        let starts = [areaCode?.prefix, block?.numbers.commonDigits, range?.commonDigits].compactMap(\.self)
+        let longest = starts.max { $0.count < $1.count } ?? ""
+        return starts.allSatisfy(longest.hasPrefix) ? longest : nil
     }
+
+    /// Whether a filter asks for what no index row tells.
+    var readsEveryRecord: Bool { tag != nil || custom != nil }
 
     /// How many present records one page or count may read in vain.
     ///
     /// The word index can omit a tag of a number with many words, so a tag filter must read every candidate's record.
     /// So must a list of the numbers without a route, but a home page that asks for the first one can't wait that long.
     func examinedRecords(_ limits: RegistryLimits) -> Int {
-        limits.examinedRecords * (tag != nil || lacksRoute && limit > 1 ? 20 : 1)
+        limits.examinedRecords * (readsEveryRecord || lacksRoute && limit > 1 ? 20 : 1)
     }
 
     /// Whether an index row, which has only part of the record, could match the filters.
     func admits(_ row: RegistryIndex.NumberRow) -> Bool {
         if let state, let letter = row.state, letter != RegistryIndex.letter(state) { return false }
         if let type, let letter = row.type, letter != RegistryIndex.letter(type) { return false }
-        return block?.contains(row.number) != false && text?.admits(row.number) != false
+        return block?.contains(row.number) != false && range?.contains(row.number) != false
+            && text?.admits(row.number) != false
     }
 
     /// Whether a record passes all filters.
     func admits(_ record: NumberRecord, at now: Timestamp) -> Bool {
-        guard block?.contains(record.number) != false else { return false }
+        guard block?.contains(record.number) != false, range?.contains(record.number) != false else { return false }
         let effective = record.effectiveState(at: now)
         guard effective != .available, state.map({ $0 == effective }) ?? true else { return false }
         guard type.map({ $0 == record.type }) ?? true, ocn.map({ $0 == record.ocn }) ?? true else { return false }
         guard reference.map({ $0 == record.reference }) ?? true else { return false }
         if let customer, record.customer.map({ .id($0) }) != customer { return false }
         if let tag, !record.tags.contains(tag) { return false }
+        if let custom, !custom.admits(record) { return false }
         guard let text else { return true }
         guard !findsTags else { return text.admits(record) }
         var shown = record

@@ -30,7 +30,8 @@ extension Numbers {
     public func countLongList(_ query: HoldingsQuery, caller: Caller) async -> Answer<ListTotal?> {
         var query = query
         if let refusal = await refusalOfSearch(&query, caller: caller) { return .rejected(refusal) }
-        guard let digits = query.digits, query.ocn != nil, query.text == nil, query.tag == nil, !query.lacksRoute else {
+        guard let digits = query.digits, query.ocn != nil, query.text == nil, !query.readsEveryRecord, !query.lacksRoute
+        else {
             return .done(nil, isReplay: false)
         }
         query.isDescending = false
@@ -87,7 +88,7 @@ extension HoldingsSearch {
 
     /// Whether the candidate's index row shows that the number passes every filter.
     private func isCertain(_ candidate: Candidate) -> Bool {
-        guard query.tag == nil, query.text?.words.isEmpty ?? true, query.type == nil || candidate.hasType else {
+        guard !query.readsEveryRecord, query.text?.words.isEmpty ?? true, query.type == nil || candidate.hasType else {
             return false
         }
         // A number loses its customer when it is released.

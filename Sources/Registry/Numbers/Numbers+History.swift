@@ -22,7 +22,7 @@ extension Numbers {
         guard let part = await records.part(of: key, window, as: NumberRecord.self) else {
             return .done(NumberHistory(entries: [], flaw: nil, next: nil, asOf: records.now), isReplay: false)
         }
-        var entries: [HistoryEntry<FieldChange>] = []
+        var entries: [HistoryEntry<TableChange>] = []
         var versions: [NumberRecord] = []
         let shown = await view(of: key, for: caller)
         var previous = part.base.flatMap { base in base.record.flatMap { shown($0, base.version.number) } }
@@ -85,9 +85,11 @@ extension Numbers {
         _ record: NumberRecord,
         after previous: NumberRecord?,
         caller: Caller
-    ) -> HistoryEntry<FieldChange> {
-        let changes = differences(from: previous, to: record).compactMap { change -> FieldChange? in
-            guard change.field.access != .secret else { return change }
+    ) -> HistoryEntry<TableChange> {
+        let changes = differences(from: previous, to: record).compactMap { change -> TableChange? in
+            guard change.field.access != .secret else {
+                return TableChange(field: change.field.name, old: nil, new: change.new)
+            }
             // A previous holder's data may be hidden from the current holder, and the current holder's data may be
             // hidden from a previous holder.
             let showsOld = previous.map { $0.shows(change.field.property, to: caller, isPast: true) } ?? false
@@ -96,12 +98,16 @@ extension Numbers {
             let new = showsNew ? change.new : nil
             // If the caller may see neither the old nor the new value, omit the change, so that the history does not
             // reveal that the field was set.
-            return old == nil && new == nil ? nil : FieldChange(field: change.field, old: old, new: new)
+            return old == nil && new == nil ? nil : TableChange(field: change.field.name, old: old, new: new)
         }
         return HistoryEntry(
             version: version.number,
             provenance: records.visible(record.provenance, to: caller),
-            changes: changes,
+            // A value that only came into view, or went out of it, has not changed.
+            changes: changes
+                + TableChange.custom(from: previous, to: record, for: caller).filter { change in
+                    previous?.custom.first { $0.key == change.field } != record.custom.first { $0.key == change.field }
+                },
             hash: version.hash,
             base: version.base,
             erasure: HistoryErasure(version),

@@ -60,8 +60,12 @@ extension Numbers {
     /// Checks a query as `refusalOfListing` does, and replaces a customer's reference with the customer's ID.
     func refusalOfSearch(_ query: inout HoldingsQuery, caller: Caller) async -> Refusal? {
         if let refusal = refusalOfListing(&query, caller: caller) { return refusal }
-        guard case .reference? = query.customer, let name = query.customer else { return nil }
         do throws(FieldError) {
+            if query.custom != nil {
+                let fields = await records.customFields.latest(for: caller)
+                try query.custom?.resolve(among: fields, for: caller)
+            }
+            guard case .reference? = query.customer, let name = query.customer else { return nil }
             query.customer = .id(try await customers.id(of: name, at: query.ocn))
             return nil
         } catch {

@@ -154,6 +154,16 @@ public final class Numbers: Sendable {
         return .done(record?.deliveredCNAM(for: nil), isReplay: false)
     }
 
+    /// Returns a field as it appears in plain text and CSV.
+    package func text(of field: NumberField, _ entry: Versioned<NumberRecord>, now: Timestamp) -> String? {
+        switch field {
+        case .assignee: entry.record.ocn.flatMap(records.tables.company)
+        case .version: "\(entry.version)"
+        case .state: entry.record.effectiveState(at: now).rawValue
+        default: entry.record.text(of: field)
+        }
+    }
+
     private func refusal(
         toShow number: TelephoneNumber,
         _ caller: Caller?,

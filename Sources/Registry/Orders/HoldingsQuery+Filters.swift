@@ -8,7 +8,9 @@ extension HoldingsQuery {
             // has no query.
             ("all", "numbers"), ("ocn", ocn?.description), ("area", areaCode?.description),
             ("block", block?.description), ("state", state?.rawValue), ("type", type?.rawValue), ("text", text?.text),
-            ("reference", reference), ("customer", customer?.text), ("tag", tag), ("route", lacksRoute ? "none" : nil),
+            ("reference", reference), ("customer", customer?.text), ("tag", tag),
+            ("range", range.map { "\($0.lowerBound.digits)-\($0.upperBound.digits)" }), ("custom", custom?.text),
+            ("route", lacksRoute ? "none" : nil),
         ]
         return all.compactMap { name, value in value.map { (name, $0) } }
     }
@@ -36,9 +38,16 @@ extension HoldingsQuery {
         case "text": Self.set(&text, SearchText(value))
         case "reference": Self.set(&reference, value)
         case "customer": Self.set(&customer, CustomerName(value))
+        case "custom": Self.set(&custom, CustomFilter(value))
+        case "range": Self.set(&range, Self.range(value))
         case "tag": Self.set(&tag, value)
         default: false
         }
+    }
+
+    private static func range(_ text: String) -> ClosedRange<TelephoneNumber>? {
+        let ends = text.split(separator: "-").compactMap { TelephoneNumber(digits: $0) }
+        return ends.count == 2 && ends[0] <= ends[1] ? ends[0]...ends[1] : nil
     }
 
     private static func set<Value>(_ filter: inout Value?, _ value: Value?) -> Bool {

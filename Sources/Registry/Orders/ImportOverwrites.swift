@@ -6,10 +6,10 @@ public struct ImportOverwrite: Sendable {
     public let line: Int
     public let number: TelephoneNumber
     /// The changes to the fields that the caller may see.
-    public let changes: [FieldChange]
+    public let changes: [TableChange]
 
     /// How many values the row removes. An import can't set a secret, so a secret that changes is removed.
-    var clearedCount: Int { changes.count { $0.new == nil || $0.field.access == .secret } }
+    var clearedCount: Int { changes.count { $0.new == nil || $0.isSecret } }
 }
 
 /// Collects the old and new values while the commands of an import are decided.
@@ -19,10 +19,12 @@ final class ImportOverwrites: Sendable {
 
     init(caller: Caller) { self.caller = caller }
 
-    func note(line: Int, _ differences: [FieldChange], from old: NumberRecord) {
-        let changes = differences.filter {
-            $0.field != .gusi && ($0.field.access == .secret || $0.field.isVisible(to: caller, in: old))
-        }
+    func note(line: Int, _ differences: [FieldChange], from old: NumberRecord, to new: NumberRecord) {
+        let changes =
+            differences.filter {
+                $0.field != .gusi && ($0.field.access == .secret || $0.field.isVisible(to: caller, in: old))
+            }.map { TableChange(field: $0.field.name, old: $0.old, new: $0.new) }
+            + TableChange.custom(from: old, to: new, for: caller)
         byNumber.withLock { $0[old.number] = ImportOverwrite(line: line, number: old.number, changes: changes) }
     }
 

@@ -55,7 +55,7 @@ public struct JobSummary: Equatable, Sendable {
         self.init(job.requestID, kind: job.operation.rawValue, by: job.caller, at: job.createdAt)
         updatedAt = job.updatedAt
         carrier = job.isForeign ? job.caller.ocn : nil
-        fields = job.changes.edits.map(\.name)
+        fields = job.changes.texts.map(\.name)
         (step, isBackground, isDryRun) = (job.step, true, job.isDryRun)
         (total, position) = (job.total, job.position)
         (done, rejected) = (job.isDryRun ? job.counts.possible : job.counts.done, job.counts.rejected)

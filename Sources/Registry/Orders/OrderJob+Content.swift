@@ -33,6 +33,15 @@ extension OrderJob {
         }
         if let ocn { lines.add("ocn", ocn.description) }
         for edit in changes.edits { lines.add("field", edit.name, edit.text) }
+        for value in changes.custom {
+            lines.add(
+                "custom",
+                value.name,
+                value.handling.privacy.rawValue,
+                "\(value.handling.survivesPort)",
+                value.text
+            )
+        }
         if let locks { lines.add("locks", "\(locks.rawValue)") }
         if isDryRun { lines.add("dry-run") }
         if isAllOrNothing { lines.add("all-or-nothing") }
@@ -118,7 +127,18 @@ extension OrderJob {
         var values: [String: String] = [:]
         for field in lines.all("field") where field.count == 2 { values[field[0]] = field[1] }
         // The values were checked for their country when the job was placed.
-        return try? NumberChanges(anywhere: values)
+        var changes = try? NumberChanges(anywhere: values)
+        for line in lines.all("custom") {
+            guard line.count == 4, let privacy = FieldPrivacy(rawValue: line[1]) else { return nil }
+            changes?.custom.append(
+                CustomValue(
+                    name: line[0],
+                    text: line[3],
+                    handling: FieldHandling(privacy, survivesPort: line[2] == "true")
+                )
+            )
+        }
+        return changes
     }
 
     // MARK: - Selections

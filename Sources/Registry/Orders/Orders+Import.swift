@@ -165,8 +165,8 @@ extension Orders {
             guard case .write(let next) = decision else { return decision }
             let changes = differences(from: current, to: next)
             if let short = changes.lazy.compactMap({ padded[$0.field] }).first { return .refuse(.field(short)) }
-            guard !changes.isEmpty else { return .repeated(current) }
-            overwrites.note(line: line, changes, from: current)
+            guard !changes.isEmpty || current.custom != next.custom else { return .repeated(current) }
+            overwrites.note(line: line, changes, from: current, to: next)
             return decision
         }
     }

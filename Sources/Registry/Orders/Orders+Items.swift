@@ -213,11 +213,11 @@ extension Order {
             return FieldError(field: "operation", value: operation.rawValue, rule: "must be update to change tags")
         // A release ignores any other fields.
         case .allocate, .release: break
-        case .update where changes.edits.isEmpty:
+        case .update where changes == .none:
             return FieldError(field: "fields", value: "", rule: "must name at least one field to change")
         case .update: break
         case .lock, .unlock, .suspend, .resume:
-            guard changes.edits.isEmpty else {
+            guard changes == .none else {
                 return FieldError(field: "fields", value: "", rule: "can be used only to allocate or update numbers")
             }
         }

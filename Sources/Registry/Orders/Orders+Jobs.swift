@@ -78,6 +78,7 @@ extension Orders {
             query.limit = OrderJob.partSize
             (selection, total) = (.matching(query), count)
         case .holdings(var query):
+            if query.range != nil, let refusal = records.upgradeNeeded(for: .fifth) { throw .refused(refusal) }
             query.after = nil
             query.limit = OrderJob.partSize
             query.isByNumber = true

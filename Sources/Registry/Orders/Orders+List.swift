@@ -40,7 +40,7 @@ extension Orders {
     public func note(_ order: Order, _ report: OrderReport, _ request: RegistryRequest) async {
         guard !order.isDryRun, report.results.count > 1, denial(of: order, to: request.caller) == nil else { return }
         var job = JobSummary(request.id, kind: order.operation.rawValue, by: request.caller, at: records.now)
-        job.fields = order.changes.edits.map(\.name)
+        job.fields = order.changes.texts.map(\.name)
         job.step = OrderJob.Step(rawValue: report.state.rawValue) ?? .done
         (job.total, job.done, job.rejected) = (
             report.results.count, report.count(where: \.isDone), report.count(where: \.isRejected)

@@ -71,7 +71,11 @@ public final class ChangePreview: Sendable {
         let now = new.provenance.time
         guard !old.hasNothingToLose(at: now) else { return [] }
         if let change = new.replacement(of: old) { return [change] }
-        return zip(old.facts(for: caller, at: now), new.facts(for: caller, at: now)).compactMap { $0.change(to: $1) }
+        var later = new.facts(for: caller, at: now)
+        let changes = old.facts(for: caller, at: now).compactMap { fact in
+            fact.change(to: later.firstIndex { $0.name == fact.name }.map { later.remove(at: $0) } ?? fact.emptied)
+        }
+        return changes + later.compactMap { $0.emptied.change(to: $0) }
     }
 
     /// Returns a command that decides the same way, and notes its latest decision.

@@ -5,7 +5,7 @@ protocol PreviewedRecord: RegistryRecord {
     /// The record's name in a preview.
     var previewName: String { get }
 
-    /// Returns the record's fields. Every version of a record has the same fields in the same order.
+    /// Returns the record's fields. A field that only some versions have counts as empty in the others.
     func facts(for caller: Caller, at now: Timestamp) -> [RecordFact]
 
     /// Whether the record's values are only left over, as those of a number that is available again.
@@ -73,7 +73,9 @@ extension NumberRecord: PreviewedRecord {
             RecordFact(NumberField.accessCode.name, hash: accessCode?.hash),
             RecordFact(name: "contacts", items: contacts.addresses.map { "\($0)" }),
         ]
-        return fields + [portFact]
+        return fields
+            + custom.map { RecordFact($0.key, $0.text, shows($0.handling.privacy, to: caller) ? .shown : .unlisted) }
+            + [portFact]
             + secrets.map {
                 RecordFact(name: $0.name, items: $0.items, visibility: isResponsible ? .secret : .unlisted)
             }

@@ -45,6 +45,8 @@ struct RecordFact {
 }
 
 extension RecordFact {
+    var emptied: RecordFact { RecordFact(name: name, items: [], visibility: visibility) }
+
     init(_ name: String, _ text: String?, _ visibility: Visibility = .shown, rank: Int? = nil) {
         let text = text ?? ""
         let items = Self.separators[name].map { text.split(separator: $0).map(String.init) } ?? [text]

@@ -31,12 +31,12 @@ public struct RecordHistory<Change: Sendable>: Sendable {
 }
 
 /// The versions of a number's record.
-public typealias NumberHistory = RecordHistory<FieldChange>
+public typealias NumberHistory = RecordHistory<TableChange>
 
 /// The versions of a reference data record, such as a block, an area code, an OCN or an API key.
 public typealias TableHistory = RecordHistory<TableChange>
 
-/// A change that one version made to one field of a reference data record.
+/// A change that one version made to one field of a record.
 public struct TableChange: Hashable, Sendable {
     /// The field's name in the API.
     public let field: String
@@ -44,6 +44,23 @@ public struct TableChange: Hashable, Sendable {
     public let old: String?
     /// The new value, or `nil` if there is none.
     public let new: String?
+
+    package init(field: String, old: String?, new: String?) {
+        self.field = field
+        self.old = old
+        self.new = new
+    }
+}
+
+extension TableChange {
+    package var isSecret: Bool { NumberField(rawValue: field)?.access == .secret }
+
+    /// Returns the changes to custom fields that a caller can see.
+    static func custom(from old: NumberRecord?, to new: NumberRecord, for caller: Caller) -> [TableChange] {
+        new.custom(shownTo: caller).changes(from: old?.custom(shownTo: caller) ?? []).map {
+            TableChange(field: $0.key, old: $0.old, new: $0.new)
+        }
+    }
 }
 
 /// The reason a history fails verification.

@@ -15,11 +15,12 @@ public final class ReferenceData: Sendable {
         RegisterKind.areaCode.rawValue, RegisterKind.ocn.rawValue, RegisterKind.apiKey.rawValue,
         RegisterKind.account.rawValue, RegisterKind.session.rawValue, RegisterKind.hook.rawValue,
         RegisterKind.certificate.rawValue, RegisterKind.identityProvider.rawValue, RegisterKind.policy.rawValue,
-        RegisterKind.country.rawValue,
+        RegisterKind.country.rawValue, RegisterKind.fieldCatalog.rawValue,
     ]
 
     public let policy: PolicyInForce
     let blocks = BlockDirectory()
+    let fields = FieldCatalogs()
     let defaultLRNUsers = LRNUsers()
     private let tables: Mutex<Tables>
 
@@ -227,6 +228,7 @@ public final class ReferenceData: Sendable {
             (try? RecordCodec.decodeBlockListing(version.content)).map {
                 blocks.note($0, version: version.number)
             }
+        case .fieldCatalog: fields.note(FieldCatalog(content: version.content), version.number)
         case .policy: policy.note(PolicyRecord(content: version.content), version.number)
         default: break
         }

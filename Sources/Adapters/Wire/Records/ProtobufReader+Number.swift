@@ -104,6 +104,7 @@ private struct NumberFields {
     var routingNumber: TelephoneNumber?
     var gainingRoutingNumber: TelephoneNumber?
     var tenure: TenureMark?
+    var custom: [CustomValue] = []
     var arrival: (lrn: TelephoneNumber?, carrier: OCN?) = (nil, nil)
     var customer: CustomerID?
     var pin: PortingPIN?
@@ -170,6 +171,7 @@ private struct NumberFields {
         case .varint(67): arrival.lrn = try reader.telephoneNumber("arrival_routing_number")
         case .fixed32(68): arrival.carrier = try reader.ocn("arrival_carrier")
         case .bytes(69): tenure = try reader.tenure()
+        case .bytes(70): custom.append(try reader.customValue())
         case .varint(65): gainingRoutingNumber = try reader.telephoneNumber("gaining_routing_number")
         case .bytes(66): customer = try reader.customerID("customer")
         default: return false
@@ -216,6 +218,7 @@ private struct NumberFields {
         record.routingNumber = routingNumber
         record.gainingRoutingNumber = gainingRoutingNumber
         record.tenure = tenure
+        record.custom = custom
         if arrival.carrier == record.ocn { record.arrivalLRN = arrival.lrn }
         record.customer = customer
         if let pin { record.pin = pin }

@@ -2,7 +2,7 @@ import Numbering
 
 extension ProtobufWriter {
     /// The highest known field number of each kind of record.
-    static let lastNumberField: UInt32 = 69
+    static let lastNumberField: UInt32 = 70
     static let lastBlockField: UInt32 = 13
     static let lastAreaCodeField: UInt32 = 14
     static let lastOCNField: UInt32 = 92
@@ -61,6 +61,7 @@ extension ProtobufWriter {
                 $0.varint(4, UInt64(mark.ownValues))
             }
         }
+        for value in record.custom { message(70) { $0.write(value) } }
     }
 
     mutating func write(_ record: BlockRecord) {

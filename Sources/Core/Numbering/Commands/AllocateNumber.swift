@@ -126,7 +126,7 @@ public struct AllocateNumber: Sendable {
             return denial
         }
         if let field = changes.firstFieldClosed(to: context.caller.role) {
-            return .field(FieldError(field: field.name, value: "", rule: "cannot be set by the number's subscriber"))
+            return .field(FieldError(field: field, value: "", rule: "cannot be set by the number's subscriber"))
         }
         return claim.refusal(isNew: isNew) ?? changes.refusalOfCustomer(of: ocn)
             ?? changes.refusalForSwitches(replacing: nil)

@@ -208,14 +208,16 @@ public struct MigrateNumber: Sendable {
         guard present.ocn == claim.ocn else {
             return present.refusalOfTaking(at: context.now)
         }
-        guard present.provenance.operation != .takeOverNumber,
-            let change = differences(from: present, to: filled(present)).first
-        else {
+        let next = filled(present)
+        let changes =
+            differences(from: present, to: next).map { (key: $0.field.name, old: $0.old, new: $0.new) }
+            + next.custom.changes(from: present.custom)
+        guard present.provenance.operation != .takeOverNumber, let change = changes.first else {
             return nil
         }
         return .field(
             FieldError(
-                field: change.field.name,
+                field: change.key,
                 value: change.new ?? "",
                 rule: "differs from the value in the registry, which now manages the number; update the number there"
             )

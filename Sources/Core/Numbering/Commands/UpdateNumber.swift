@@ -21,7 +21,7 @@ public struct UpdateNumber: Sendable {
             (current, _) throws(Refusal) in
             if let field = changes.firstFieldClosed(to: context.caller.role) {
                 throw .field(
-                    FieldError(field: field.name, value: "", rule: "cannot be changed by the number's subscriber")
+                    FieldError(field: field, value: "", rule: "cannot be changed by the number's subscriber")
                 )
             }
             if let refusal = changes.refusalOfCertificate(by: current) ?? changes.refusalOfCustomer(of: current.ocn) {
@@ -31,7 +31,7 @@ public struct UpdateNumber: Sendable {
             var record = current
             try record.changeOwner(to: changes.customer(replacing: current.customer), gusi: gusi)
             changes.apply(to: &record)
-            if let refusal = record.refusalOfTags { throw refusal }
+            if let refusal = record.refusalOfTags ?? record.refusalOfCustomValues(after: current) { throw refusal }
             return record
         }
     }

@@ -60,6 +60,7 @@ extension NumberRecord: ErasableRecord {
     var withoutCarrierNotes: NumberRecord {
         var record = self
         record.tags = []
+        record.custom.removeAll { !$0.handling.survivesPort }
         for row in PlainField.all where !row.handling.survivesPort { row.set(&record, nil) }
         return record
     }

@@ -3,27 +3,42 @@
 public struct NumberChanges: Hashable, Sendable {
     /// The edits, in `NumberField` order, followed by those that add or remove tags.
     public let edits: [FieldEdit]
+    /// The new values of custom fields, sorted by name. An empty text clears its field.
+    package var custom: [CustomValue] = []
 
     public static let none = NumberChanges()
 
-    private init(edits: [FieldEdit] = []) {
+    private init(edits: [FieldEdit] = [], custom: [CustomValue] = []) {
         self.edits = edits
+        self.custom = custom
+    }
+
+    /// The edits' names and texts, with custom fields under their keys.
+    package var texts: [(name: String, text: String)] {
+        edits.map { ($0.name, $0.text) } + custom.map { ($0.key, $0.text) }
     }
 
     /// Validates values keyed by API field name, or by the name of a `TagEdit`. An empty value clears its field.
     /// `plan` is that of the number's country, if it has one, and decides the forms of postal codes and LRNs.
     ///
     /// - Throws: `FieldError` for the first invalid value or unknown field, in order of field name.
-    package init(_ values: [String: String], plan: NumberingPlan?) throws(FieldError) {
+    package init(_ values: [String: String], plan: NumberingPlan?, fields: [CustomField] = []) throws(FieldError) {
         var edits: [FieldEdit] = []
+        var custom: [CustomValue] = []
         edits.reserveCapacity(values.count)
         for (name, text) in values.sorted(by: { $0.key < $1.key }) where TagEdit(rawValue: name) == nil {
             guard let field = NumberField(rawValue: name) else {
-                throw FieldError(unknownField: name)
+                guard let defined = fields.named(name) else { throw FieldError(unknownField: name) }
+                guard !custom.contains(where: { $0.name == defined.name }) else {
+                    throw FieldError(field: defined.key, value: "", rule: "must be given only once")
+                }
+                custom.append(try defined.value(text))
+                continue
             }
             Self.set(try FieldEdit(field, text: text, plan: plan), in: &edits)
         }
         self.edits = edits + (try Self.tagEdits(values))
+        self.custom = custom.sorted { $0.name < $1.name }
     }
 
     /// Validates values whose country is checked elsewhere. `plan` is that of the likeliest country.
@@ -116,7 +131,7 @@ public struct NumberChanges: Hashable, Sendable {
     }
 
     func without(_ field: NumberField) -> NumberChanges {
-        edits.filter { $0.field != field }.reduce(NumberChanges.none) { $0.adding($1) }
+        NumberChanges(edits: edits.filter { $0.field != field }, custom: custom)
     }
 
     /// Returns a refusal if the changes set a customer that does not belong to the carrier `ocn`.
@@ -164,7 +179,10 @@ public struct NumberChanges: Hashable, Sendable {
         guard !caller.isCarrier(ocn) else {
             return self
         }
-        return NumberChanges(edits: edits.filter { $0.field.access != .own || !$0.text.isEmpty })
+        return NumberChanges(
+            edits: edits.filter { $0.field.access != .own || !$0.text.isEmpty },
+            custom: custom.filter { $0.handling.privacy != .private || !$0.text.isEmpty }
+        )
     }
 
     /// Returns the changes without those that only repeat a value of `record` as a spreadsheet would save it, such as
@@ -175,14 +193,15 @@ public struct NumberChanges: Hashable, Sendable {
                 guard edit.text.utf8.first.map(FieldText.isDigit) == true, let present = record.text(of: edit.field)
                 else { return true }
                 return !SpreadsheetDigits.isAltered(edit.text, from: present)
-            }
+            },
+            custom: custom.filter { !SpreadsheetDigits.isAltered($0.text, from: record.custom($0.name)?.text ?? "") }
         )
     }
 
     func adding(_ edit: FieldEdit) -> NumberChanges {
         var edits = edits
         Self.set(edit, in: &edits)
-        return NumberChanges(edits: edits)
+        return NumberChanges(edits: edits, custom: custom)
     }
 
     /// Returns a refusal if the changes set a certificate that is not valid for the number in `record`.
@@ -195,8 +214,9 @@ public struct NumberChanges: Hashable, Sendable {
 
     /// Returns the first field that the role is not allowed to edit, or `nil` if the role can edit all of the changed
     /// fields.
-    func firstFieldClosed(to role: Role) -> NumberField? {
-        edits.first { !$0.field.editors.include(role) }?.field
+    func firstFieldClosed(to role: Role) -> String? {
+        edits.first { !$0.field.editors.include(role) }?.field.name
+            ?? (FieldEditors.carrier.include(role) ? nil : custom.first?.key)
     }
 
     /// Applies the edits to a record.
@@ -204,6 +224,7 @@ public struct NumberChanges: Hashable, Sendable {
         for edit in edits {
             edit.apply(to: &record)
         }
+        for value in custom { record.set(value) }
     }
 
     /// Adds the edits to a request's digest.
@@ -211,6 +232,10 @@ public struct NumberChanges: Hashable, Sendable {
         for edit in edits where !edit.isDerived {
             digest.combine(edit.name)
             digest.combine(edit.text)
+        }
+        for value in custom {
+            digest.combine(value.key)
+            digest.combine(value.text)
         }
     }
 }

@@ -12,6 +12,8 @@ public enum NumberProperty: String, CaseIterable, Sendable {
     case pin, password, accessCode, passwordAttempts, sessionGeneration, contacts
     case port, gainingRoutingNumber, arrivalLRN, portProtection
     case tenure, provenance, requests
+    /// Each value has its own class, so nobody is shown the list as a whole.
+    case custom
 
     /// Who can see the property.
     public var access: FieldAccess {
@@ -25,7 +27,8 @@ public enum NumberProperty: String, CaseIterable, Sendable {
         case .port, .gainingRoutingNumber: .portParties
         case .locationZIP, .location: .personal
         case .contacts, .portProtection: .personalAccount
-        case .pin, .password, .accessCode, .passwordAttempts, .sessionGeneration, .allocatedBy, .tenure, .requests:
+        case .pin, .password, .accessCode, .passwordAttempts, .sessionGeneration, .allocatedBy, .tenure, .requests,
+            .custom:
             .secret
         default: PlainField.of(property: self).handling.privacy.access
         }

@@ -59,6 +59,7 @@ extension NumberRecord {
         switch property {
         case .locks: locks.subtract(transition == .port ? .carrierPort : [.carrierPort, .subscriberPort])
         case .contacts: contacts.claim = nil
+        case .custom: custom.removeAll { !$0.handling.survives(transition) }
         case .portProtection: portProtection.attempts = .none
         case .port:
             // Remove a failed port that was not part of a port order, so that it cannot be restored or resubmitted

@@ -51,6 +51,7 @@ extension NumberProperty {
             case .routingNumber, .arrivalLRN:              (.reset,   .reset,   .kept,    .kept)
             case .altSPID, .tags, .allocatedBy:            (.reset,   .kept,    .kept,    .kept)
             case .gainingRoutingNumber:                    (.kept,    .reset,   .kept,    .kept)
+            case .custom:                                  (.trimmed, .trimmed, .trimmed, .kept)
             default: nil
             }
         guard let row else { return PlainField.of(property: self).handling.survives(transition) ? .kept : .reset }

@@ -19,7 +19,7 @@ package struct TenureMark: Hashable, Sendable {
     /// Whether this version is the first to store a port's completion.
     package var storesPort = false
     /// The values that were set together with a change of owner, and so are not inherited. From the lowest bit, these are
-    /// the caller name, the location, the postal code and the reachability.
+    /// the caller name, the location, the postal code, the reachability and all personal custom values.
     package var ownValues: UInt8 = 0
 
     package init() {}
@@ -51,6 +51,7 @@ extension NumberRecord {
             let isOwn = [
                 cnam != former.cnam, location != former.location, locationZIP != former.locationZIP,
                 reachability != former.reachability,
+                !personalValues.isEmpty && !personalValues.contains(where: former.custom.contains),
             ]
             mark.ownValues = isOwn.reversed().reduce(0) { $0 << 1 | ($1 ? 1 : 0) }
         }

@@ -264,6 +264,12 @@ public struct Tenures: Sendable {
         }
         for field in [\NumberRecord.cnam, \.location, \.locationZIP] { remove(field, leaving: nil) }
         remove(\.reachability, leaving: [])
+        if ownValues & 1 == 0 {
+            let replaced = (before ?? first).personalValues.filter {
+                first.custom.contains($0) && !present.custom.contains($0)
+            }
+            record.custom.removeAll(where: replaced.contains)
+        }
         return record
     }
 }

@@ -13,6 +13,7 @@ extension NumberRecord {
     package mutating func enterService() {
         guard isIdle else { return }
         (state, stateUntil, cnam, location, locationZIP, collect) = (.assigned, nil, nil, nil, nil, nil)
+        custom.removeAll { !$0.handling.survives(.customerChange) }
     }
 
     /// Whether a port can be requested although the number is idle.

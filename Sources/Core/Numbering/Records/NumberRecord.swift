@@ -69,6 +69,8 @@ public struct NumberRecord: RegistryRecord {
     /// The number's own LRN, which overrides the LRNs of its block and carrier, or `nil` if there is no override.
     /// `NumberRoute` provides the LRN that is actually used.
     public var routingNumber: TelephoneNumber?
+    /// The values of custom fields, sorted by name.
+    package var custom: [CustomValue] = []
 
     // MARK: Secrets, as salted hashes
 

@@ -71,7 +71,7 @@ public struct InventoryList: MappableList {
     ]
     /// Names for the activation date that are used only if the table has none of the usual ones.
     private static let purchaseNames: Set<String> = ["purchasedat", "datecreated"]
-    private static let referenceNames: [Set<String>] = [
+    static let referenceNames: [Set<String>] = [
         NumberList.names(.reference),
         [
             "externalid", "externalreference", "accountnumber", "accountid", "billingaccount",
@@ -103,6 +103,7 @@ public struct InventoryList: MappableList {
     public var numberColumns: NumberColumns? { numbers }
     private let numbers: NumberColumns
     private let status: StatusColumn
+    private let custom: CustomColumns
     private let ocn: Int?
     private let reference: Int?
     private let columns: [Column: Int]
@@ -122,7 +123,7 @@ public struct InventoryList: MappableList {
 
     public var targets: [Int: String] {
         let named = [(ocn, "ocn"), (status.place, StatusColumn.ownName), (reference, "reference")]
-        var targets = numbers.targets
+        var targets = numbers.targets.merging(custom.targets) { $1 }
         for (place, name) in named { if let place { targets[place] = name } }
         for (column, place) in columns { targets[place] = column.rawValue }
         for (field, place) in fields { targets[place] = field.name }
@@ -136,6 +137,7 @@ public struct InventoryList: MappableList {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         guard let numbers = try NumberColumns(&places) else { throw NumberColumnList.noColumn }
         self.numbers = numbers
+        custom = try CustomColumns(&places, mapping)
         self.mapping = mapping
         status = try StatusColumn(&places, otherNames: StatusColumn.otherNames, mapping: mapping)
         var ocn: Int?
@@ -283,14 +285,14 @@ public struct InventoryList: MappableList {
     }
 
     private func changes(_ record: CSVRecord, plan: NumberingPlan?) throws(FieldError) -> NumberChanges {
-        var texts: [String: String] = [:]
+        var texts = try custom.texts(in: record, places).mapValues { Self.said($0) ?? "" }
         if let reference {
             texts[NumberField.reference.name] = Self.said(try places.text(of: .reference, reference, record)) ?? ""
         }
         for (field, column) in fields {
             texts[field.name] = Self.said(try places.text(of: field, column, record)) ?? ""
         }
-        return try NumberChanges(texts, plan: plan)
+        return try NumberChanges(texts, plan: plan, fields: mapping.customFields)
     }
 }
 
@@ -302,7 +304,7 @@ extension InventoryList.Entry {
         }
         return [
             "number", "ocn", "state", "state_until", "created_at", "ported", "ported_from", "original_ocn", "lock",
-        ] + entry.changes.edits.map(\.field.name)
+        ] + entry.changes.texts.map(\.name)
     }
 
     /// The entry as a table row that parses back to the same entry.
@@ -317,6 +319,6 @@ extension InventoryList.Entry {
             number, ocn?.description ?? "", entry.state.rawValue, entry.stateUntil?.description ?? "",
             entry.since?.description ?? "", entry.isPorted ? "yes" : "", entry.portedFrom?.description ?? "",
             entry.originalOCN?.description ?? "", entry.locks.map(InventoryLocks.text) ?? "",
-        ] + entry.changes.edits.map(\.text)
+        ] + entry.changes.texts.map(\.text)
     }
 }

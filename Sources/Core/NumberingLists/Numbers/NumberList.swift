@@ -6,6 +6,8 @@ public struct NumberList: MappableList {
     /// A row's field values as text, in table order. Only the fields that hold codes have been normalized.
     public struct Entry: Hashable, Sendable {
         public var values: [Value]
+        /// The cells of custom fields, by key.
+        package var custom: [String: String] = [:]
 
         /// The number as it is written in the table.
         public var number: String { values.first { $0.field == .number }?.text ?? "" }
@@ -37,6 +39,7 @@ public struct NumberList: MappableList {
     private let columns: [Int]
     private let numbers: NumberColumns
     private let status: StatusColumn
+    private let custom: CustomColumns
     /// What the rows so far say about the columns that may be the status, or `nil` if there are no such columns.
     public private(set) var survey: StatusSurvey?
     public var numberColumns: NumberColumns? { numbers }
@@ -57,13 +60,16 @@ public struct NumberList: MappableList {
         .map(\.name)
 
     public var targets: [Int: String] {
-        Dictionary(uniqueKeysWithValues: zip(columns, fields.map(\.name))).merging(numbers.targets) { $1 }
+        Dictionary(uniqueKeysWithValues: zip(columns, fields.map(\.name))).merging(numbers.targets) { $1 }.merging(
+            custom.targets
+        ) { $1 }
     }
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         guard let numbers = try NumberColumns(&places) else { throw NumberColumnList.noColumn }
         self.numbers = numbers
+        custom = try CustomColumns(&places, mapping)
         var found: [(field: NumberField, column: Int)] = [(.number, numbers.first)]
         status = try StatusColumn(&places, otherNames: [], mapping: mapping)
         if let place = status.place { found.append((.state, place)) }
@@ -101,7 +107,7 @@ public struct NumberList: MappableList {
             }
             values.append(Value(field: field, text: field == .state ? try state(text, column, record) : text))
         }
-        return Entry(values: values)
+        return Entry(values: values, custom: try custom.texts(in: record, places))
     }
 
     /// The error for an entry's state that is neither empty nor `assigned`.

@@ -36,6 +36,7 @@ extension API {
         public let tags = Member("tags", .list(.text), default: [])
         public let reference = Member("reference", nullable: .text)
         public let customer = Member("customer", nullable: .text)
+        public let custom = Member("custom", optional: .customValues, "The custom fields that have a value, by name.")
         public let certificate = Member("certificate", nullable: .object(NumberCertificateDetails.self))
         public let port = Member("port", optional: .object(Port.self))
         public let portedFrom = Member("ported_from", nullable: .ocn)

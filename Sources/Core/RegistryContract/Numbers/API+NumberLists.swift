@@ -12,11 +12,14 @@ extension API {
         public let type = Member("type", optional: .choice(LineType.self), "Filter by line type.")
         public let text = Member(
             "q", optional: .text(1...100),
-            "Search for digits in the number, or for word prefixes in the caller name, location or tags."
+            "Search for a range, for digits in the number, or for word prefixes in the caller name, location or tags."
         )
         public let reference = Member("reference", optional: .filter, "Filter by the carrier's own reference.")
         public let customer = Member("customer", optional: .filter, "Filter by customer ID or reference.")
         public let tag = Member("tag", optional: .filter, "Filter by one whole tag. Case matters.")
+        public let custom = Member(
+            "custom", optional: .filter,
+            "Filter by a custom field: `name=value`, `name` for any value, or `name=` for none.")
         public let route = Member(
             "route", optional: .choice(RouteFilter.self),
             "With `none`, only numbers in service whose calls have no route.")

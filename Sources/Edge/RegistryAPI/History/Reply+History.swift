@@ -8,25 +8,10 @@ extension Model<API.HistoryQuery> {
     var window: HistoryWindow { HistoryWindow(after: self.cursor ?? 0, limit: self.limit) }
 }
 
-/// One field's change between two versions of a record.
-protocol HistoryChange {
-    var fieldName: String { get }
-    var old: String? { get }
-    var new: String? { get }
-}
-
-extension FieldChange: HistoryChange {
-    var fieldName: String { field.name }
-}
-
-extension TableChange: HistoryChange {
-    var fieldName: String { field }
-}
-
 extension Reply<API.History> {
     /// Returns a page of a record's versions. `identify` sets the member that identifies the record.
     init(
-        _ answer: Answer<RecordHistory<some HistoryChange>>,
+        _ answer: Answer<RecordHistory<TableChange>>,
         _ query: Model<API.HistoryQuery>,
         identify: (inout Model<API.History>) -> Void
     ) throws(Problem) {
@@ -42,7 +27,7 @@ extension Reply<API.History> {
         }
     }
 
-    private static func model(_ entry: HistoryEntry<some HistoryChange>) -> Model<API.HistoryVersion> {
+    private static func model(_ entry: HistoryEntry<TableChange>) -> Model<API.HistoryVersion> {
         let provenance = entry.provenance
         return Model {
             $0.version = entry.version
@@ -59,7 +44,7 @@ extension Reply<API.History> {
             if provenance.trailingAttempts > 0 { $0.attempt = true }
             $0.changes = entry.changes.map { change in
                 Model {
-                    $0.field = change.fieldName
+                    $0.field = change.field
                     $0.old = change.old
                     $0.new = change.new
                 }

@@ -17,20 +17,21 @@ struct ExportController: Controller {
         _ query: Model<API.NumberExportQuery>
     ) async throws(Problem) -> Reply<API.Unparsed> {
         let caller = try call.identifiedCaller()
-        var holdings = try HoldingsQuery(query.filters, limit: records.limits.pageSize)
+        var holdings = try HoldingsQuery(query.filters, call.configuration, limit: records.limits.pageSize)
         holdings.asOf = query.asOf
         let wantsLines = call.request.headers[.accept]?.contains("application/x-ndjson") ?? false
         let format = query.format ?? (wantsLines ? .ndjson : .csv)
         // Fetch the first page before streaming, while an error can still set the HTTP status.
         let first = try await numbers.list(holdings, caller: caller).get()
         let start = holdings
+        let custom = await records.customFields.latest(for: caller).active
         let tableFormat = TableWriter.Format(rawValue: format.rawValue)
         let body = Hummingbird.ResponseBody { writer in
             var holdings = start
             var page = first
-            var table = tableFormat.map { TableWriter($0, columns: Self.fields.map(\.name)) }
+            var table = tableFormat.map { TableWriter($0, columns: Self.fields.map(\.name) + custom.map(\.name)) }
             while true {
-                let buffer = text(page, caller: caller, &table)
+                let buffer = text(page, custom, caller: caller, &table)
                 if buffer.readableBytes > 0 { try await writer.write(buffer) }
                 guard let next = page.next else { break }
                 holdings.after = next
@@ -48,6 +49,7 @@ struct ExportController: Controller {
     /// Returns a page as rows of `table`, or as lines of JSON if there is no table.
     private func text(
         _ page: Page<Versioned<NumberRecord>, HoldingsCursor>,
+        _ custom: [CustomField],
         caller: Caller,
         _ table: inout TableWriter?
     ) -> ByteBuffer {
@@ -64,8 +66,8 @@ struct ExportController: Controller {
             table?.write(
                 Self.fields.map { field in
                     guard field.isVisible(to: caller, in: entry.record) else { return "" }
-                    return controller.text(of: field, entry, now: page.asOf) ?? ""
-                }
+                    return numbers.text(of: field, entry, now: page.asOf) ?? ""
+                } + custom.map { entry.record.text(of: $0, shownTo: caller) }
             )
         }
         return ByteBuffer(bytes: (page.next == nil ? table?.finish() : table?.take()) ?? [])

@@ -14,7 +14,7 @@ struct HoldingsController: Controller {
         _ query: Model<API.NumberListQuery>
     ) async throws(Problem) -> Reply<API.Page<API.Number>> {
         let caller = try call.identifiedCaller()
-        var holdings = try HoldingsQuery(query.filters, limit: query.limit)
+        var holdings = try HoldingsQuery(query.filters, call.configuration, limit: query.limit)
         holdings.asOf = query.asOf
         holdings.after = try query.cursor.parsedCursor { HoldingsCursor($0) }
         let page = try await numbers.list(holdings, caller: caller).get()
@@ -59,7 +59,9 @@ struct HoldingsController: Controller {
 
 extension HoldingsQuery {
     /// Converts a request's filters. `path` is the prefix of their names in errors, such as `where.`.
-    init(_ filters: Model<API.NumberFilters>, limit: Int, path: String = "") throws(Problem) {
+    init(_ filters: Model<API.NumberFilters>, _ configuration: APIConfiguration, limit: Int, path: String = "")
+        throws(Problem)
+    {
         self.init(limit: limit)
         ocn = filters.ocn
         areaCode = filters.areaCode
@@ -69,8 +71,10 @@ extension HoldingsQuery {
         text = try filters.text.parsed(path + "q", "must be at most 100 characters and include a letter or digit") {
             SearchText($0)
         }
+        readRange(configuration)
         reference = filters.reference
         tag = filters.tag
+        custom = filters.custom.map(CustomFilter.init)
         lacksRoute = filters.route == .missing
         customer = filters.customer.map { CustomerName($0) }
     }

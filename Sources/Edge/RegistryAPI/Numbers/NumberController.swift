@@ -87,7 +87,7 @@ struct NumberController: Controller {
                     ? Problem(.unauthorised, "The \(field.name) field is not public.")
                     : Problem(.forbidden, "You do not have permission to read the \(field.name) field.")
             }
-            return Reply(raw: .text(text(of: field, entry, now: records.now) ?? "", version: entry.version))
+            return Reply(raw: .text(numbers.text(of: field, entry, now: records.now) ?? "", version: entry.version))
         case .available(let available):
             let text =
                 switch field {
@@ -97,16 +97,6 @@ struct NumberController: Controller {
                 default: throw Problem(.notAssigned)
                 }
             return Reply(raw: .text(text, version: available.version))
-        }
-    }
-
-    /// Returns a field as it appears in plain text and CSV.
-    func text(of field: NumberField, _ entry: Versioned<NumberRecord>, now: Timestamp) -> String? {
-        switch field {
-        case .assignee: entry.record.ocn.flatMap(records.tables.company)
-        case .version: "\(entry.version)"
-        case .state: entry.record.effectiveState(at: now).rawValue
-        default: entry.record.text(of: field)
         }
     }
 
@@ -141,7 +131,7 @@ struct NumberController: Controller {
         if let index = fields.firstIndex(where: { $0.name == NumberField.ocn.name }) {
             ocn = try Model<API.ForCarrier>(requested: .object([fields.remove(at: index)])).ocn
         }
-        let changes = try NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number))
+        let changes = try await NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number), call)
         return try reply(await numbers.allocate(number, to: ocn, changes: changes, command), command)
     }
 
@@ -157,7 +147,7 @@ struct NumberController: Controller {
             certificate = chain
             fields.remove(at: index)
         }
-        let changes = try NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number))
+        let changes = try await NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number), call)
         return try reply(await numbers.update(number, changes: changes, certificate: certificate, command), command)
     }
 

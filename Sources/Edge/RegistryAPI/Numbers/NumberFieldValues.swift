@@ -1,5 +1,6 @@
 import Formats
 import Numbering
+import Registry
 import RegistryContract
 import RegistryHTTP
 
@@ -7,12 +8,33 @@ import RegistryHTTP
 enum NumberFieldValues {
     /// Accepts strings, null (which clears the field), a list of strings for tags and a list of objects for
     /// `reachability`. Names can have either spelling.
-    static func changes(_ members: [JSONValue.Member], plan: NumberingPlan?) throws(Problem) -> NumberChanges {
+    static func changes(_ members: [JSONValue.Member], plan: NumberingPlan?, _ call: APIRequest) async throws(Problem)
+        -> NumberChanges
+    {
         guard !members.isEmpty else { return .none }
+        var members = members
+        if let index = members.firstIndex(where: { $0.name == "custom" }) {
+            guard let nested = members.remove(at: index).value.members else {
+                throw .field("custom", "must be an object")
+            }
+            members += nested.map { .init(CustomField.keyPrefix + $0.name, $0.value) }
+        }
         let values = try texts(members)
+        let fields = await call.records.customFields.fields(for: values, call.caller)
+        for member in members where fields.named(member.name) != nil && scalar(member.value) == nil {
+            throw .field(member.name, "must be a single value, not \(member.value.kind)")
+        }
         do throws(FieldError) {
-            return try NumberChanges(values, plan: plan)
+            return try NumberChanges(values, plan: plan, fields: fields)
         } catch {
+            guard !error.isUnknownField else {
+                let names = NumberField.settableNames + fields.active.map(\.name)
+                throw .unknownField(
+                    error.field,
+                    error.rule,
+                    among: CustomField.name(inKey: error.field) == nil ? names : fields.active.map(\.key)
+                )
+            }
             throw Problem(error)
         }
     }
@@ -24,8 +46,8 @@ enum NumberFieldValues {
             let known = NumberField(anySpelling: member.name)
             let tagEdit = known == nil ? TagEdit(anySpelling: member.name) : nil
             guard let field = tagEdit == nil ? known : NumberField.tags else {
-                // `NumberChanges` reports the unknown name, whatever the type of its value.
-                values[member.name] = ""
+                // `NumberChanges` reports an unknown name, whatever the type of its value.
+                values[member.name] = scalar(member.value) ?? ""
                 continue
             }
             let name = tagEdit?.rawValue ?? field.name
@@ -34,6 +56,16 @@ enum NumberFieldValues {
             }
         }
         return values
+    }
+
+    /// Returns `nil` for a list or an object.
+    private static func scalar(_ value: JSONValue) -> String? {
+        switch value {
+        case .null: ""
+        case .string(let text), .number(let text): text
+        case .bool(let isTrue): isTrue ? "yes" : "no"
+        case .array, .object: nil
+        }
     }
 
     private static func text(_ member: JSONValue.Member, _ field: NumberField) throws(Problem) -> String {

@@ -55,6 +55,7 @@ extension JSONWriter {
             plain(Self.rows.own, record)
             member("customer", record.customer?.description)
         }
+        if !record.custom.isEmpty { custom(record.custom(shownTo: caller)) }
         certificate(record.certificate, certificateAddress, now: now)
         if let port = record.port, record.showsPort(to: caller) {
             name("port")
@@ -87,6 +88,17 @@ extension JSONWriter {
             name(row.name)
             if let text = row.get(record) { string(text) } else { null() }
         }
+    }
+
+    private mutating func custom(_ values: [CustomValue]) {
+        guard !values.isEmpty else { return }
+        name("custom")
+        beginObject()
+        for value in values {
+            name(value.name)
+            string(value.text)
+        }
+        endObject()
     }
 
     private mutating func location(_ place: String?, zip: String?, _ position: GeographicPosition?) {

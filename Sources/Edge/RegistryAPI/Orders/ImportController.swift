@@ -95,6 +95,7 @@ struct ImportController: Controller {
     {
         let command = try call.command()
         let plan = try await registry.countries.plan(ofImport: query.country)
+        let fields = await records.customFields.latest(for: command.caller)
         let table: ListTable<NumberList> = try await ImportedTable.read(
             call,
             firstLine: query.firstLine,
@@ -102,7 +103,7 @@ struct ImportController: Controller {
             columns: query.columns,
             statuses: query.statuses,
             lineTypes: query.lineTypes
-        )
+        ) { $0.customFields = fields }
         if query.unknownColumns == .reject {
             if let name = table.list.places.unknown.first {
                 throw Problem(FieldError(unknownField: name))
@@ -115,6 +116,7 @@ struct ImportController: Controller {
         let parser = NumberImportParser(
             table,
             keepsBlank: query.blankCells == .keep,
+            fields: fields,
             configuration: configuration.reading(in: plan)
         )
         let orders = query.dryRun ? dryRun.orders : orders
@@ -136,6 +138,7 @@ struct ImportController: Controller {
     > {
         let command = try call.command()
         let plan = try await registry.countries.plan(ofImport: query.country)
+        let fields = await records.customFields.latest(for: command.caller)
         let table: ListTable<InventoryList> = try await ImportedTable.read(
             call,
             firstLine: query.firstLine,
@@ -144,7 +147,10 @@ struct ImportController: Controller {
             statuses: query.statuses,
             lineTypes: query.lineTypes,
             plan: plan ?? configuration.numbering().homePlan
-        ) { ($0.carriers, $0.isPorted) = (records.carrierNames(in: $0.plan.country), query.ported ?? false) }
+        ) {
+            $0.customFields = fields
+            ($0.carriers, $0.isPorted) = (records.carrierNames(in: $0.plan.country), query.ported ?? false)
+        }
         let parser = InventoryParser(table, ocn: query.ocn, configuration: configuration.reading(in: plan))
         let answer = await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)
         let report = try answer.get(command.id)

@@ -66,7 +66,7 @@ extension Reply<API.ImportReport> {
             $0.line = overwrite.line
             $0.number = overwrite.number
             $0.changes = overwrite.changes.map { change in
-                Model { ($0.field, $0.old, $0.new) = (change.field.name, change.old, change.new) }
+                Model { ($0.field, $0.old, $0.new) = (change.field, change.old, change.new) }
             }
         }
     }

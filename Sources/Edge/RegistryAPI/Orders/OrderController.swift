@@ -24,9 +24,10 @@ struct OrderController: Controller {
         if body[json: \.ocn] == .null, command.caller.role == .systemAdministrator, order.spansCarriers {
             throw .field("ocn", "must not be null; omit it to change every carrier's numbers")
         }
-        order.changes = try NumberFieldValues.changes(
+        order.changes = try await NumberFieldValues.changes(
             body[json: \.fields]?.members ?? [],
-            plan: order.selection.plan(under: configuration.numbering())
+            plan: order.selection.plan(under: configuration.numbering()),
+            call
         )
         order.locks = body.locks
         order.isDryRun = body.dryRun
@@ -147,7 +148,9 @@ struct OrderController: Controller {
             selections.append(.matching(query, count: search.count))
         }
         if let filters = body.held {
-            selections.append(.holdings(try HoldingsQuery(filters, limit: records.limits.pageSize, path: "where.")))
+            selections.append(
+                .holdings(try HoldingsQuery(filters, configuration, limit: records.limits.pageSize, path: "where."))
+            )
         }
         guard selections.count == 1 else {
             throw .field("numbers", "or range, block, matching or where is required, and only one of them is allowed")

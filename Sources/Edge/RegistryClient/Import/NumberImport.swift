@@ -30,7 +30,8 @@ package struct NumberImport: ImportFormat {
     }
 
     package func send(_ rows: [NumberList.Entry], requestID: RequestID, node: Int) async throws -> SentRows {
-        try await ImportAnswer.rows(
+        let keys = rows.first?.custom.keys.sorted() ?? []
+        return try await ImportAnswer.rows(
             client,
             client.v1.orders.importNumbers.request((), id: requestID) {
                 // An older node refuses parameters that it doesn't know, so the defaults are not sent.
@@ -39,8 +40,8 @@ package struct NumberImport: ImportFormat {
                 if isPreview { $0.dryRun = true }
             },
             // All rows of a list have the same fields.
-            header: rows.first?.values.map(\.field.name),
-            rows: rows.map { $0.values.map(\.text) },
+            header: rows.first.map { $0.values.map(\.field.name) + keys },
+            rows: rows.map { row in row.values.map(\.text) + keys.map { row.custom[$0] ?? "" } },
             node: node
         )
     }

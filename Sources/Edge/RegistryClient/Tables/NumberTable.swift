@@ -9,7 +9,14 @@ package enum NumberTable {
     /// Returns a record's fields in column order. A cell is empty if the field has no value or the caller may not see
     /// the field.
     package static func row(_ record: JSONValue, columns: [String] = columns) -> [String] {
-        columns.map { text(record[$0] ?? .null, of: $0) }
+        let record = flattened(record)
+        return columns.map { text(record[$0] ?? .null, of: $0) }
+    }
+
+    /// Returns a record with its custom fields beside the others.
+    package static func flattened(_ record: JSONValue) -> JSONValue {
+        guard let custom = record["custom"]?.members else { return record }
+        return .object(custom + (record.members ?? []))
     }
 
     private static func text(_ value: JSONValue, of column: String) -> String {

@@ -16,11 +16,18 @@ package struct NumberImportParser {
 
     private let configuration: APIConfiguration
     private let keepsBlank: Bool
+    private let fields: [CustomField]
 
     /// With `keepsBlank`, a blank cell leaves the stored value as it is. Otherwise, it clears the value.
-    package init(_ table: ListTable<NumberList>, keepsBlank: Bool = false, configuration: APIConfiguration) {
+    package init(
+        _ table: ListTable<NumberList>,
+        keepsBlank: Bool = false,
+        fields: [CustomField],
+        configuration: APIConfiguration
+    ) {
         self.configuration = configuration
         self.keepsBlank = keepsBlank
+        self.fields = fields
         for record in table.records {
             switch table.list.read(record) {
             case .entry(let entry):
@@ -44,7 +51,7 @@ package struct NumberImportParser {
         let number = try configuration.listedNumber(entry.number)
         let plan = configuration.numbering().plan(of: number)
         var ocn: OCN?
-        var changes: [String: String] = [:]
+        var changes = entry.custom.filter { !keepsBlank || !$0.value.allSatisfy(\.isWhitespace) }
         var padded: [NumberField: FieldError] = [:]
         for value in entry.values {
             let text = value.text
@@ -74,7 +81,7 @@ package struct NumberImportParser {
             line: line,
             number: number,
             ocn: ocn,
-            changes: try NumberChanges(changes, plan: plan)
+            changes: try NumberChanges(changes, plan: plan, fields: fields)
         )
         row.padded = padded
         return row

@@ -122,9 +122,11 @@ extension String {
 
 extension NumberChanges {
     /// Validates a form's values.
-    static func reading(_ values: [String: String], plan: NumberingPlan?) throws(Explanation) -> NumberChanges {
+    static func reading(_ values: [String: String], plan: NumberingPlan?, fields: [CustomField] = [])
+        throws(Explanation) -> NumberChanges
+    {
         do throws(FieldError) {
-            return try NumberChanges(values, plan: plan)
+            return try NumberChanges(values, plan: plan, fields: fields)
         } catch {
             throw Explanation(Problem(error))
         }

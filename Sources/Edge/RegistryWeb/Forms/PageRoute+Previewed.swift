@@ -13,6 +13,7 @@ extension PageRoute {
         "/customers/{id}", "/customers/{id}/remove", "/customers/{id}/pin", "/customers/{id}/people/{mail}/disable",
         "/people/{mail}/role", "/people/{mail}/disable", "/people/{mail}/remove-passkeys",
         "/people/{mail}/forget-identity", "/me/passkeys/{id}/remove", "/me/recovery-code",
+        "/fields", "/fields/{name}/remove",
         "/hooks/{id}/pause", "/hooks/{id}/remove", "/hooks/{id}/secret",
         "/blocks/{block}/change", "/blocks/{block}/routing", "/area-codes/{code}",
         "/ocns/{ocn}", "/ocns/{ocn}/routing", "/ocns/{ocn}/contacts", "/ocns/{ocn}/certificates/{certificate}/remove",

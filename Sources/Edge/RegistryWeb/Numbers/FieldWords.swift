@@ -20,6 +20,10 @@ enum FieldWords {
     /// A field's label, or its name if it has no label.
     static func label(_ name: String) -> String {
         if let entry = byName[name] { return PageCountry.current.reworded(entry.label) }
+        if let custom = CustomField.name(inKey: name) {
+            return custom.split(separator: "_").map { $0 == "id" ? "ID" : String($0) }.joined(separator: " ")
+                .capitalizedFirst
+        }
         if name == "routingNumbers" { return label("routing") }
         if let edit = TagEdit(rawValue: name) { return edit == .add ? "Tags to add" : "Tags to remove" }
         if let setting = PolicySetting.all.first(where: { $0.name == name }) { return setting.label }

@@ -4,17 +4,18 @@ import Registry
 /// A record's versions as a timeline, newest first.
 enum HistoryModel {
     /// The fields that are folded away, because they mean nothing to most readers.
-    private static let internals: Set<NumberField> = [.id, .gusi, .number, .createdAt]
+    private static let internals: [String] = [NumberField.id, .gusi, .number, .createdAt].map(\.name)
 
-    static func make(_ history: NumberHistory, _ site: Site, limit: Int) -> [Model] {
+    static func make(ofNumber history: NumberHistory, _ site: Site, limit: Int) -> [Model] {
         history.entries.reversed().prefix(limit).map { entry in
             var model = frame(entry, site)
-            func row(_ change: FieldChange) -> Model {
-                [
-                    "field": change.field.name, "label": FieldWords.label(change.field.name),
-                    "old": shown(change.old, of: change.field, site), "new": shown(change.new, of: change.field, site),
+            func row(_ change: TableChange) -> Model {
+                let field = NumberField(rawValue: change.field)
+                return [
+                    "field": change.field, "label": FieldWords.label(change.field),
+                    "old": shown(change.old, of: field, site), "new": shown(change.new, of: field, site),
                     "hasOld": change.old != nil, "hasNew": change.new != nil,
-                    "isSecret": change.field.access == .secret,
+                    "isSecret": change.isSecret,
                 ]
             }
             model["changes"] = entry.changes.filter { !internals.contains($0.field) }.map(row)
@@ -78,7 +79,7 @@ enum HistoryModel {
         return model
     }
 
-    private static func shown(_ text: String?, of field: NumberField, _ site: Site) -> String {
+    private static func shown(_ text: String?, of field: NumberField?, _ site: Site) -> String {
         switch field {
         case .stateUntil, .createdAt: site.replacingTimestamps(in: text ?? "", .utc)
         case .ocn, .portedFrom, .originalOCN: text.flatMap { OCN($0) }.map(site.carrier) ?? ""

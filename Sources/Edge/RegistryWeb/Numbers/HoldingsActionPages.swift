@@ -16,12 +16,14 @@ struct HoldingsActionPages: Sendable {
     static let operations: [Order.Operation] = [.update, .lock, .unlock, .suspend, .resume, .release]
 
     /// The names of the fields that can be set in bulk, followed by those of the edits to single tags.
-    static func fields(_ caller: Caller?) -> [String] {
+    static func fields(_ request: PageRequest) -> [String] {
         let plain = PlainField.all.filter { if case .lines = $0.type { false } else { true } }.map(\.field)
         let fields: [NumberField] =
             [.cnam, .businessClass, .locationZIP, .tags, .customer, .altSPID, .routingNumber] + plain
-        return fields.filter(PageCountry.current.uses).filter { $0.access != .own || caller?.ocn != nil }.map(\.name)
-            + TagEdit.allCases.map(\.rawValue)
+        return fields.filter(PageCountry.current.uses).filter { $0.access != .own || request.caller?.ocn != nil }.map(
+            \.name
+        )
+            + TagEdit.allCases.map(\.rawValue) + request.customFields.map(\.key)
     }
 
     private func act(_ request: PageRequest) async throws -> Response {
@@ -44,7 +46,8 @@ struct HoldingsActionPages: Sendable {
 
     /// The form fields that are not filters.
     private static let own: Set<String> = [
-        "token", "request", "number", "all", "allTagged", "allUnrouted", "operation", "field", "value", "run",
+        "token", "request", "number", "all", "allTagged", "allUnrouted", "allCustom", "operation", "field", "value",
+        "run",
     ]
 
     private static func order(_ request: PageRequest) async throws -> Order {
@@ -54,7 +57,7 @@ struct HoldingsActionPages: Sendable {
         }
         let selection: Order.Selection
         // An older node ignores a newer filter, and would select more numbers if the checkbox had its usual name.
-        if form.flag("all") || form.flag("allTagged") || form.flag("allUnrouted") {
+        if ["all", "allTagged", "allUnrouted", "allCustom"].contains(where: form.flag) {
             selection = .holdings(try await HoldingsPages.filters(form, request, limit: 1))
         } else {
             let numbers = form.all("number").compactMap { TelephoneNumber(e164: $0) }

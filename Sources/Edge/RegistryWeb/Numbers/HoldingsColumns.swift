@@ -1,45 +1,75 @@
+import Formats
+import Hummingbird
 import Numbering
+import Registry
 
-/// The columns of the number list. The address names them in `column` parameters, so a link keeps the choice.
-struct HoldingsColumns {
-    /// The columns that the user can choose from, in the order of the table. The number is always shown.
-    private let offered: [NumberField]
-    let shown: [NumberField]
+/// The columns of the list of numbers, each by the name of a built-in field or the key of a custom one.
+struct HoldingsColumns: Sendable {
+    private let request: PageRequest
+    private let standard: [String]
+    private let offered: [String]
+    let shown: [String]
 
+    /// The query parameter that chooses a column.
     static let parameter = "column"
-
-    /// The columns that are hidden at first. Their cells are plain text and follow all others.
-    static let additional: [NumberField] = [
-        .tags, .routingNumber, .lock, .locationZIP, .businessClass, .altSPID, .portedFrom, .notes, .version,
-    ]
+    private static let cookie = "e164_columns"
 
     init(_ request: PageRequest) {
+        self.request = request
         let owner: [NumberField] =
             request.caller?.role.isForAllCarriers ?? false ? [.assignee] : [.customer, .reference]
-        let standard: [NumberField] = [.state, .cnam, .location] + owner + [.type, .updatedAt]
-        let chosen = request.query.all(Self.parameter)
-        offered = standard + Self.additional
-        shown = chosen.isEmpty ? standard : offered.filter { chosen.contains($0.name) }
+        let more: [NumberField] = [
+            .tags, .routingNumber, .lock, .locationZIP, .businessClass, .altSPID, .portedFrom, .notes, .version,
+        ]
+        standard = ([.state, .cnam, .location] + owner + [.type, .updatedAt]).map(\.name)
+        offered = standard + more.map(\.name) + request.customFields.map(\.key)
+        var chosen = request.query.all(Self.parameter)
+        if chosen.isEmpty { chosen = request.cookies[Self.cookie]?.split(separator: "|").map(String.init) ?? standard }
+        if let filtered = request.query["customField"] { chosen.append(CustomField.keyPrefix + filtered) }
+        shown = offered.filter(chosen.contains)
     }
 
-    static func title(_ field: NumberField) -> String {
-        switch field {
-        case .state: "Status"
-        case .assignee: "Carrier"
-        case .type: "Type"
-        case .updatedAt: "Updated"
-        default: FieldWords.label(field.name)
+    /// The shown columns that the template has no cell of its own for.
+    var additional: [String] { shown.filter { !standard.contains($0) } }
+
+    /// Every field that an import can read back.
+    var exported: [String] {
+        NumberField.allCases.filter { $0.access != .secret }.map(\.name) + request.customFields.active.map(\.key)
+    }
+
+    /// Makes the browser keep the columns that the user has just chosen.
+    func remember(in response: inout Response) {
+        guard request.query[Self.parameter] != nil else { return }
+        request.set(
+            &response,
+            Self.cookie,
+            ([NumberField.number.name] + shown).joined(separator: "|"),
+            seconds: 365 * 86_400
+        )
+    }
+
+    static func title(_ name: String) -> String { ["state": "Status", "type": "Type"][name] ?? FieldWords.label(name) }
+
+    var flags: Model { Model(uniqueKeysWithValues: NumberField.allCases.map { ($0.name, shown.contains($0.name)) }) }
+
+    var choices: [Model] { offered.map { ["value": $0, "text": Self.title($0), "selected": shown.contains($0)] } }
+
+    /// Returns a cell as the screen has it.
+    func text(_ name: String, of entry: Versioned<NumberRecord>) -> String {
+        if name == NumberField.routingNumber.name { return request.country.written(lrn: entry.record.routingNumber) }
+        guard name == NumberField.customer.name, let id = entry.record.customer, let caller = request.caller else {
+            return stored(name, of: entry)
         }
+        return request.site.customers.known(id, caller: caller)?.name ?? stored(name, of: entry)
     }
 
-    /// For each column's name, whether the table has the column.
-    var flags: Model {
-        var flags: Model = [:]
-        for field in offered { flags[field.name] = shown.contains(field) }
-        return flags
-    }
-
-    var choices: [Model] {
-        offered.map { ["value": $0.name, "text": Self.title($0), "selected": shown.contains($0)] }
+    /// Returns a cell as the API exports it.
+    func stored(_ name: String, of entry: Versioned<NumberRecord>) -> String {
+        let record = entry.record
+        guard let field = NumberField(rawValue: name) else {
+            return record.custom(shownTo: request.caller).first { $0.key == name }?.text ?? ""
+        }
+        guard field.isVisible(to: request.caller, in: record) else { return "" }
+        return request.site.numbers.text(of: field, entry, now: request.now) ?? ""
     }
 }

@@ -2,6 +2,7 @@ import HTTPTypes
 import Hummingbird
 import Numbering
 import Registry
+import RegistryHTTP
 
 /// `/numbers`: a carrier's inventory as a filtered, sorted and paged table, and as a download.
 struct HoldingsPages: Sendable {
@@ -10,9 +11,11 @@ struct HoldingsPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/numbers", .operation(.listHoldings)) { request in
-                request.query["format"] == nil ? try await list(request) : try await export(request)
+                request.query["format"] == nil ? try await list(request) : try await export(request, isWhole: false)
             },
-            PageRoute(.get, "/numbers.csv", .operation(.listHoldings), handle: export),
+            PageRoute(.get, "/numbers.csv", .operation(.listHoldings)) { request in
+                try await export(request, isWhole: true)
+            },
         ]
     }
 
@@ -29,7 +32,8 @@ struct HoldingsPages: Sendable {
             },
             "types": Choices.model(LineType.self, chosen: query["type"]),
             "isFiltered": !query.keeping(Self.filterNames).query().isEmpty,
-            "hasRareFilters": !query.keeping(["areaCode", "type", "block", "reference", "route"]).query().isEmpty,
+            "hasRareFilters": !query.keeping(["areaCode", "type", "block", "reference", "route", "customField"]).query()
+                .isEmpty,
             "canChange": PageRoute.admits(request.caller, .operation(.importNumbers)),
         ]
         func hidden(_ names: Set<String>) -> [Model] {
@@ -42,10 +46,20 @@ struct HoldingsPages: Sendable {
         model["keptColumns"] = hidden([HoldingsColumns.parameter])
         model["columnChoices"] = columns.choices
         model["shows"] = columns.flags
+        model["customFields"] = Choices.model(
+            request.customFields.map { ($0.name, FieldWords.label($0.key)) },
+            chosen: query["customField"]
+        )
+        model["hasCustomFields"] = !request.customFields.isEmpty
+        model["customValue"] = query["customValue"] ?? ""
+        model["allName"] =
+            query["customField"] != nil
+            ? "allCustom" : query["route"] != nil ? "allUnrouted" : query["tag"] != nil ? "allTagged" : "all"
+        model["wholeFile"] = "/numbers.csv?" + query.keeping(Self.filterNames).query()
         model["viewLink"] = view.isEmpty ? "" : "/numbers?" + view
         model["operations"] = Order.Operation.menu(HoldingsActionPages.operations, chosen: request.form["operation"])
         model["fields"] = Choices.model(
-            HoldingsActionPages.fields(request.caller).map { ($0, FieldWords.label($0)) },
+            HoldingsActionPages.fields(request).map { ($0, FieldWords.label($0)) },
             chosen: request.form["field"]
         ).map { choice in
             let kinds = [NumberField.customer.name: "customers", NumberField.altSPID.name: "carriers"]
@@ -65,9 +79,8 @@ struct HoldingsPages: Sendable {
             model["rows"] = entries.map { entry -> Model in
                 var row = request.site.rowModel(entry, now: request.now, caller: caller)
                 row["isTicked"] = ticked.contains(entry.record.number.description)
-                row["cells"] = columns.shown.filter(HoldingsColumns.additional.contains).map { field -> Model in
-                    let text = Self.text(field, entry, request.site, caller, request.now)
-                    return ["label": HoldingsColumns.title(field), "text": text ?? ""]
+                row["cells"] = columns.additional.map {
+                    ["label": HoldingsColumns.title($0), "text": columns.text($0, of: entry)] as Model
                 }
                 return row
             }
@@ -78,7 +91,9 @@ struct HoldingsPages: Sendable {
             model["problem"] = AlertModel.make(explanation)
         }
         if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("holdings", title: "Numbers", model, status: problem?.status ?? .ok)
+        var response = request.page("holdings", title: "Numbers", model, status: problem?.status ?? .ok)
+        columns.remember(in: &response)
+        return response
     }
 
     /// All query parameters that the page accepts.
@@ -87,14 +102,10 @@ struct HoldingsPages: Sendable {
     private typealias Table = SortedList<Versioned<NumberRecord>>
 
     private static func table(_ request: PageRequest) -> Table {
-        let (site, caller, now) = (request.site, request.caller, request.now)
-        func column(_ field: NumberField) -> Table.Column {
-            let title = HoldingsColumns.title(field)
-            if field == .version { return Table.Column(title: title) }
-            return Table.Column(key: field.name, title: title) { entry in
-                guard field == .customer else { return text(field, entry, site, caller, now) ?? "" }
-                guard let id = entry.record.customer, let caller else { return "" }
-                return site.customers.known(id, caller: caller)?.name ?? ""
+        let columns = HoldingsColumns(request)
+        func column(_ name: String) -> Table.Column {
+            Table.Column(key: name == NumberField.version.name ? "" : name, title: HoldingsColumns.title(name)) {
+                columns.text(name, of: $0)
             }
         }
         // A word search is sorted by the word that matched.
@@ -103,7 +114,7 @@ struct HoldingsPages: Sendable {
             path: "/numbers",
             noun: "number",
             natural: hasWords ? "" : NumberField.number.name,
-            columns: [column(.number)] + HoldingsColumns(request).shown.map(column)
+            columns: ([NumberField.number.name] + columns.shown).map(column)
         )
     }
 
@@ -134,6 +145,13 @@ struct HoldingsPages: Sendable {
         }
         holdings.reference = values["reference"]
         holdings.tag = values["tag"]
+        holdings.custom = values["customField"].map { name in
+            CustomFilter(name + (values["customValue"].map { "=" + $0 } ?? ""))
+        }
+        if holdings.custom == nil, values["customValue"] != nil {
+            throw Explanation.field("field", "must be selected for that value")
+        }
+        holdings.readRange(request.site.configuration.api)
         holdings.lacksRoute = try values.read("route", "must be none") { $0 == "none" ? true : nil } ?? false
         if let text = values["customer"] { holdings.customer = try await request.customer(named: text) }
         return holdings
@@ -141,39 +159,27 @@ struct HoldingsPages: Sendable {
 
     /// The names of the filters.
     static let filterNames: Set<String> = [
-        "ocn", "areaCode", "block", "state", "type", "q", "reference", "customer", "tag", "route",
+        "ocn", "areaCode", "block", "state", "type", "q", "reference", "customer", "tag", "route", "customField",
+        "customValue",
     ]
 
     /// Streams every field of the matching numbers, in the format that imports accept.
-    private func export(_ request: PageRequest) async throws -> Response {
+    private func export(_ request: PageRequest, isWhole: Bool) async throws -> Response {
         let (site, caller) = (request.site, try request.person())
         let read = reader(try await Self.filters(request.query, request, limit: 1), caller, site)
         // Report a refusal as a page, before the download starts.
         _ = try await read(nil, 1, false)
-        return TableDownload("numbers", columns: Self.fields.map(\.name), request).response(from: String?.none) {
+        let columns = HoldingsColumns(request)
+        let names = isWhole ? columns.exported : [NumberField.number.name] + columns.shown
+        return TableDownload("numbers", columns: names.map { CustomField.name(inKey: $0) ?? $0 }, request).response(
+            from: String?.none
+        ) {
             cursor in
             let (entries, next) = try await read(cursor, site.records.limits.pageSize, false)
-            let now = site.records.now
-            let rows = entries.map { entry in Self.fields.map { Self.text($0, entry, site, caller, now) ?? "" } }
+            let rows = entries.map { entry in
+                names.map { isWhole ? columns.stored($0, of: entry) : columns.text($0, of: entry) }
+            }
             return (rows, next.map { .some($0) })
-        }
-    }
-
-    private static let fields = NumberField.allCases.filter { $0.access != .secret }
-
-    private static func text(
-        _ field: NumberField,
-        _ entry: Versioned<NumberRecord>,
-        _ site: Site,
-        _ caller: Caller?,
-        _ now: Timestamp
-    ) -> String? {
-        guard field.isVisible(to: caller, in: entry.record) else { return nil }
-        return switch field {
-        case .assignee: entry.record.ocn.flatMap { site.records.tables.company(of: $0) }
-        case .version: "\(entry.version)"
-        case .state: entry.record.effectiveState(at: now).rawValue
-        default: entry.record.text(of: field)
         }
     }
 }

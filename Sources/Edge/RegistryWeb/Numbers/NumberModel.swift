@@ -19,7 +19,7 @@ struct NumberModel {
             "updated": site.timeModel(record.updatedAt),
             "cnam": record.deliveredCNAM(for: request.caller) ?? "",
             "isOwn": request.caller?.isServed(with: record) ?? false,
-            "details": groups,
+            "details": customGroup + groups,
             "locks": lockModels,
             "hasLocks": !record.locks.isEmpty,
             "isPublic": request.caller == nil,
@@ -164,7 +164,7 @@ struct NumberModel {
                 guard !text.isEmpty else { return nil }
                 return [
                     "name": field.name, "label": FieldWords.label(field.name), "value": text,
-                    "help": FieldWords.help(field.name),
+                    "help": FieldWords.help(field.name), "isBuiltIn": true,
                 ]
             }
             guard !rows.isEmpty else { return nil }
@@ -173,6 +173,13 @@ struct NumberModel {
                 "isRecord": group.title == "Record",
             ]
         }
+    }
+
+    private var customGroup: [Model] {
+        let rows = record.custom(shownTo: request.caller).map { value -> Model in
+            ["label": FieldWords.label(value.key), "value": value.text, "isBuiltIn": false]
+        }
+        return rows.isEmpty ? [] : [["title": "Custom fields", "rows": rows, "isFolded": false, "isRecord": false]]
     }
 
     private func text(of field: NumberField) -> String {
@@ -193,25 +200,39 @@ struct NumberModel {
         let role = request.caller?.role ?? .subscriber
         let fields = Self.edited.filter { $0.editors.include(role) && $0.isVisible(to: request.caller, in: record) }
             .filter { request.country.uses($0) || !text(of: $0).isEmpty }
-        let edit = EditForm(request, fields.map { ($0.name, text(of: $0)) })
+        let custom =
+            role.isServed
+            ? []
+            : request.customFields.filter { !$0.isRemoved || !record.text(of: $0, shownTo: request.caller).isEmpty }
+        let edit = EditForm(
+            request,
+            fields.map { ($0.name, text(of: $0)) }
+                + custom.map { ($0.key, record.text(of: $0, shownTo: request.caller)) }
+        )
+        let inputs =
+            fields.map { input($0.name, $0.plain?.type, help: FieldWords.help($0.name), edit) }
+            + custom.map { input($0.key, $0.type, help: $0.help, edit) }
         return [
             "path": "/numbers/\(record.number)/update", "version": "\(entry.version)",
-            "fields": fields.map { input($0, edit[$0.name]) }, "edit": edit.model, "isCarrier": !role.isServed,
+            "fields": inputs, "edit": edit.model, "isCarrier": !role.isServed,
             "isOpen": edit.wasSubmitted || request.query.flag("edit"), "token": request.formToken,
             "request": request.records.identifiers.requestID().text,
         ]
     }
 
-    private func input(_ field: NumberField, _ value: String) -> Model {
+    private func input(_ name: String, _ type: FieldType?, help: String, _ edit: EditForm) -> Model {
+        let (field, value) = (NumberField(rawValue: name), edit[name])
         var model: Model = [
-            "name": field.name, "label": FieldWords.label(field.name), "help": FieldWords.help(field.name),
-            "value": value, "problem": problem?.field == field.name ? problem?.sentence ?? "" : "",
-            "isInvalid": problem?.field == field.name,
+            "name": name, "label": FieldWords.label(name), "help": help, "isBuiltIn": field != nil,
+            "value": value, "problem": problem?.field == name ? problem?.sentence ?? "" : "",
+            "isInvalid": problem?.field == name,
             "picksCustomer": field == .customer, "picksCarrier": field == .altSPID,
             "isChecked": field != .customer && field != .altSPID,
         ]
-        let type = field == .businessClass ? .choice(BusinessClass.allCases.map(\.rawValue)) : field.plain?.type
-        if let choices = type?.choices, !choices.isEmpty {
+        let type = field == .businessClass ? .choice(BusinessClass.allCases.map(\.rawValue)) : type
+        if var choices = type?.choices, !choices.isEmpty {
+            // Saving another field must not clear a choice that is no longer offered.
+            if !value.isEmpty, !choices.contains(value) { choices.append(value) }
             model["choices"] = Choices.model([("", "Not specified")] + choices.map { ($0, $0) }, chosen: value)
         } else if case .lines = type {
             model["isLong"] = true

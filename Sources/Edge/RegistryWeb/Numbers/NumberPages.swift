@@ -51,7 +51,7 @@ struct NumberPages: Sendable {
             if request.may(.readHistory, entry.record.resource), let caller = request.caller,
                 case .done(let history, _) = await numbers.history(of: number, caller: caller)
             {
-                model["history"] = HistoryModel.make(history, request.site, limit: 12)
+                model["history"] = HistoryModel.make(ofNumber: history, request.site, limit: 12)
                 model["hasMoreHistory"] = history.entries.count > 12
                 model["chain"] = HistoryModel.chain(history)
             }
@@ -100,9 +100,10 @@ struct NumberPages: Sendable {
         let start = ContinuousClock.now
         do {
             var values: [String: String] = [:]
-            for field in NumberField.allCases where field != .certificate && field.editors != .registry {
-                guard request.form.isEdited(field.name), let value = request.form.raw(field.name) else { continue }
-                values[field.name] = value.withoutCarriageReturns
+            let builtIn = NumberField.settableNames.filter { $0 != NumberField.certificate.name }
+            for (name, value) in request.form.pairs where builtIn.contains(name) || CustomField.name(inKey: name) != nil
+            {
+                if request.form.isEdited(name) { values[name] = value.withoutCarriageReturns }
             }
             let certificate = request.form["certificate"]?.withoutCarriageReturns
             guard !values.isEmpty || certificate != nil else {
@@ -132,7 +133,8 @@ struct NumberPages: Sendable {
             title: "History of " + request.site.configuration.national(number),
             [
                 "number": request.site.numberModel(number),
-                "history": HistoryModel.make(history, request.site, limit: .max), "chain": HistoryModel.chain(history),
+                "history": HistoryModel.make(ofNumber: history, request.site, limit: .max),
+                "chain": HistoryModel.chain(history),
             ]
         )
     }

@@ -44,11 +44,11 @@ struct BulkChange {
 
     /// What happens to each field, and what else follows from the action.
     var effects: [Model] {
-        let edits = order.changes.edits.map { edit -> String in
+        let edits = order.changes.texts.map { edit -> String in
             if let kind = TagEdit(rawValue: edit.name) {
                 return "\(kind == .add ? "Add" : "Remove") “\(edit.text)” and keep all other tags."
             }
-            let (label, value) = (FieldWords.label(edit.field.name), words.shown(edit.text, in: edit.field.name))
+            let (label, value) = (FieldWords.label(edit.name), words.shown(edit.text, in: edit.name))
             return value.isEmpty ? "Erase the \(label) field." : "Set \(label) to “\(value)”."
         }
         return (edits + (consequence.map { [$0] } ?? [])).map { ["text": $0] }

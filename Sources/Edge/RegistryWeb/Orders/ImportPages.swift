@@ -29,12 +29,13 @@ struct ImportPages: Sendable {
     }
 
     private func take(_ request: PageRequest) async throws -> Response {
-        let upload = TableUpload<NumberList>(request)
+        let upload = await TableUpload<NumberList>.latest(request)
         do {
             let table = try upload.table()
             let parser = NumberImportParser(
                 table.indexed,
                 keepsBlank: request.form.flag("keepBlank"),
+                fields: request.customFields,
                 configuration: request.site.configuration.api.reading(in: request.country.plan)
             )
             let isDryRun = TableForm.isDryRun(request)
@@ -80,13 +81,14 @@ struct ImportPages: Sendable {
     private static func rows(_ overwrite: ImportOverwrite, _ request: PageRequest) -> [Model] {
         overwrite.changes.map { change in
             let shown = { (text: String?) -> String in
-                guard change.field == .customer, let id = text.flatMap({ CustomerID($0) }), let caller = request.caller
+                guard change.field == NumberField.customer.name, let id = text.flatMap({ CustomerID($0) }),
+                    let caller = request.caller
                 else { return text ?? "" }
                 return request.site.customers.known(id, caller: caller)?.name ?? id.description
             }
             // An import can't set a secret, but a change of customer removes the secrets.
-            let (old, new) = change.field.access == .secret ? ("set", "") : (shown(change.old), shown(change.new))
-            let label = FieldWords.label(change.field.name)
+            let (old, new) = change.isSecret ? ("set", "") : (shown(change.old), shown(change.new))
+            let label = FieldWords.label(change.field)
             return ["number": request.site.numberModel(overwrite.number), "label": label, "old": old, "new": new]
         }
     }

@@ -1,3 +1,4 @@
+import Numbering
 import NumberingLists
 
 /// The part of an import page in which the user reviews how a file's columns, status values and line types are read.
@@ -5,8 +6,12 @@ enum MappingModel {
     /// If more columns than this are not imported, they are folded away. A PBX's export can have a hundred.
     private static let shownIgnored = 6
 
-    static func make<List: MappableList>(_ sketch: TableSketch, as _: List.Type, _ form: FormValues) -> Model {
-        let fields = List.targets.map { ($0, label($0)) } + [(ColumnMapping.ignore, "Ignore this column")]
+    static func make<List: MappableList>(_ sketch: TableSketch, as _: List.Type, _ request: PageRequest) -> Model {
+        let form = request.form
+        let fields =
+            (List.targets + request.customFields.active.map(\.key)).map { ($0, label($0)) } + [
+                (ColumnMapping.ignore, "Ignore this column")
+            ]
         let menus = sketch.columns.map { column -> (model: Model, isUsed: Bool) in
             let automatic = column.recognized.map { label($0) + (column.isGuess ? " (guessed)" : "") }
             var (model, isChosen) = menu("column", column.name, automatic ?? "Not imported", fields, form)

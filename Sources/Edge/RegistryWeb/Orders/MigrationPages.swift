@@ -25,7 +25,7 @@ struct MigrationPages: Sendable {
     }
 
     private func take(_ request: PageRequest) async throws -> Response {
-        let upload = TableUpload<InventoryList>(request)
+        let upload = await TableUpload<InventoryList>.latest(request)
         do {
             let table = try upload.table()
             let parser = InventoryParser(

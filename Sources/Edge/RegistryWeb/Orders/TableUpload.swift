@@ -20,8 +20,15 @@ struct TableUpload<List: MappableList> {
         firstLine = request.form["firstLine"].flatMap { Int32($0) }.map { max(Int($0), 1) } ?? 1
         // Later batches, and the import itself, get the guesses that the first batch of the preview made.
         let suggests = TableForm.isDryRun(request) && firstLine == 1
-        let mapping = (try? TableForm.mapping(request)) ?? ColumnMapping()
+        var mapping = (try? TableForm.mapping(request)) ?? ColumnMapping()
+        mapping.customFields = request.customFields
         sketch = TableSketch(bytes, as: List.self, mapping: mapping, suggests: suggests)
+    }
+
+    /// Reads an upload after looking for new custom fields, whose columns would otherwise be ignored.
+    static func latest(_ request: PageRequest) async -> TableUpload {
+        _ = await request.records.customFields.latest(for: request.caller)
+        return TableUpload(request)
     }
 
     var guesses: [String] { sketch?.guesses ?? [] }
@@ -32,6 +39,7 @@ struct TableUpload<List: MappableList> {
     func table() throws(Explanation) -> ListTable<List> {
         try request.chooseCountry(request.form)
         var mapping = try TableForm.mapping(request, guesses: guesses)
+        mapping.customFields = request.customFields
         if List.importsAllStates { mapping.carriers = request.records.carrierNames(in: mapping.plan.country) }
         do throws(ListProblem) {
             let limit = request.records.limits.importRows
@@ -55,7 +63,7 @@ struct TableUpload<List: MappableList> {
         var model: Model = ["csv": request.form.raw("csv") ?? "", "part": "\(TableForm.rowsOfPart)"]
         model["problem"] = problem.map { AlertModel.make($0) }
         model["results"] = results
-        model["mapping"] = sketch.map { MappingModel.make($0, as: List.self, request.form) }
+        model["mapping"] = sketch.map { MappingModel.make($0, as: List.self, request) }
         model["isMappingOpen"] = problem != nil || TableForm.isDryRun(request)
         return model
     }

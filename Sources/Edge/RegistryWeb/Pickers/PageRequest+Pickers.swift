@@ -42,7 +42,11 @@ extension PageRequest {
 
     /// Validates the number fields of a form, in which the customer and the alternative provider may be names.
     func numberChanges(_ values: [String: String], plan: NumberingPlan?) async throws(Explanation) -> NumberChanges {
-        try NumberChanges.reading(await resolvingNames(in: values), plan: plan)
+        try NumberChanges.reading(
+            await resolvingNames(in: values),
+            plan: plan,
+            fields: await records.customFields.fields(for: values, caller)
+        )
     }
 
     /// Replaces the names of a customer and an alternative provider with their IDs.

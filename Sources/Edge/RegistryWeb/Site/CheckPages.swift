@@ -53,7 +53,11 @@ struct CheckPages: Sendable {
         default:
             let plan = request.query["country"].map(request.country.policy.plans.named) ?? request.country.home
             do throws(FieldError) {
-                if let problem = try NumberChanges([name: value], plan: plan).problemForSwitches(replacing: nil) {
+                if let problem = try NumberChanges(
+                    [name: value],
+                    plan: plan,
+                    fields: request.caller == nil ? [] : request.customFields
+                ).problemForSwitches(replacing: nil) {
                     throw problem
                 }
             } catch {

@@ -136,6 +136,7 @@ enum Navigation {
                 Page(text: "Cluster", address: "/cluster", isShown: may(.showCluster)),
                 Page(text: "Policy", address: "/policy", isShown: may(.showCluster)),
                 Page(text: "People", address: "/people", isShown: may(.manageAccounts)),
+                Page(text: "Custom fields", address: "/fields", isShown: may(.importNumbers)),
                 Page(text: "API keys", address: "/keys", isShown: may(.manageAPIKeys)),
                 Page(text: "Webhooks", address: "/hooks", isShown: may(.manageHooks)),
                 Page(text: "Messages", address: "/messages", isShown: may(.readOutbox)),

@@ -84,6 +84,7 @@ public enum RegistryWeb {
             KeyPages(apiKeys: registry.apiKeys).routes,
             ErasurePages(erasures: registry.erasures, dryRun: registry.dryRun().erasures).routes,
             HookPages(hooks: registry.hooks).routes,
+            FieldPages(fields: registry.records.customFields).routes,
             AccountPages(accounts: registry.accounts).routes,
             PortPages(queue: registry.portQueue).routes,
             port.routes,

@@ -70,10 +70,12 @@ struct ImportCountryOptions: ParsableArguments {
     )
     var country: String?
 
-    /// Adds the file's country to a mapping. A file that can't be opened is reported rather than a failed request.
+    /// Adds the file's country and the custom fields to a mapping. A file that can't be opened is reported rather than a failed request.
     func mapping(_ given: ColumnMapping, for path: String, _ client: RegistryClient) async throws -> ColumnMapping {
         do {
-            return try await ClusterPlans(client).mapping(given, country: country)
+            var mapping = try await ClusterPlans(client).mapping(given, country: country)
+            mapping.customFields = try await client.customFields()
+            return mapping
         } catch {
             try FileProblem.check(path: path)
             throw error

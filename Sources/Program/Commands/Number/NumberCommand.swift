@@ -19,17 +19,4 @@ struct NumberCommand: AsyncParsableCommand {
 
     /// The columns of number lists.
     static let columns = ["number", "state", "ocn", "assignee", "cnam", "type", "version", "updated_at", "customer"]
-
-    /// Parses the value of `--fields`.
-    @Sendable static func fields(named text: String) throws -> [String] {
-        let names = text.split(separator: ",").map(String.init)
-        let unknown = names.filter { !NumberTable.columns.contains($0) }
-        guard unknown.isEmpty else {
-            throw ValidationError(
-                "Unknown field in --fields: \(unknown.joined(separator: ", ")). "
-                    + "The fields are \(NumberTable.columns.joined(separator: ", "))."
-            )
-        }
-        return names
-    }
 }

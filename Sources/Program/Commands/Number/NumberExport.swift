@@ -26,10 +26,9 @@ struct NumberExport: AsyncParsableCommand {
     @OptionGroup(title: "Filters") var holdings: HoldingsOptions
 
     @Option(
-        help: ArgumentHelp("A comma-separated list of fields to export.", valueName: "names"),
-        transform: NumberCommand.fields(named:)
+        help: ArgumentHelp("A comma-separated list of fields to export.", valueName: "names")
     )
-    var fields: [String]?
+    var fields: String?
 
     @Option(help: ArgumentHelp("Write to this file instead of standard output.", valueName: "file"))
     var file: String?
@@ -48,8 +47,6 @@ struct NumberExport: AsyncParsableCommand {
 
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
-    private var columns: [String] { fields ?? NumberTable.columns }
-
     func validate() throws {
         guard format != .table else { throw ValidationError("--format must be csv, json or xlsx.") }
         guard format != .xlsx || file != nil else { throw ValidationError("--format xlsx requires --file.") }
@@ -57,6 +54,8 @@ struct NumberExport: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
+            var columns = try await client.columns(named: fields) ?? NumberTable.columns
+            if fields == nil { columns += try await client.customFields().active.map(\.name) }
             // Write to a temporary name, and rename the file only when it is complete.
             let handle = try file.map { try NumberExport.create($0 + ".partial") }
             var count = 0
@@ -64,7 +63,7 @@ struct NumberExport: AsyncParsableCommand {
             var writer = TableWriter.Format(rawValue: format.rawValue).map { TableWriter($0, columns: columns) }
             for try await page in client.v1.numbers.list.pages({ $0.filters = holdings.filters }) {
                 let records = page.items.map(\.json)
-                try NumberExport.write(text(records, &writer), to: handle)
+                try NumberExport.write(text(records, columns, &writer), to: handle)
                 count += records.count
                 if !quiet, Terminal.isInteractive, file != nil {
                     FileHandle.standardError.write(Data("\r\(ProgressText.grouped(count)) numbers".utf8))
@@ -83,19 +82,19 @@ struct NumberExport: AsyncParsableCommand {
         }
     }
 
-    private func text(_ records: [JSONValue], _ writer: inout TableWriter?) -> [UInt8] {
+    private func text(_ records: [JSONValue], _ columns: [String], _ writer: inout TableWriter?) -> [UInt8] {
         guard writer != nil else {
             var lines: [UInt8] = []
-            for item in records { lines += selected(item).bytes + [0x0A] }
+            for item in records { lines += selected(columns, of: item).bytes + [0x0A] }
             return lines
         }
         for item in records { writer?.write(NumberTable.row(item, columns: columns)) }
         return writer?.take() ?? []
     }
 
-    private func selected(_ item: JSONValue) -> JSONValue {
+    private func selected(_ columns: [String], of item: JSONValue) -> JSONValue {
         guard fields != nil else { return item }
-        return .object(columns.map { JSONValue.Member($0, item[$0] ?? .null) })
+        return .object(columns.map { JSONValue.Member($0, NumberTable.flattened(item)[$0] ?? .null) })
     }
 
     private static func create(_ path: String) throws -> FileHandle {

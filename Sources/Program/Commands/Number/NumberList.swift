@@ -30,6 +30,14 @@ struct HoldingsOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Include only numbers that have exactly this tag.", valueName: "tag"))
     var tag: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Include only numbers with this value in a custom field. A name alone means any value.",
+            valueName: "field=value"
+        )
+    )
+    var custom: String?
+
     @Flag(help: "Include only numbers in service whose calls have no route.")
     var noRoute = false
 
@@ -43,6 +51,7 @@ struct HoldingsOptions: ParsableArguments {
             $0.reference = reference
             $0.customer = customer
             $0.tag = tag
+            $0.custom = custom
             $0.route = noRoute ? .missing : nil
         }
     }
@@ -66,7 +75,7 @@ struct NumberList: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Search for digits in the phone number, or for the start of a word in the caller name, location or tags.",
+            "Search for a range, for digits in the phone number, or for the start of a word in the caller name, location or tags.",
             valueName: "text"
         )
     )
@@ -84,10 +93,9 @@ struct NumberList: AsyncParsableCommand {
         help: ArgumentHelp(
             "The comma-separated fields to show as columns. JSON output always has every field.",
             valueName: "names"
-        ),
-        transform: NumberCommand.fields(named:)
+        )
     )
-    var fields: [String]?
+    var fields: String?
 
     @OptionGroup var list: ListOptions
     @OptionGroup(title: "Output") var output: OutputOptions
@@ -101,7 +109,8 @@ struct NumberList: AsyncParsableCommand {
                 $0.filters = filters
                 $0[text: \.asOf] = asOf
             }
-            try await RecordPrinter("number", columns: fields ?? NumberCommand.columns, output).list(pages)
+            let columns = try await client.columns(named: fields) ?? NumberCommand.columns
+            try await RecordPrinter("number", columns: columns, output).list(pages) { NumberTable.flattened($0.json) }
         }
     }
 }

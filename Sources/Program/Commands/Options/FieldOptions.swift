@@ -9,7 +9,7 @@ struct FieldOptions: ParsableArguments {
         name: .customLong("set"),
         help: ArgumentHelp(
             "Set a field, such as cnam=\"JANE DOE\". Can be repeated. The fields are "
-                + FieldOptions.names.joined(separator: ", ") + ".",
+                + FieldOptions.names.joined(separator: ", ") + " and those in `e164 field list`.",
             valueName: "field=value"
         )
     )

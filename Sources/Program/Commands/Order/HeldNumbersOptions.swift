@@ -25,6 +25,14 @@ struct HeldNumbersOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Select numbers that have exactly this tag.", valueName: "tag"))
     var tag: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Select numbers with this value in a custom field. A name alone means any value.",
+            valueName: "field=value"
+        )
+    )
+    var custom: String?
+
     var isGiven: Bool { all || filters != Model() }
 
     var filters: Model<API.NumberFilters> {
@@ -35,6 +43,7 @@ struct HeldNumbersOptions: ParsableArguments {
             $0.reference = reference
             $0.customer = customer
             $0.tag = tag
+            $0.custom = custom
         }
     }
 }

@@ -41,7 +41,8 @@ package struct RecordPrinter: Sendable {
             StandardOutput.write(line: response.prettyText)
         case .table:
             var table = TextTable(["field", "value"])
-            for member in record.members ?? [] where member.value != .null {
+            let rows = (record.members ?? []).flatMap { $0.name == "custom" ? $0.value.members ?? [] : [$0] }
+            for member in rows where member.value != .null {
                 let text = RecordPrinter.text(member.value)
                 if !text.isEmpty { table.add([member.name, text]) }
             }

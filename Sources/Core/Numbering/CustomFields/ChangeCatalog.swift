@@ -1,0 +1,107 @@
+/// Adds, changes or removes a custom field. Values that numbers already have stay as they are.
+package struct ChangeCatalog: Sendable {
+    package enum Change: Sendable {
+        case add(CustomField)
+        case update(String, choices: [String]?, help: String?)
+        case remove(String)
+        /// Adds the fields of a merged carrier, except those whose names are in use.
+        case adopt([CustomField])
+    }
+
+    private let context: CommandContext
+    private let ocn: OCN?
+    private let change: Change
+    /// The fields of other catalogs that apply to the same numbers.
+    private let others: [CustomField]
+
+    package init(context: CommandContext, ocn: OCN?, change: Change, others: [CustomField] = []) {
+        self.context = context
+        self.ocn = ocn
+        self.change = change
+        self.others = others
+    }
+
+    package func decide(current: FieldCatalog?, version: UInt64) -> Decision<FieldCatalog> {
+        let operation = FieldCatalog.operation(for: ocn)
+        var digest = context.digest(of: operation)
+        for word in words { digest.combine(word) }
+        if let answer = context.replay(of: operation, digest: digest, in: current) { return answer }
+        if let refusal = context.denial(of: operation, resource: .init(ocn: ocn)) ?? context.mismatch(with: version) {
+            return .refuse(refusal)
+        }
+        let fields: [CustomField]
+        do throws(Refusal) { fields = try changed(current?.fields ?? []).sorted { $0.name < $1.name } } catch {
+            return .refuse(error)
+        }
+        if let current, current.fields == fields { return .repeated(current) }
+        var record = FieldCatalog(
+            ocn: ocn,
+            fields: fields,
+            provenance: context.provenance(of: operation, after: current?.provenance),
+            requests: current?.requests ?? RequestRing()
+        )
+        context.sign(&record, operation: operation, digest: digest, version: version, previous: current?.provenance)
+        return .write(record)
+    }
+
+    private var words: [String?] {
+        switch change {
+        case .add(let field):
+            [
+                "add", field.name, field.kind.rawValue, field.handling.privacy.rawValue,
+                "\(field.handling.survivesPort)", field.help, field.choices.joined(separator: ","),
+            ]
+        case .update(let name, let choices, let help): ["update", name, choices?.joined(separator: ","), help]
+        case .remove(let name): ["remove", name]
+        case .adopt: ["adopt"]
+        }
+    }
+
+    private func changed(_ fields: [CustomField]) throws(Refusal) -> [CustomField] {
+        var field: CustomField
+        switch change {
+        case .adopt(let merged):
+            let revived = fields.map { $0.isRemoved ? merged.active.named($0.name) ?? $0 : $0 }
+            return Array((revived + merged.filter { fields.named($0.name) == nil }).prefix(FieldCatalog.capacity))
+        case .add(let new):
+            if let error = new.problem ?? obstacle(toAdding: new, to: fields) { throw .field(error) }
+            field = new
+        case .update(let name, let choices, let help):
+            field = try existing(name, in: fields.active)
+            (field.choices, field.help) = (choices ?? field.choices, help ?? field.help)
+            if let error = field.problem { throw .field(error) }
+        case .remove(let name):
+            field = try existing(name, in: fields)
+            field.isRemoved = true
+        }
+        return fields.filter { $0.name != field.name } + [field]
+    }
+
+    private func existing(_ name: String, in fields: [CustomField]) throws(Refusal) -> CustomField {
+        if let field = fields.named(name) { return field }
+        throw ocn != nil && others.named(name) != nil
+            ? .denied(.roleNotPermitted(context.caller.role, .managePolicy)) : .notFound
+    }
+
+    private func obstacle(toAdding field: CustomField, to fields: [CustomField]) -> FieldError? {
+        let error = { FieldError(field: "name", value: field.name, rule: $0) }
+        guard ocn == nil || field.handling.privacy == .private else {
+            let rule = "must be private, unless a system administrator adds the field for the whole registry"
+            return FieldError(field: "privacy", value: field.handling.privacy.rawValue, rule: rule)
+        }
+        guard !fields.contains(field) else { return nil }
+        // Files don't tell `cost_center` from `costcenter`.
+        let isAlike = { (other: CustomField) in other.name.listKey == field.name.listKey }
+        if fields.active.contains(where: isAlike) { return error("is already the name of a field") }
+        if others.contains(where: isAlike) {
+            return error("is taken by a field of " + (ocn == nil ? "a carrier" : "the whole registry"))
+        }
+        guard fields.active.count < FieldCatalog.limit else {
+            return error("can't be added, because the limit is \(FieldCatalog.limit) fields")
+        }
+        guard fields.count < FieldCatalog.capacity || fields.named(field.name) != nil else {
+            return error("must be that of a removed field, because \(FieldCatalog.capacity) names were used")
+        }
+        return nil
+    }
+}

@@ -1,0 +1,96 @@
+import Hummingbird
+import Numbering
+import Registry
+import RegistryHTTP
+
+/// Lists, adds, changes and removes custom fields.
+struct FieldPages: Sendable {
+    let fields: CustomFields
+
+    private static let access = PageRoute.Access.operation(.importNumbers)
+    private static let kinds: [(CustomField.Kind, String)] = [
+        (.text, "Text"), (.number, "Number"), (.yesOrNo, "Yes or no"), (.choice, "Choice"),
+    ]
+    private static let readers: [(FieldPrivacy, String)] = [
+        (.audited, "The carrier and the registry"), (.private, "Only the carrier"),
+        (.personal, "The owner, the carrier and the registry (personal data)"),
+        (.shared, "The owner, all carriers and the registry"), (.public, "Everyone"),
+    ]
+
+    var routes: [PageRoute] {
+        [
+            PageRoute(.get, "/fields", Self.access) { request in try await list(request) },
+            PageRoute(.post, "/fields", Self.access) { request in
+                try await finish(request, "Field saved.") { try await save(request) }
+            },
+            PageRoute(.post, "/fields/{name}/remove", Self.access) { request in
+                try await finish(request, "Field removed.") {
+                    try await fields.change(.remove(request.parameter("name")), request.command())
+                }
+            },
+        ]
+    }
+
+    private func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
+        let (caller, form) = (try request.person(), request.form)
+        let all = try await fields.list(for: caller).value(request.site)
+        let isOwn = { (field: CustomField) in !field.isRemoved && fields.owner(of: field, for: caller) == caller.carrier
+        }
+        let edited = (form["edit"] ?? request.query["edit"]).flatMap(all.filter(isOwn).named)
+        var model: Model = [
+            "isAdministrator": caller.carrier == nil, "isEmpty": all.isEmpty, "edited": edited?.name ?? "",
+            "hasChoices": edited?.kind ?? .choice == .choice,
+            "choices": form.raw("choices") ?? edited?.choices.joined(separator: ", ") ?? "",
+            "description": form.raw("description") ?? edited?.help ?? "",
+            "kinds": Choices.model(Self.kinds.map { ($0.rawValue, $1) }, chosen: form["kind"]),
+            "classes": Choices.model(Self.readers.map { ($0.rawValue, $1) }, chosen: form["privacy"]),
+        ]
+        model["rows"] = all.map { field -> Model in
+            let kind = Self.kinds.first { $0.0 == field.kind }?.1
+            return [
+                "name": field.name, "help": field.help, "isOwn": isOwn(field), "isRemoved": field.isRemoved,
+                "kind": field.kind == .choice ? field.choices.joined(separator: ", ") : kind ?? "",
+                "readers": Self.readers.first { $0.0 == field.handling.privacy }?.1 ?? "",
+                "onPort": field.handling.survivesPort ? "Kept" : "Cleared",
+            ]
+        }
+        model["problem"] = problem.map { AlertModel.make($0) }
+        return request.page("fields", title: "Custom fields", model, status: problem?.status ?? .ok)
+    }
+
+    private func save(_ request: PageRequest) async throws -> Answer<Versioned<FieldCatalog>> {
+        let (form, command) = (request.form, try request.command())
+        let (choices, help) = (CustomField.choices(in: form["choices"] ?? ""), form["description"] ?? "")
+        if let name = form["edit"] { return await fields.change(.update(name, choices: choices, help: help), command) }
+        let rule = "must be selected from the list"
+        let privacy = try form.read("privacy", rule) { FieldPrivacy(rawValue: $0) } ?? command.caller.defaultPrivacy
+        let field = CustomField(
+            name: (form["name"] ?? "").lowercased().replacing(" ", with: "_"),
+            kind: try form.read("kind", rule) { CustomField.Kind(rawValue: $0) } ?? .text,
+            choices: choices,
+            handling: FieldHandling(privacy, survivesPort: form.flag("survivesPort")),
+            help: help
+        )
+        return await fields.add(field, command)
+    }
+
+    private func finish(
+        _ request: PageRequest,
+        _ notice: String,
+        _ change: () async throws -> Answer<Versioned<FieldCatalog>>
+    ) async throws -> Response {
+        do {
+            _ = try await change().value(request.site)
+            return request.redirect("/fields", notice: notice)
+        } catch let explanation as Explanation where !explanation.isUnknown {
+            return try await list(request, problem: explanation)
+        }
+    }
+}
+
+extension PageRequest {
+    /// The custom fields whose values the caller can see on the numbers that it lists, with removed ones.
+    var customFields: [CustomField] {
+        records.customFields.known(to: caller).filter { $0.handling.privacy != .private || caller?.carrier != nil }
+    }
+}

@@ -1,0 +1,83 @@
+import Numbering
+import Replication
+import Wire
+
+/// Manages the fields that users add to numbers. A caller with a carrier changes that carrier's, and a system
+/// administrator changes those of the whole registry.
+package struct CustomFields: Sendable {
+    let records: Records
+
+    private var catalogs: FieldCatalogs { records.tables.fields }
+
+    /// Returns the fields that a caller can use, with removed ones, as far as this node knows them.
+    package func known(to caller: Caller?) -> [CustomField] {
+        // Two catalogs can get the same name at the same moment. The carrier's values must then stay private.
+        let own = caller?.carrier.map { catalogs[$0] } ?? []
+        return (catalogs[nil].filter { own.named($0.name) == nil } + own).sorted { $0.name < $1.name }
+    }
+
+    /// Like `known(to:)`, with what has just changed at another node.
+    package func latest(for caller: Caller?) async -> [CustomField] {
+        if records.status.isQuorumReachable {
+            _ = await records.ask(for: [RegisterKeys.key(fieldsOf: nil), RegisterKeys.key(fieldsOf: caller?.carrier)])
+        }
+        return known(to: caller)
+    }
+
+    /// Returns the fields that are needed to read a request's values. Built-in names need none, and cost no read.
+    package func fields(for values: [String: String], _ caller: Caller?) async -> [CustomField] {
+        let isBuiltIn = values.keys.allSatisfy { NumberField(rawValue: $0) != nil || TagEdit(rawValue: $0) != nil }
+        return isBuiltIn ? [] : await latest(for: caller)
+    }
+
+    /// Returns the carrier that has defined one of the caller's fields, or `nil` if it is the registry's.
+    package func owner(of field: CustomField, for caller: Caller) -> OCN? {
+        caller.carrier.flatMap { catalogs[$0].named(field.name) == nil ? nil : $0 }
+    }
+
+    package func list(for caller: Caller) async -> Answer<[CustomField]> {
+        // Imports and exports need the list, whatever other scopes their keys have.
+        let uses: [Numbering.Operation] = [
+            .showNumber, .listHoldings, .updateNumber, .importNumbers, .takeOverNumber, .managePolicy,
+        ]
+        let denials = uses.compactMap { records.denial(of: $0, caller: caller, resource: .init(ocn: caller.ocn)) }
+        return denials.count == uses.count ? .rejected(denials[0]) : .done(await latest(for: caller), isReplay: false)
+    }
+
+    package func refusal(toManage caller: Caller) -> Refusal? {
+        records.denial(
+            of: FieldCatalog.operation(for: caller.carrier),
+            caller: caller,
+            resource: .init(ocn: caller.carrier)
+        )
+    }
+
+    package func change(_ change: ChangeCatalog.Change, _ request: RegistryRequest) async -> Answer<
+        Versioned<FieldCatalog>
+    > {
+        if let refusal = refusal(toManage: request.caller) { return .rejected(refusal) }
+        let ocn = request.caller.carrier
+        _ = await latest(for: request.caller)
+        let others = ocn == nil ? catalogs.carriersFields : catalogs[nil]
+        let command = ChangeCatalog(context: records.context(request), ocn: ocn, change: change, others: others)
+        return await records.run(RegisterKeys.key(fieldsOf: ocn), command.decide)
+    }
+
+    /// Gives the receiving carrier of a merger the fields whose values arrive with the numbers.
+    func copy(for scope: MergerScope) async throws {
+        guard
+            let source = try await records.latest(RegisterKeys.key(fieldsOf: scope.source), as: FieldCatalog.self)
+                .value()
+        else { return }
+        let adopt = ChangeCatalog(
+            context: records.context(records.ownRequest),
+            ocn: scope.target,
+            change: .adopt(source.record.fields)
+        )
+        _ = try await records.run(RegisterKeys.key(fieldsOf: scope.target), adopt.decide).value()
+    }
+}
+
+extension Records {
+    package var customFields: CustomFields { CustomFields(records: self) }
+}
