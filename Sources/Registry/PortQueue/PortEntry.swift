@@ -45,6 +45,8 @@ public struct PortEntry: Sendable {
     public internal(set) var task: Task?
     /// The name of the reader's own customer that has the first number, if any.
     public internal(set) var customerName: String?
+    /// For a port that awaits the answer of the list's reader.
+    package internal(set) var verdict: PortVerdict?
 
     /// Whether the port of a single number took place and was then reversed.
     public private(set) var isReversed = false

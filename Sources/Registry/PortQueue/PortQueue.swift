@@ -32,7 +32,8 @@ public final class PortQueue: Sendable {
     }
 
     /// Lists, searches and sorts ports and port orders, limited to what the caller may see.
-    public func list(_ query: PortQueueQuery, caller: Caller) async -> Answer<PortQueuePage> {
+    public func list(_ query: PortQueueQuery, withVerdicts: Bool = true, caller: Caller) async -> Answer<PortQueuePage>
+    {
         let ocn = query.ocn ?? caller.ocn
         if let denial = records.denial(of: .listPorts, caller: caller, resource: .init(ocn: ocn)) {
             return .rejected(denial)
@@ -59,8 +60,9 @@ public final class PortQueue: Sendable {
             if search?.matches(entry) ?? true { matching.append(entry) }
         }
         let shown = order(of: matching, query, ocn).dropFirst(max(0, query.offset)).prefix(max(0, query.limit))
+            .map { matching[$0] }
         let page = PortQueuePage(
-            entries: shown.map { matching[$0] },
+            entries: withVerdicts ? await checked(shown, for: caller) : shown,
             total: matching.count,
             counts: open.counts,
             isComplete: isComplete,

@@ -42,6 +42,8 @@ extension API {
     public struct PortOrderStatus: ResponseBody {
         public static let shape = Shape(Self())
         public let order = PortOrderSummary()
+        public let verdict = Member.verdict
+        public let verdictDetail = Member.verdictDetail
         public let numbers = Member("numbers", .list(.object(PortOrderNumber.self)))
         public let warnings = Member.warnings
     }
@@ -54,6 +56,7 @@ extension API {
         )
         public let cause = Member("cause", nullableChoice: PortCause.self)
         public let obstacles = Member("obstacles", .list(.object(PortObstacle.self)))
+        public let verdict = Member.verdict
         public let routing = Member(
             "routing", optional: .object(PlannedRouting.self), "The number's own values, which override the order's."
         )

@@ -55,6 +55,8 @@ extension API {
         public let completesAt = Member("completes_at", nullable: .time)
         public let dueAtLocal = Member.localTime("dueAtLocal")
         public let respondByLocal = Member.localTime("respondByLocal")
+        public let verdict = Member.verdict
+        public let verdictDetail = Member.verdictDetail
         public let number = Member("number", .object(Number.self))
         public let warnings = Member.warnings
     }
@@ -129,4 +131,14 @@ extension Member where Value == String? {
     static func localTime(_ name: String) -> Member {
         Member(name, nullable: .text, "In the number's local time, such as 2026-12-26 22:00 America/New_York.")
     }
+}
+
+extension Member where Value == PortMatch? {
+    static let verdict = Member(
+        "verdict", optionalChoice: PortMatch.self,
+        "How the request compares with your customers. Only the losing carrier gets it, when it reads a pending port.")
+}
+
+extension Member where Value == String? {
+    static let verdictDetail = Member("verdictDetail", optional: .text, "The verdict in words.")
 }

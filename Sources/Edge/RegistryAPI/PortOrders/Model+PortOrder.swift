@@ -61,6 +61,20 @@ extension Model<API.PortOrderStatus> {
         }
     }
 
+    mutating func show(_ verdict: PortVerdict) {
+        let results = Dictionary(
+            uniqueKeysWithValues: verdict.groups.flatMap { group in group.numbers.map { ($0.description, group.result) }
+            }
+        )
+        self.verdict = verdict.result
+        self.verdictDetail = verdict.summary
+        self.numbers = self.numbers.map { item in
+            var item = item
+            item.verdict = results[item.number]
+            return item
+        }
+    }
+
     /// Describes an order that was not placed. `unread` lists the entries that are not valid numbers.
     init(_ report: PortOrderReport, unread: [(text: String, problem: Problem)], dueAt: Timestamp, _ zone: CivilZone) {
         let checked = report.numbers.map { number in

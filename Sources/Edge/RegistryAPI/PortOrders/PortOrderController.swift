@@ -126,7 +126,11 @@ struct PortOrderController: Controller {
     private func show(_ call: APIRequest) async throws(Problem) -> Status {
         let entry = try await portOrders.show(try Self.id(call), caller: try call.identifiedCaller()).get()
         let reversed = await registry.portReversals.reversedNumbers(of: entry.record, checksNumbers: true)
-        return Reply(status(entry).showing(reversed: reversed, of: entry.record), version: entry.version)
+        var model = status(entry).showing(reversed: reversed, of: entry.record)
+        if let verdict = await registry.portQueue.verdict(on: entry.record, for: try call.identifiedCaller()) {
+            model.show(verdict)
+        }
+        return Reply(model, version: entry.version)
     }
 
     private func status(_ entry: Versioned<PortOrderRecord>) -> Model<API.PortOrderStatus> {

@@ -134,6 +134,8 @@ struct PortController: Controller {
             $0.completesAt = port.dueAt
             $0.dueAtLocal = zone.clock(port.dueAt)
             $0.respondByLocal = port.respondBy.map(zone.clock)
+            let verdict = registry.portQueue.verdict(onPortOf: entry.record, for: caller)
+            ($0.verdict, $0.verdictDetail) = (verdict?.result, verdict?.summary)
         }
         let assignee = entry.record.ocn.flatMap(records.tables.company)
         return Reply(head, status: status, version: entry.version, isReplay: isReplay, ending: "number") {

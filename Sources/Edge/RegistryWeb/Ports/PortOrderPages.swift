@@ -61,6 +61,12 @@ struct PortOrderPages: Sendable {
         model["timeline"] = timeline.model(await queue.timeline(of: entry, caller: caller))
         model["nextPort"] = await request.nextPort(after: .order(order.id))
         model["version"] = "\(entry.version)"
+        if let verdict = await queue.verdict(on: order, for: caller) {
+            model["verdict"] = PortVerdictModel.make(verdict, order.details, request.site).merging(
+                PortVerdictModel.answers(verdict, order)
+            ) { $1 }
+            model["doubt"] = verdict.result.isMismatch || verdict.groups.count > 1 ? verdict.summary : ""
+        }
         model["noRoute"] =
             PortWarning.noRoute(
                 request.site.routes.unrouted(in: order),

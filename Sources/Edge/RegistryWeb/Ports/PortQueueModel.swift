@@ -69,6 +69,9 @@ struct PortQueueModel {
             "due": entry.state.isOpen || entry.state == .completed ? site.clock(shown(entry.dueAt), zone) : "",
             "updated": site.timeModel(entry.changedAt),
         ]
+        row["verdict"] = entry.verdict.map(PortVerdictModel.brief) ?? ""
+        row["verdictTag"] = entry.verdict.map { PortVerdictModel.tag($0.result) } ?? ""
+        if let name = entry.verdict?.groups.first?.customer?.name { row["customerName"] = name }
         if entry.isReversed { row["stateText"] = "Reversed" }
         if case .reversal = entry.subject {
             row["label"] = "Reversal of " + (entry.count == 1 ? first : PortOrderModel.count(entry.count))
@@ -143,7 +146,11 @@ extension PageRequest {
     /// through the queue without returning to the list.
     func nextPort(after subject: PortEntry.Subject) async -> String {
         guard let caller, portCounts?.attention ?? 0 > 0,
-            case .done(let page, _) = await site.portQueue.list(.init(view: .attention, limit: 2), caller: caller)
+            case .done(let page, _) = await site.portQueue.list(
+                .init(view: .attention, limit: 2),
+                withVerdicts: false,
+                caller: caller
+            )
         else { return "" }
         return page.entries.first { $0.subject != subject }?.path ?? ""
     }

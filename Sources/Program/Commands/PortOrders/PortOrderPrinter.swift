@@ -35,6 +35,8 @@ struct PortOrderPrinter {
         let state = order.order.state
         let others = numbers.filter { $0.state != state && $0.state != "portable" }
         if !others.isEmpty { list(others, Self.stateColumns) }
+        let mismatches = numbers.filter { $0.verdict?.isMismatch == true }
+        if !mismatches.isEmpty { list(mismatches, ["verdict"]) }
         let routed = numbers.filter { $0.routing != nil }
         if !routed.isEmpty {
             Terminal.say("With their own routing: \(routed.count) of the \(numbers.count) numbers.")
@@ -51,6 +53,7 @@ struct PortOrderPrinter {
             let row: JSONValue = [
                 "number": .string(number.number), "state": .string(number.state),
                 "cause": number[json: \.cause] ?? .null, "obstacles": .string(Self.text(number.obstacles)),
+                "verdict": number[json: \.verdict] ?? .null,
             ]
             return (number.routing?.texts ?? []).reduce(row) { $0.setting($1.name, $1.value) }
         }

@@ -60,8 +60,34 @@ struct PortOrderApprove: AsyncParsableCommand {
 
     @OptionGroup var order: PortOrderOptions
 
+    @Flag(help: "Approve only the numbers that match your customer's record. `e164 port order show` lists the others.")
+    var matching = false
+
+    func validate() throws {
+        guard !matching || order.numbers.isEmpty && order.file == nil else {
+            throw ValidationError("--matching can't be combined with --number or --file.")
+        }
+    }
+
     func run() async throws {
-        try await order.run(\.approve, asking: "Approve port-out order \(order.id)?") { $0 = $1 }
+        var (step, question) = (order, "Approve port-out order \(order.id)?")
+        if matching || Terminal.isInteractive {
+            try await order.options.client.run { client in
+                // A key may be allowed to approve an order without reading it.
+                let status =
+                    matching
+                    ? try await client.v1.portOrders.show(order.id) : try? await client.v1.portOrders.show(order.id)
+                if let detail = status?.verdictDetail { Terminal.say(detail) }
+                guard matching, let status else { return }
+                step.numbers = status.numbers.filter { $0.verdict == .match }.map(\.number)
+                guard !step.numbers.isEmpty else {
+                    throw UsageProblem("No number that awaits your answer matches, so nothing was approved.")
+                }
+                if status.verdict != .match { Terminal.say("The other numbers still need your answer.") }
+                question = "Approve the matching numbers of port-out order \(order.id)?"
+            }
+        }
+        try await step.run(\.approve, asking: question) { $0 = $1 }
     }
 }
 

@@ -1,0 +1,103 @@
+/// How a requested number compares with the losing carrier's own record.
+public enum PortMatch: String, CaseIterable, Sendable {
+    case match
+    /// The request fits one customer, and this number has another.
+    case otherCustomer = "other-customer"
+    case wrongAccount = "wrong-account"
+    case wrongName = "wrong-name"
+    /// The request and the record have no detail in common.
+    case unchecked
+
+    package var isMismatch: Bool { self != .match && self != .unchecked }
+}
+
+/// Compares a port request with the losing carrier's customers. It is never stored and decides nothing, so the gaining
+/// carrier can't use it to guess account numbers.
+package struct PortVerdict: Sendable {
+    package typealias Line = (number: TelephoneNumber, customer: CustomerRecord?, reference: String?)
+
+    package struct Group: Sendable {
+        package let result: PortMatch
+        package let customer: CustomerRecord?
+        package fileprivate(set) var numbers: [TelephoneNumber]
+    }
+
+    /// Matching groups first, and larger ones before smaller ones.
+    package let groups: [Group]
+
+    /// `lines` are all requested numbers in ascending order. Those in `answered` only help to find the customer.
+    package init(_ details: PortDetails, lines: [Line], answered: Set<TelephoneNumber> = []) {
+        let (account, name) = (details.accountNumber.map(Self.account), details.name.flatMap(Self.name))
+        let fits = { (reference: String?) in account != nil && reference.map(Self.account) == account }
+        let customers = Dictionary(lines.compactMap(\.customer).map { ($0.id, $0) }) { first, _ in first }
+        let named = customers.filter { name != nil && Self.name($0.value.name) == name }
+        var meant = customers.filter { $0.value.reference != nil && $0.value.reference == details.accountNumber }
+        if meant.isEmpty { meant = customers.filter { fits($0.value.reference) } }
+        if meant.isEmpty { meant = named }
+        let results = customers.mapValues { customer -> PortMatch in
+            if !meant.isEmpty, meant[customer.id] == nil { return .otherCustomer }
+            if account != nil, customer.reference != nil, !fits(customer.reference) { return .wrongAccount }
+            return meant.count == 1 ? .match : meant.isEmpty && name != nil ? .wrongName : .unchecked
+        }
+        var (groups, places) = ([Group](), [CustomerID?: [PortMatch: Int]]())
+        for line in lines where !answered.contains(line.number) {
+            var result = line.customer.flatMap { results[$0.id] } ?? .unchecked
+            // A migration keeps the account number on the number itself.
+            if result != .otherCustomer, fits(line.reference) { result = .match }
+            if let place = places[line.customer?.id]?[result] {
+                groups[place].numbers.append(line.number)
+            } else {
+                places[line.customer?.id, default: [:]][result] = groups.count
+                groups.append(Group(result: result, customer: line.customer, numbers: [line.number]))
+            }
+        }
+        self.groups = groups.sorted {
+            ($0.result == .match ? 1 : 0, $0.numbers.count) > ($1.result == .match ? 1 : 0, $1.numbers.count)
+        }
+    }
+
+    /// The worst result.
+    package var result: PortMatch {
+        groups.map(\.result).first(where: \.isMismatch)
+            ?? (groups.allSatisfy { $0.result == .match } ? .match : .unchecked)
+    }
+
+    package func numbers(where test: (PortMatch) -> Bool) -> [TelephoneNumber] {
+        groups.filter { test($0.result) }.flatMap(\.numbers).sorted()
+    }
+
+    /// One sentence for each result.
+    package var summary: String {
+        PortMatch.allCases.compactMap { result -> String? in
+            let found = groups.filter { $0.result == result }
+            let (count, names) = (found.reduce(0) { $0 + $1.numbers.count }, found.compactMap(\.customer?.name))
+            guard count > 0 else { return nil }
+            let subject = count == 1 ? "1 number" : "\(count) numbers"
+            let (belong, match) = count == 1 ? ("belongs", "matches") : ("belong", "match")
+            let owner = names.count == 1 ? names[0] : "\(names.count) customers"
+            let isOwned = names.count == found.count
+            return switch result {
+            case .match:
+                isOwned ? "\(subject) \(belong) to \(owner) and \(match)." : "\(subject) \(match) the account number."
+            case .otherCustomer:
+                "\(subject) \(belong) to \(names.count == 1 ? "another customer" : "\(names.count) other customers")."
+            case .wrongAccount: "\(subject) \(belong) to \(owner), and the account number differs."
+            case .wrongName: "\(subject) \(belong) to \(owner), and the name differs."
+            case .unchecked where isOwned: "\(subject) \(belong) to \(owner), which the request doesn't identify."
+            case .unchecked: "\(subject) can't be compared with a customer's record."
+            }
+        }.joined(separator: " ")
+    }
+
+    /// Bills print an account number with other separators and leading zeros than billing systems keep.
+    private static func account(_ text: String) -> String {
+        let key = String(text.listKey.drop { $0 == "0" })
+        return key.isEmpty ? text : key
+    }
+
+    private static func name(_ text: String) -> String? {
+        let forms: Set<String> = ["", "the", "and", "inc", "llc", "ltd", "limited", "corp", "co", "plc", "gmbh"]
+        let key = text.split(separator: " ").map { String($0).listKey }.filter { !forms.contains($0) }.joined()
+        return key.isEmpty ? nil : key
+    }
+}
