@@ -8,6 +8,8 @@ public struct AddressedNotice: Hashable, Sendable {
     /// message even if several nodes or versions report the event.
     public let cause: String
     public let address: ContactAddress
+    /// The time before which the notice must not be sent, if there is one.
+    package var notBefore: Timestamp?
 }
 
 /// The notices that one version of a number or a port order causes.
@@ -93,7 +95,11 @@ extension Messages {
             var seen: Set<ContactAddress> = []
             for listener in desks + owners where seen.insert(listener.address).inserted {
                 let event = order.event(notice.kind, listener.numbers, due: due, company: company)
-                addressed.append(AddressedNotice(event: event, cause: notice.cause, address: listener.address))
+                var sent = AddressedNotice(event: event, cause: notice.cause, address: listener.address)
+                if case .voice(let line) = listener.address {
+                    sent.notBefore = order.morning(forCallAbout: notice.kind, in: TimeZones.zone(of: line, in: records))
+                }
+                addressed.append(sent)
             }
         }
         return addressed

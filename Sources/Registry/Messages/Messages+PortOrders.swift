@@ -66,6 +66,7 @@ extension Messages {
         owned: (Versioned<NumberRecord>) async -> [NumberRecord]
     ) async -> [OrderListener] {
         var people: [CustomerID: [ContactAddress]] = [:]
+        var lines: [CustomerID: ContactAddress] = [:]
         var listeners: [OrderListener] = []
         var places: [ContactAddress: Int] = [:]
         for number in numbers {
@@ -81,6 +82,12 @@ extension Messages {
                         people[customer] = Recipients(records).people(of: customer).map { .mail($0.mail) }
                     }
                     own += people[customer] ?? []
+                    if includingLines, own.isEmpty, !needsLine {
+                        // One call tells a customer about all of its numbers.
+                        let line = lines[customer] ?? Recipients(records).telephone(of: customer) ?? record.lineAddress
+                        lines[customer] = line
+                        own.append(line)
+                    }
                 }
                 if includingLines, needsLine || own.isEmpty { own.append(record.lineAddress) }
                 for address in own where !addresses.contains(address) { addresses.append(address) }

@@ -28,6 +28,22 @@ public struct Recipients {
         var people = records.tables.accounts.map(\.record).filter { $0.customers.contains(id) && !$0.isDisabled }.map {
             (mail: $0.mail, name: $0.name)
         }
+        if let contact = contact(of: id), let mail = MailAddress(contact.mail),
+            !people.contains(where: { $0.mail == mail })
+        {
+            people.append((mail: mail, name: contact.name))
+        }
+        return people
+    }
+
+    /// Returns the phone of a customer's contact. A number that the registry doesn't know may not take texts.
+    func telephone(of id: CustomerID) -> ContactAddress? {
+        contact(of: id)?.telephone.map {
+            records.local(RegisterKeys.key($0), as: NumberRecord.self)?.record.lineAddress ?? .voice($0)
+        }
+    }
+
+    private func contact(of id: CustomerID) -> OCNRecord.Contact? {
         var customer = records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record
         // A merger may have moved the customer between an event and its notice.
         for claim in records.tables.ocn(id.ocn)?.record.mergers ?? [] where customer?.isRemoved == true {
@@ -37,11 +53,6 @@ public struct Recipients {
             customer =
                 records.local(RegisterKeys.key(scope.successor(of: id)), as: CustomerRecord.self)?.record ?? customer
         }
-        if let contact = customer?.contact, let mail = MailAddress(contact.mail),
-            !people.contains(where: { $0.mail == mail })
-        {
-            people.append((mail: mail, name: contact.name))
-        }
-        return people
+        return customer?.contact
     }
 }

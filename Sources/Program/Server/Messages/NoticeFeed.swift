@@ -20,6 +20,8 @@ struct NoticeFeed: Sendable {
     /// Runs until the task is canceled.
     func run() async {
         var seen: [[UInt8]: Timestamp] = [:]
+        // When to read a cause again, because some of its calls wait for the morning.
+        var held: [[UInt8]: Timestamp] = [:]
         var round = 0
         while !Task.isCancelled {
             let isFull = round % Self.rounds == 0
@@ -27,11 +29,18 @@ struct NoticeFeed: Sendable {
             let now = registry.records.now
             let start = now.adding(milliseconds: -NumberRecord.noticePeriod)
             if isFull { seen = seen.filter { $0.value > start } }
+            for (row, time) in held where time <= now { (seen[row], held[row]) = (nil, nil) }
             let since = isFull ? start : now.adding(milliseconds: -Self.recent)
             for batch in await registry.messages.notices(since: since, seen: Set(seen.keys), isPatient: isFull) {
-                for notice in batch.notices {
+                held[batch.row] = batch.notices.compactMap(\.notBefore).filter { $0 > now }.min()
+                for notice in batch.notices where notice.notBefore ?? now <= now {
                     let message = writer.message(notice.event, cause: notice.cause, to: Recipient(notice.address))
-                    await sender.take(message, causedBy: batch.provenance, registry)
+                    await sender.take(
+                        message,
+                        owner: batch.provenance.node,
+                        queuedAt: notice.notBefore ?? batch.provenance.time,
+                        registry
+                    )
                 }
                 seen[batch.row] = batch.provenance.time
             }
