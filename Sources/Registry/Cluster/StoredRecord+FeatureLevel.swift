@@ -18,6 +18,7 @@ extension StoredRecord {
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
         case let block as BlockRecord: block.prefix.isRange ? .fourth : .first
         case let country as CountryRecord: country.plan.featureLevel
+        case let carrier as OCNRecord where carrier.declinesSubscriberPorts: .fifth
         case is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second
         case let record as PolicyRecord: record.policy.porting.requiresRoute ? .fifth : .third

@@ -46,7 +46,8 @@ public final class Ports: Sendable {
                 gaining.flatMap { records.tables.ocn($0)?.record }, records.tables.policy.plan(of: number)
             )
             return .done(
-                record.obstaclesToPorting(to: gaining, carrier, at: records.now, requestedUnder: plan),
+                record.obstaclesToPorting(to: gaining, carrier, at: records.now, requestedUnder: plan)
+                    + [carrier?.refusal(ofPortBy: caller)].compactMap(\.self),
                 isReplay: false
             )
         }
@@ -77,6 +78,8 @@ public final class Ports: Sendable {
             return .rejected(denial)
         }
         return await records.deciding(for: gaining) {
+            // The carrier may just have changed whether it takes such ports.
+            if request.caller.role.isServed { _ = await records.ask(for: [RegisterKeys.key(gaining)]) }
             var port = RequestPort(
                 context: records.context(request),
                 number: number,

@@ -88,6 +88,7 @@ extension ProtobufReader {
         var poolUse: PoolUse?
         var mergers: [Identifier] = []
         var listedAs: [String] = []
+        var declinesSubscriberPorts = false
         var deactivation: Deactivation?
         while let tag = try tag() {
             if try head.read(tag, &self) { continue }
@@ -105,6 +106,7 @@ extension ProtobufReader {
             case .bytes(90): poolUse = try self.poolUse()
             case .bytes(91): mergers.append(try identifier("mergers"))
             case .bytes(92): listedAs.append(try string())
+            case .varint(93): declinesSubscriberPorts = try flag()
             default: try skip(tag)
             }
         }
@@ -125,6 +127,7 @@ extension ProtobufReader {
         )
         record.mergers = mergers
         record.listedAs = listedAs
+        record.declinesSubscriberPorts = declinesSubscriberPorts
         return record
     }
 

@@ -5,7 +5,7 @@ extension ProtobufWriter {
     static let lastNumberField: UInt32 = 70
     static let lastBlockField: UInt32 = 13
     static let lastAreaCodeField: UInt32 = 14
-    static let lastOCNField: UInt32 = 92
+    static let lastOCNField: UInt32 = 93
     static let lastAPIKeyField: UInt32 = 16
     static let lastCarrierCertificateField: UInt32 = 5
 
@@ -122,6 +122,7 @@ extension ProtobufWriter {
         }
         for merger in record.mergers { presentBytes(91, high: merger.high, low: merger.low) }
         for listing in record.listedAs { presentString(92, listing) }
+        flag(93, record.declinesSubscriberPorts)
     }
 
     mutating func write(_ record: CarrierCertificate) {

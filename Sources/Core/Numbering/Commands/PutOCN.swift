@@ -50,6 +50,7 @@ public struct PutOCN: Sendable {
             provenance: context.provenance(of: operation, after: current?.provenance),
             requests: current?.requests ?? RequestRing()
         )
+        record.declinesSubscriberPorts = draft.declinesSubscriberPorts ?? current?.declinesSubscriberPorts ?? false
         record.mergers = current?.mergers ?? []
         record.listedAs = draft.listedAs ?? current?.listedAs ?? []
         if let refusal = Self.refusal(of: record) ?? context.mismatch(with: version, of: current?.provenance) {
@@ -69,7 +70,7 @@ public struct PutOCN: Sendable {
             return .setRouting
         }
         // A system administrator's API key with the `manageOCNs` scope can also change an OCN's contacts.
-        return mustExist && draft.isContacts && context.caller.role != .systemAdministrator
+        return mustExist && draft.isForPortDesk && context.caller.role != .systemAdministrator
             ? .manageAccounts : .manageOCNs
     }
 

@@ -90,7 +90,11 @@ public struct RequestPort: Sendable {
             ).first {
                 throw obstacle
             }
-            if let refusal = routing.refusal(for: context.caller, gaining: gaining) { throw refusal }
+            if let refusal = gainingRecord?.refusal(ofPortBy: context.caller)
+                ?? routing.refusal(for: context.caller, gaining: gaining)
+            {
+                throw refusal
+            }
             try context.refuseMismatch(with: version, of: record)
             guard let proof else {
                 return context.signed(requested(record), .requestPort, digest, version: version)
@@ -188,5 +192,14 @@ extension NumberPort {
         respondBy = calendar.end(ofBusinessDays: min(policy.responseDays, days), after: time)
         dueAt = calendar.end(ofBusinessDays: days, after: time)
         approvedAt = nil
+    }
+}
+
+extension OCNRecord {
+    /// Returns the reason that a caller can't start a port to this carrier.
+    package func refusal(ofPortBy caller: Caller) -> Refusal? {
+        guard declinesSubscriberPorts, caller.role.isServed else { return nil }
+        let rule = "is that of \(company), which starts its ports itself; contact that carrier to move your number"
+        return .field(FieldError(field: "ocn", value: ocn.description, rule: rule))
     }
 }

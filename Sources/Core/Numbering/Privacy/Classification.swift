@@ -28,7 +28,10 @@ extension BlockRecord: ClassifiedRecord {
 extension OCNRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .public,
-        ["ocn", "company", "listedAs", "state", "companyType", "isActive", "routing", "deactivation"]
+        [
+            "ocn", "company", "listedAs", "state", "companyType", "isActive", "routing", "declinesSubscriberPorts",
+            "deactivation",
+        ]
     )
     public static let contactAccess = FieldAccess.managed
     public static let narrower = [

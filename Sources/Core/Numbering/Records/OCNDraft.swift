@@ -6,6 +6,7 @@ public struct OCNDraft: Hashable, Sendable {
     public var state: String??
     public var companyType: CompanyType?
     public var isActive: Bool?
+    package var declinesSubscriberPorts: Bool?
     public var contacts: [OCNRecord.Contact]?
     /// The carrier's default LRN, which applies to area codes that have no LRN of their own. `.some(nil)` clears the
     /// default LRN.
@@ -24,11 +25,11 @@ public struct OCNDraft: Hashable, Sendable {
         return self != rest && rest == OCNDraft()
     }
 
-    /// Whether the draft changes only the OCN's contacts, which the carrier's own OCN managers are allowed to edit.
-    var isContacts: Bool {
+    /// Whether the draft changes only what an OCN manager decides: the contacts, and who may start a port-in.
+    var isForPortDesk: Bool {
         var rest = self
-        rest.contacts = nil
-        return contacts != nil && rest == OCNDraft()
+        (rest.contacts, rest.declinesSubscriberPorts) = (nil, nil)
+        return self != rest && rest == OCNDraft()
     }
 
     /// Sets the LRN of an area code, or of a country code such as `+44`, as people write them. An empty LRN clears it.
@@ -75,6 +76,7 @@ public struct OCNDraft: Hashable, Sendable {
         // Add the routing only when it is set, so that requests without routing have the same digest as in older
         // releases.
         if let listedAs { digest.combine("listed as \(listedAs)") }
+        if let declinesSubscriberPorts { digest.combine("declines \(declinesSubscriberPorts)") }
         if let routingNumber {
             digest.combine(routingNumber?.digits)
         }

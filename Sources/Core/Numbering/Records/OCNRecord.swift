@@ -5,6 +5,8 @@ public struct OCNRecord: DeactivatableRecord {
     public var company: String
     /// What other countries' lists call the company, such as `FR:FRTE`.
     public var listedAs: [String] = []
+    /// Whether the carrier refuses port-ins that subscribers and customers start on their own.
+    package var declinesSubscriberPorts = false
     /// The two-letter state code, such as `NY`, or `nil` if unknown.
     public var state: String?
     public var companyType: CompanyType

@@ -17,6 +17,7 @@ extension API {
         public let lrn = Member("routingNumber", nullable: .number, "The default LRN.")
         public let listedAs = Member(
             "listedAs", optional: .list(.text), "What other countries' lists call the carrier.")
+        public let declinesSubscriberPorts = CarrierChange().declinesSubscriberPorts
         public let areaLRNs = Member("routingNumbers", .map(.number), "LRNs by area code.")
         public let version = Member("version", .version)
         public let updatedAt = Member("updatedAt", .time)
@@ -63,6 +64,9 @@ extension API {
             "contacts", optional: .list(.object(CarrierContactDraft.self), limit: PutOCN.maximumContactCount),
             refusesNull: true, "These contacts replace all current ones."
         )
+        public let declinesSubscriberPorts = Member(
+            "declinesSubscriberPorts", optional: .boolean,
+            "Whether the carrier refuses port-ins that subscribers start on their own.")
         public let listedAs = Member(
             "listedAs", optional: .list(.text, limit: PutOCN.maximumListingCount),
             "What other countries' lists call the carrier, such as FR:FRTE. These names replace all current ones.")

@@ -24,7 +24,10 @@ enum CarrierContactsForm {
             ]
         }
         return [
-            "canEdit": canEdit, "edit": edit.model, "contacts": rows, "hasContacts": !record.contacts.isEmpty,
+            "canEdit": canEdit,
+            "declines": edit.wasSubmitted
+                ? request.form.flag("declinesSubscriberPorts") : record.declinesSubscriberPorts, "edit": edit.model,
+            "contacts": rows, "hasContacts": !record.contacts.isEmpty,
             "recipients": recipients(record, namingManagers: canEdit, request.records) ?? "",
         ]
     }

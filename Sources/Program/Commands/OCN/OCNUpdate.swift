@@ -116,8 +116,8 @@ struct OCNUpdate: AsyncParsableCommand {
         commandName: "update",
         abstract: "Update an OCN.",
         discussion: """
-            A carrier can set its own LRNs. A carrier's OCN managers can also set its contacts, but not in the same \
-            command as other changes. Only system administrators can change anything other than LRNs and contacts.
+            A carrier can set its own LRNs. Its OCN managers can also set its contacts and --subscriber-ports, but \
+            not in the same command as other changes. Only system administrators can change anything else.
 
             Examples:
               e164 ocn update 9104 --status inactive
@@ -157,6 +157,9 @@ struct OCNUpdate: AsyncParsableCommand {
     )
     var areaRouting: [String] = []
 
+    @Flag(inversion: .prefixedNo, help: "Whether subscribers can start a port to this carrier on their own.")
+    var subscriberPorts: Bool?
+
     @OptionGroup var options: ChangeOptions
 
     func validate() throws {
@@ -166,6 +169,7 @@ struct OCNUpdate: AsyncParsableCommand {
     private func changes() throws -> Model<API.CarrierChange> {
         var changes = try details.members(company: company, contacts: contacts)
         changes[text: \.lrn] = lrn ?? oldLRN
+        changes.declinesSubscriberPorts = subscriberPorts.map(!)
         guard !areaRouting.isEmpty else { return changes }
         changes.areaLRNs = try areaRouting.map { text in
             let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
