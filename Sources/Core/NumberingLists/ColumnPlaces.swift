@@ -11,6 +11,13 @@ public struct ColumnPlaces: Hashable, Sendable {
     private var used: Set<Int> = []
     /// The index of the last used column, or -1 if none is used.
     private var last = -1
+    /// Whether the list is Kazoo's. Its words are ambiguous elsewhere: `Ported In` is often a date.
+    private(set) var isKazoo = false
+
+    /// Kazoo's headings, each with the usual headings of its field, which take precedence.
+    private static let kazooNames = [
+        "portedin": ["ported", "isported", "isportedin"], "cnamoutbound": ["cnam", "callername", "calleridname"],
+    ]
 
     init(_ header: CSVHeader) {
         self.header = header
@@ -36,7 +43,11 @@ public struct ColumnPlaces: Hashable, Sendable {
             }
         }
         self.header = header
-        names = written.map { mapping.columns[$0] ?? $0 }
+        let isKazoo = written.contains("e164") && written.contains(where: Self.kazooNames.keys.contains)
+        self.isKazoo = isKazoo
+        let taken = Set(written.map { mapping.columns[$0] ?? $0 })
+        let known = isKazoo ? Self.kazooNames.filter { taken.isDisjoint(with: $0.value) }.mapValues { $0[0] } : [:]
+        names = written.map { mapping.columns[$0] ?? known[$0] ?? $0 }
         mapped = Set(written.indices.filter { mapping.columns[written[$0]] != nil })
         lineTypes = mapping.lineTypes
     }

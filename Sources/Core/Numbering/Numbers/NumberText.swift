@@ -76,6 +76,8 @@ public struct NumberText: Hashable, Sendable {
         while let last = scalars.last, isMargin(last) || quotes.contains(last) {
             scalars.removeLast()
         }
+        // Cisco's call managers escape the plus sign.
+        if scalars.starts(with: "\\+".unicodeScalars) { scalars.removeFirst() }
         guard !scalars.isEmpty else {
             throw .empty
         }

@@ -43,9 +43,15 @@ enum InventoryState {
                 "policyassigned",
             ]
         ),
-        (.suspended, ["outofservice", "temporarilysuspended", "barred", "seasonal"]),
+        (.suspended, ["outofservice", "temporarilysuspended", "barred", "seasonal", "suspend"]),
         (.reserved, ["held", "onhold", "booked"]),
-        (.aging, ["ageing", "disconnected", "released", "cancelled", "canceled", "ceased", "cooling", "resting"]),
+        (
+            .aging,
+            [
+                "ageing", "disconnected", "released", "cancelled", "canceled", "ceased", "cooling", "resting",
+                "disconnect", "transitional",
+            ]
+        ),
         (.intermediate, ["resold", "wholesale", "delegated"]),
         (.administrative, ["admin", "official", "internal", "test"]),
     ]

@@ -18,7 +18,7 @@ public struct NumberColumns: Hashable, Sendable {
     private static let listNames: Set<String> = [
         "numbers", "telephonenumbers", "phonenumbers", "tns", "dids", "wtn", "workingtelephonenumber", "didnumber",
         "numbertoport", "numberstoport", "portingnumber", "range", "numberrange", "tnrange", "didrange", "phoneno",
-        "telephoneno", "fullnumber", "numbervale164",
+        "telephoneno", "fullnumber", "numbervale164", "tollfreenumber", "tollfreenumbers", "tfn",
     ]
     static let firstNames = names(["from", "first", "start", "starting", "begin", "beginning", "low"])
     private static let lastNames = names(["to", "last", "end", "ending", "through", "thru", "high"])

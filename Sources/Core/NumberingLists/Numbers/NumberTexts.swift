@@ -175,10 +175,18 @@ public enum NumberTexts {
             line in
             let pieces = line.split { $0 == "," || $0 == ";" || $0 == "|" || $0 == "\t" }
                 .map { String($0.filter { $0 != "\"" }.drop(while: \.isWhitespace)) }
+                .flatMap(wholeNumbers)
             // The semicolon of `tel:+12125550123;ext=123` starts no entry.
             let cells = joiningRanges(pieces.filter { !$0.isEmpty && !$0.hasPrefix("ext=") })
             return cells.isEmpty ? nil : (index + 1, cells, line.contains("\t"))
         }
+    }
+
+    /// Splits a cell at its spaces if every word has too many digits to be a part of a number.
+    private static func wholeNumbers(in cell: String) -> [String] {
+        let words = cell.split(whereSeparator: \.isWhitespace)
+        return words.count > 1 && words.allSatisfy { $0.count(where: \.isNumber) >= 9 }
+            ? words.map(String.init) : [cell]
     }
 
     /// Joins a range that is spread over three cells or arguments, with its word or hyphen in the middle.

@@ -29,6 +29,7 @@ struct StatusColumn: Sendable {
     func state(at place: Int, in record: CSVRecord, _ places: ColumnPlaces) -> InventoryState? {
         let word = places.wordIfPresent(place, record)
         if let mapped = mapping.state(for: word) { return InventoryState(mapped) }
+        if places.isKazoo, ["port_in", "discovery", "deleted"].contains(word) { return .notHeld }
         let state = InventoryState(word)
         guard case .notHeld? = state, ColumnPlaces.plainName(word) == "unassigned" else { return state }
         // In Microsoft Teams, an unassigned number has no user, but it is still the company's.
