@@ -22,6 +22,41 @@ struct SwitchExportTests {
         }
     }
 
+    @Test func numbersBetweenSpaces() throws {
+        for text in ["2385550123 2385550150", "+12385550123  238-555-0150\n", "238 555 0123, +1 238 555 0150"] {
+            #expect(try Self.listed(text) == ["12385550123", "12385550150"])
+        }
+        #expect(try Self.listed("2385550100 -2385550109").count == 10)
+        for columns in ["TN BTN\n2385550123 2385550100", "2385550123 2385550100\n2385550124 2385550100"] {
+            #expect(throws: NumberTexts.Problem.self) { try Self.listed(columns) }
+        }
+        #expect(try NumberText(#"\+12385550123"#).plain == "+12385550123")
+    }
+
+    private static func migrated(_ text: String) throws -> [InventoryEntry?] {
+        let table = try ListTable<InventoryList>(Array(text.utf8))
+        return try table.records.map { try table.list.entry($0)?.entry }
+    }
+
+    @Test func kazooNumberList() throws {
+        let entries = try Self.migrated(
+            "e164,state,used_by,ported_in,cnam.inbound,cnam.outbound\n+12385550123,in_service,callflow,true,false,ACME\n+12385550124,port_in,,false,false,\n"
+        )
+        #expect(entries.map { $0?.isPorted } == [true, nil])
+        #expect(entries[0]?.changes.edits.map { [$0.name, $0.text] } == [["cnam", "ACME"]])
+    }
+
+    @Test func tollFreeList() throws {
+        let rows = ["WORKING", "Disconnect", "Transitional", "Suspend", "Spare"].enumerated().map {
+            "800555012\($0),\($1)\n"
+        }
+        #expect(
+            try Self.migrated("Toll-Free Number,Status\n" + rows.joined()).map { $0?.state } == [
+                .assigned, .aging, .aging, .suspended, nil,
+            ]
+        )
+    }
+
     @Test(arguments: [
         "_2385550123", "_+12385550123", #"\+12385550123"#, "^2385550123$", #"^\+?1?(2385550123)$"#,
         #"^(?:\+?1)?(2385550123)$"#, #"^(\+12385550123)$"#, "*2385550123", "+1-2385550123", "sip:12385550123@*",

@@ -15,7 +15,7 @@ struct ConfirmationTests {
         "demo", "simulate", "bench", "node", "route-server", "doctor", "login", "logout", "whoami", "report",
         "number allocate", "number reserve", "number resume", "number administrative", "port dispute", "port restore",
         "port resubmit", "port reversal reject", "port reversal cancel", "contact update", "contact verify",
-        "customer add", "country add",
+        "customer add", "country add", "field add",
         "customer ports", "block request", "block requests", "ocn activate", "ocn contacts",
         "ocn certificate add", "area open", "account add", "account enable", "account password", "key add", "hook add",
         "hook deliveries", "hook resend", "account invite", "merger stop", "port routing", "port order routing",

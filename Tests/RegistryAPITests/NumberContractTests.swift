@@ -22,6 +22,7 @@ struct NumberContractTests {
         let api = try await APIFixture()
         let token = api.core.verizonToken
         _ = try await api.ask(.post, "/v1/customers", as: token, #"{"name": "Acme", "reference": "acme"}"#)
+        try await api.must(.post, "/v1/fields", as: token, #"{"name": "site"}"#)
         let available = try await api.ask(.get, path)
         let allocation = Model<API.Allocation> {
             $0.cnam = "JANE DOE"
@@ -31,6 +32,7 @@ struct NumberContractTests {
             $0.altSPID = "073H"
             $0.businessClass = "business"
             $0.customer = "acme"
+            $0.custom = ["site": "A"]
             $0.tags = .set(["lobby", "fax"])
             $0.reachability = .set([Model { $0.uri = "sip:jane@example.com" }])
         }

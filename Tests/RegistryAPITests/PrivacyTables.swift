@@ -52,7 +52,7 @@ enum PrivacyTables {
             let fields = NumberField.allCases.filter { $0.property == property }.map(\.name)
             let access =
                 (property == .custom
-                    ? "[Each field's own](../reference/FIELDS.md#custom-fields)" : title(property.access))
+                    ? "Each custom field has its own" : title(property.access))
                 + (property.identifiesSubscriber ? ", later personal" : "")
             return [code(fields.isEmpty ? [property.rawValue] : fields), access]
                 + NumberTransition.allCases.map { "\(property.fate(on: $0))" }

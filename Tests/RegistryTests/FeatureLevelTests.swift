@@ -55,6 +55,16 @@ struct FeatureLevelTests {
         return refusal(await registry.customers.add(draft, RegistryFixture.request(id, core.verizonCaller)))
     }
 
+    @Test("Custom fields wait for every member, and then rule out a downgrade")
+    func customFields() async {
+        let add = ChangeCatalog.Change.add(CustomField(name: "site", kind: .text, handling: FieldHandling(.audited)))
+        peers.connect(.fourth)
+        #expect(refusal(await registry.records.customFields.change(add, request("early"))) == refused)
+        peers.connect(.current)
+        #expect(refusal(await registry.records.customFields.change(add, request("late"))) == nil)
+        #expect(await registry.nodes.featuresInUse().names == ["custom fields"])
+    }
+
     @Test("The change feed's cursors keep the released format while a member can read no other")
     func cursors() async throws {
         for id in ["one", "two"] { _ = await makeKey(id, scopes: nil) }

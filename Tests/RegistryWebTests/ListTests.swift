@@ -29,7 +29,7 @@ struct ListTests {
     }
 
     private func numbers(_ page: String) -> [String] {
-        page.split(separator: "<small>+1").dropFirst().map { String($0.prefix(10)) }
+        page.split(separator: #"name="number" value="+1"#).dropFirst().map { String($0.prefix(10)) }
     }
 
     private func link(_ relation: String, _ page: String) throws -> String {

@@ -105,6 +105,10 @@ extension Maker {
         )
         record.locks = NumberLocks(rawValue: UInt8(truncatingIfNeeded: anyNumber()))
         record.arrivalLRN = record.ocn == nil ? nil : optional { $0.number() }
+        record.custom =
+            (optional { $0.element(FieldPrivacy.allCases) }).map {
+                [CustomValue(name: "site", text: "Süd", handling: FieldHandling($0, survivesPort: $0 == .public))]
+            } ?? []
         record.tenure = optional {
             var mark = TenureMark()
             (mark.version, mark.change) = ($0.anyNumber(), $0.element([.sameOwner, .firstLogIn, .doubtful, .newOwner]))

@@ -193,6 +193,25 @@ struct RecordCodecTests {
         block.prefix = try #require(BlockPrefix("529999483312-529999484983"))
         block.availability = maker.element(BlockAvailability.allCases)
         carrier.listedAs = ["FR:EXMP", "GB:Example Ltd"]
+        carrier.declinesSubscriberPorts = true
+        var field = CustomField(
+            name: "tier",
+            kind: .choice,
+            choices: ["a", "b"],
+            handling: FieldHandling(.shared, survivesPort: true),
+            help: "Help"
+        )
+        field.isRemoved = true
+        let catalog = FieldCatalog(
+            ocn: carrier.ocn,
+            fields: [field],
+            provenance: block.provenance,
+            requests: block.requests
+        )
+        #expect(
+            try RecordCodec.decodeFieldCatalog(rewrittenByTwin(WireFieldCatalog.self, RecordCodec.encode(catalog)))
+                == catalog
+        )
         request.area = try #require(AreaCode("39-06"))
         let bytes = [
             RecordCodec.encode(country), RecordCodec.encode(block), RecordCodec.encode(carrier),

@@ -43,7 +43,7 @@ public struct ColumnPlaces: Hashable, Sendable {
             }
         }
         self.header = header
-        let isKazoo = written.contains("e164") && written.contains(where: Self.kazooNames.keys.contains)
+        let isKazoo = written.contains("e164") && written.contains("cnamoutbound")
         self.isKazoo = isKazoo
         let taken = Set(written.map { mapping.columns[$0] ?? $0 })
         let known = isKazoo ? Self.kazooNames.filter { taken.isDisjoint(with: $0.value) }.mapValues { $0[0] } : [:]
@@ -78,8 +78,8 @@ public struct ColumnPlaces: Hashable, Sendable {
     /// matches.
     ///
     /// - Throws: A `FieldError` if more than one column matches.
-    mutating func take(_ candidates: Set<String>) throws(FieldError) -> Int? {
-        let places = find(candidates)
+    mutating func take(_ candidates: Set<String>, except others: [Int] = []) throws(FieldError) -> Int? {
+        let places = find(candidates).filter { !others.contains($0) }
         guard let place = places.first else { return nil }
         guard places.count == 1 else {
             let (first, second) = (header.columns[place], header.columns[places[1]])

@@ -36,6 +36,14 @@ public struct FeaturesInUse: Hashable, Sendable {
         if hasRows(IndexPrefix.erasedNotes.bytes) { found.append(("erased notes of former carriers", .fifth)) }
         if hasRows(IndexPrefix.resolvedFork.bytes) { found.append(("resolved forks", .fifth)) }
         if has(RegisterKeys.prefix(.fieldCatalog)) { found.append(("custom fields", .fifth)) }
+        found.append(
+            (
+                "carriers that decline ports",
+                Self.level(under: RegisterKeys.prefix(.ocn), in: view) { (carrier: OCNRecord) in
+                    carrier.declinesSubscriberPorts
+                }
+            )
+        )
         if largestNode.featureLevel == .fifth { found.append(("node IDs above 63", .fifth)) }
         // A node that can't read a key doesn't accept it, which is right for a revoked key.
         let keys = Self.level(under: RegisterKeys.prefix(.apiKey), in: view) { (key: APIKeyRecord) in

@@ -12,27 +12,31 @@ package struct CustomFields: Sendable {
     /// Returns the fields that a caller can use, with removed ones, as far as this node knows them.
     package func known(to caller: Caller?) -> [CustomField] {
         // Two catalogs can get the same name at the same moment. The carrier's values must then stay private.
-        let own = caller?.carrier.map { catalogs[$0] } ?? []
+        let own = (caller?.carrier.map { catalogs[$0] } ?? []).filter {
+            !$0.isRemoved || catalogs[nil].active.named($0.name) == nil
+        }
         return (catalogs[nil].filter { own.named($0.name) == nil } + own).sorted { $0.name < $1.name }
     }
 
-    /// Like `known(to:)`, with what has just changed at another node.
+    /// Like `known(to:)`, with what has just changed at another node. Without a quorum, reads don't wait for one.
     package func latest(for caller: Caller?) async -> [CustomField] {
-        if records.status.isQuorumReachable {
-            _ = await records.ask(for: [RegisterKeys.key(fieldsOf: nil), RegisterKeys.key(fieldsOf: caller?.carrier)])
-        }
+        records.status.isQuorumReachable ? await confirmed(for: caller) : known(to: caller)
+    }
+
+    private func confirmed(for caller: Caller?) async -> [CustomField] {
+        _ = await records.ask(for: [RegisterKeys.key(fieldsOf: nil), RegisterKeys.key(fieldsOf: caller?.carrier)])
         return known(to: caller)
     }
 
     /// Returns the fields that are needed to read a request's values. Built-in names need none, and cost no read.
     package func fields(for values: [String: String], _ caller: Caller?) async -> [CustomField] {
         let isBuiltIn = values.keys.allSatisfy { NumberField(rawValue: $0) != nil || TagEdit(rawValue: $0) != nil }
-        return isBuiltIn ? [] : await latest(for: caller)
+        return isBuiltIn ? [] : await confirmed(for: caller)
     }
 
     /// Returns the carrier that has defined one of the caller's fields, or `nil` if it is the registry's.
     package func owner(of field: CustomField, for caller: Caller) -> OCN? {
-        caller.carrier.flatMap { catalogs[$0].named(field.name) == nil ? nil : $0 }
+        caller.carrier.flatMap { catalogs[$0].contains(field) ? $0 : nil }
     }
 
     package func list(for caller: Caller) async -> Answer<[CustomField]> {
@@ -57,7 +61,7 @@ package struct CustomFields: Sendable {
     > {
         if let refusal = refusal(toManage: request.caller) { return .rejected(refusal) }
         let ocn = request.caller.carrier
-        _ = await latest(for: request.caller)
+        _ = await confirmed(for: request.caller)
         let others = ocn == nil ? catalogs.carriersFields : catalogs[nil]
         let command = ChangeCatalog(context: records.context(request), ocn: ocn, change: change, others: others)
         return await records.run(RegisterKeys.key(fieldsOf: ocn), command.decide)

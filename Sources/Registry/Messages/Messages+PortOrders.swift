@@ -45,8 +45,7 @@ extension Messages {
     /// Returns the recipients for an order's numbers without duplicates: the customer's users and the verified
     /// contacts.
     ///
-    /// `includingLines` says whether to send the notice to the phone number itself if that number has no other
-    /// recipient.
+    /// `includingLines` says whether to text or call the owner of a number that has no other recipient.
     public func listeners(
         to numbers: [TelephoneNumber],
         of order: PortOrderRecord,
@@ -66,7 +65,7 @@ extension Messages {
         owned: (Versioned<NumberRecord>) async -> [NumberRecord]
     ) async -> [OrderListener] {
         var people: [CustomerID: [ContactAddress]] = [:]
-        var lines: [CustomerID: ContactAddress] = [:]
+        var lines: [CustomerID: [ContactAddress]] = [:]
         var listeners: [OrderListener] = []
         var places: [ContactAddress: Int] = [:]
         for number in numbers {
@@ -82,11 +81,12 @@ extension Messages {
                         people[customer] = Recipients(records).people(of: customer).map { .mail($0.mail) }
                     }
                     own += people[customer] ?? []
-                    if includingLines, own.isEmpty, !needsLine {
-                        // One call tells a customer about all of its numbers.
-                        let line = lines[customer] ?? Recipients(records).telephone(of: customer) ?? record.lineAddress
-                        lines[customer] = line
-                        own.append(line)
+                    if includingLines, own.isEmpty, !needsLine, record.state == .assigned {
+                        // One line hears about all of a customer's numbers. It may be a fax, so the contact hears too.
+                        own =
+                            lines[customer]
+                            ?? [record.lineAddress, Recipients(records).telephone(of: customer)].compactMap(\.self)
+                        lines[customer] = own
                     }
                 }
                 if includingLines, needsLine || own.isEmpty { own.append(record.lineAddress) }

@@ -79,6 +79,7 @@ extension Records {
         case .areaCode: RegisterKeys.areaCode(key).flatMap(tables.areaCode)?.version ?? 0
         case .country: RegisterKeys.country(key).flatMap(tables.policy.country)?.version ?? 0
         case .apiKey: RegisterKeys.apiKey(key).flatMap(tables.apiKey)?.version ?? 0
+        case .fieldCatalog: registers.local(key)?.version.number ?? 0
         default: block(key)?.version ?? 0
         }
     }

@@ -25,7 +25,8 @@ extension World {
         if chance(30) { fields["tags"] = [mark(.note)] }
         if chance(50) { fields["reference"] = mark(.reference) }
         if chance(isSettingUp ? 60 : 30) { fields["customer"] = customer(of: carrier) }
-        return fields
+        (fields["type"], fields["bsp"]) = ("voip", "Billing")
+        return TwinField.adding(to: fields)
     }
 
     /// Usually one of the carrier's first customers, which have users; sometimes any customer of any carrier.
@@ -100,8 +101,9 @@ extension World {
         let number = number()
         let carrier = oracle.carrier(of: number)
         if chance(70) {
-            let row = [number, mark(.callerName), mark(.note), customer(of: carrier)].joined(separator: ",")
-            let request = Request("POST /v1/numbers/import", csv: "number,cnam,notes,customer\n\(row)\n")
+            let (name, note) = (mark(.callerName), mark(.note))
+            let row = [number, name, note, note, customer(of: carrier)].joined(separator: ",")
+            let request = Request("POST /v1/numbers/import", csv: "number,cnam,notes,twin_notes,customer\n\(row)\n")
             try await send(request, as: staff(of: carrier))
         } else {
             let csv = "number,status,ocn\n\(number),active,\(pick(carriers))\n"

@@ -81,7 +81,10 @@ extension World {
         }
         try await wait(Time.hour)
         for _ in 0..<9 {
-            try await send(Request("PATCH /v1/numbers/{number}", number, body: ["notes": mark(.note)]), as: client)
+            try await send(
+                Request("PATCH /v1/numbers/{number}", number, body: TwinField.adding(to: ["notes": mark(.note)])),
+                as: client
+            )
         }
         try await send(
             Request("POST /v1/numbers/{number}/port/hand-over", number, body: ["ocn": rival(for: number)]),

@@ -69,6 +69,7 @@ extension Oracle {
 
     /// Checks a new version of a number against the one before. `exchange` is `nil` when time alone caused it.
     func observe(_ facts: NumberFacts, during exchange: Exchange?) {
+        for name in facts.strayFields { report(.customField(name), "After \(facts.operation).", about: facts.number) }
         let number = facts.number
         guard var model = numbers[number] else {
             let period = NumberModel.Period(

@@ -15,6 +15,7 @@ enum Rule: Hashable, CustomStringConvertible {
     case erasedValue(String, in: String)
     case dryRun(String)
     case staleMirror(String)
+    case customField(String)
     case merger(String)
     case reversal(String)
     case routing(String)
@@ -39,6 +40,7 @@ enum Rule: Hashable, CustomStringConvertible {
         case .erasedValue(let kind, let place): "An erased value of the kind \(kind) is still in \(place)."
         case .dryRun(let what): "A dry run \(what)."
         case .staleMirror(let name): "A mirror of the snapshot and the feed differs from GET in \(name)."
+        case .customField(let name): "The custom field \(name) differs from its built-in twin."
         case .merger(let what): "A merger \(what)."
         case .reversal(let what): "A port reversal \(what)."
         case .routing(let field): "A port gave a number another \(field) than its gaining carrier had asked for."

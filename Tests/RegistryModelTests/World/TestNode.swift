@@ -184,6 +184,7 @@ struct NumberFacts {
     let contacts: [String]
     /// Fields that only the owner, its carrier or an administrator may change.
     let fields: [String?]
+    let strayFields: [String]
     /// The contact that awaits its code, and the one that was last replaced.
     let otherContacts: [String?]
     let routingNumber: String?
@@ -205,6 +206,7 @@ struct NumberFacts {
         locks = record.locks.names
         contacts = record.contacts.addresses.map(\.text)
         fields = [record.cnam, record.location, record.notes, record.reference] + record.tags
+        strayFields = TwinField.strays(in: record)
         otherContacts = [record.contacts.claim?.address.text, record.contacts.former?.text]
         routingNumber = record.routingNumber?.description
         addresses = record.reachability.map(\.uri)

@@ -28,6 +28,11 @@ extension World {
                 try await enroll(["role": "customer", "customer": try #require(customer["id"])], by: manager)
             }
         }
+        for field in TwinField.all { try await prepare(Request("POST /v1/fields", body: field.definition), as: root) }
+        try await prepare(Request("POST /v1/fields", body: ["name": "retired"]), as: root)
+        try await prepare(Request("PATCH /v1/fields/{name}", "retired", body: ["description": "Unused"]), as: root)
+        try await prepare(Request("DELETE /v1/fields/{name}", "retired"), as: root)
+        try await prepare(Request("GET /v1/fields"), as: root)
         let blockHolder = pick(carriers)
         try await prepare(World.britishPlan(agingDays: 30), as: root)
         try await prepare(Request("POST /v1/blocks", body: ["block": britishBlock, "ocn": blockHolder]), as: root)

@@ -888,6 +888,11 @@ nonisolated struct WireNumber: @unchecked Sendable {
   /// Clears the value of `tenure`. Subsequent reads from it will return its default value.
   mutating func clearTenure() {_uniqueStorage()._tenure = nil}
 
+  var custom: [WireCustomValue] {
+    get {_storage._custom}
+    set {_uniqueStorage()._custom = newValue}
+  }
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2453,6 +2458,77 @@ nonisolated struct WireCountry: Sendable {
   fileprivate var _plan: WirePlanValue? = nil
 }
 
+/// A custom field's value on a number. The privacy class is written as in the API.
+nonisolated struct WireCustomValue: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var name: String = String()
+
+  var privacy: String = String()
+
+  var survivesPort: Bool = false
+
+  var text: String = String()
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+}
+
+/// Register "d" for the whole registry, or "d" and an OCN.
+nonisolated struct WireFieldCatalog: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var provenance: WireProvenance {
+    get {_provenance ?? WireProvenance()}
+    set {_provenance = newValue}
+  }
+  /// Returns true if `provenance` has been explicitly set.
+  var hasProvenance: Bool {self._provenance != nil}
+  /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
+  mutating func clearProvenance() {self._provenance = nil}
+
+  var requests: [WireRequest] = []
+
+  var ocn: UInt32 = 0
+
+  var fields: [WireFieldCatalog.Field] = []
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  nonisolated struct Field: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var name: String = String()
+
+    var privacy: String = String()
+
+    var survivesPort: Bool = false
+
+    var description_p: String = String()
+
+    var type: String = String()
+
+    var choices: [String] = []
+
+    var removed: Bool = false
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
+  }
+
+  init() {}
+
+  fileprivate var _provenance: WireProvenance? = nil
+}
+
 /// A value of a plan file: text, a map, or otherwise a list.
 nonisolated struct WirePlanValue: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -3212,6 +3288,11 @@ nonisolated struct WireOCN: @unchecked Sendable {
   var listedAs: [String] {
     get {_storage._listedAs}
     set {_uniqueStorage()._listedAs = newValue}
+  }
+
+  var declinesSubscriberPorts: Bool {
+    get {_storage._declinesSubscriberPorts}
+    set {_uniqueStorage()._declinesSubscriberPorts = newValue}
   }
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -4430,7 +4511,7 @@ nonisolated extension WireDeactivation: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Number"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}number\0\u{1}gusi\0\u{1}state\0\u{3}state_until\0\u{1}ocn\0\u{3}created_at\0\u{3}original_ocn\0\u{3}allocated_by_index\0\u{3}allocated_by\0\u{1}type\0\u{1}cnam\0\u{3}location_zip\0\u{1}location\0\u{1}locks\0\u{3}ported_from\0\u{1}certificate\0\u{1}otc\0\u{1}rao\0\u{1}bsp\0\u{1}collect\0\u{3}alt_spid\0\u{3}service_indicator\0\u{1}reachability\0\u{3}business_class\0\u{1}notes\0\u{1}tags\0\u{2}\u{2}password\0\u{4}\u{11}access_code\0\u{3}password_attempts\0\u{3}session_generation\0\u{1}contacts\0\u{2}\u{9}pin\0\u{3}port_protection\0\u{1}port\0\u{1}reference\0\u{3}routing_number\0\u{3}gaining_routing_number\0\u{1}customer\0\u{3}arrival_routing_number\0\u{3}arrival_carrier\0\u{1}tenure\0\u{c}\u{1e}\u{1}\u{c} \u{1}")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}number\0\u{1}gusi\0\u{1}state\0\u{3}state_until\0\u{1}ocn\0\u{3}created_at\0\u{3}original_ocn\0\u{3}allocated_by_index\0\u{3}allocated_by\0\u{1}type\0\u{1}cnam\0\u{3}location_zip\0\u{1}location\0\u{1}locks\0\u{3}ported_from\0\u{1}certificate\0\u{1}otc\0\u{1}rao\0\u{1}bsp\0\u{1}collect\0\u{3}alt_spid\0\u{3}service_indicator\0\u{1}reachability\0\u{3}business_class\0\u{1}notes\0\u{1}tags\0\u{2}\u{2}password\0\u{4}\u{11}access_code\0\u{3}password_attempts\0\u{3}session_generation\0\u{1}contacts\0\u{2}\u{9}pin\0\u{3}port_protection\0\u{1}port\0\u{1}reference\0\u{3}routing_number\0\u{3}gaining_routing_number\0\u{1}customer\0\u{3}arrival_routing_number\0\u{3}arrival_carrier\0\u{1}tenure\0\u{1}custom\0\u{c}\u{1e}\u{1}\u{c} \u{1}")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -4477,6 +4558,7 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _arrivalRoutingNumber: UInt64 = 0
     var _arrivalCarrier: UInt32 = 0
     var _tenure: WireNumber.Tenure? = nil
+    var _custom: [WireCustomValue] = []
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -4531,6 +4613,7 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _arrivalRoutingNumber = source._arrivalRoutingNumber
       _arrivalCarrier = source._arrivalCarrier
       _tenure = source._tenure
+      _custom = source._custom
     }
   }
 
@@ -4593,6 +4676,7 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 67: try { try decoder.decodeSingularUInt64Field(value: &_storage._arrivalRoutingNumber) }()
         case 68: try { try decoder.decodeSingularFixed32Field(value: &_storage._arrivalCarrier) }()
         case 69: try { try decoder.decodeSingularMessageField(value: &_storage._tenure) }()
+        case 70: try { try decoder.decodeRepeatedMessageField(value: &_storage._custom) }()
         default: break
         }
       }
@@ -4737,6 +4821,9 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       try { if let v = _storage._tenure {
         try visitor.visitSingularMessageField(value: v, fieldNumber: 69)
       } }()
+      if !_storage._custom.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._custom, fieldNumber: 70)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -4790,6 +4877,7 @@ nonisolated extension WireNumber: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._arrivalRoutingNumber != rhs_storage._arrivalRoutingNumber {return false}
         if _storage._arrivalCarrier != rhs_storage._arrivalCarrier {return false}
         if _storage._tenure != rhs_storage._tenure {return false}
+        if _storage._custom != rhs_storage._custom {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6349,6 +6437,160 @@ nonisolated extension WireCountry: SwiftProtobuf.Message, SwiftProtobuf._Message
   }
 }
 
+nonisolated extension WireCustomValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".CustomValue"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}privacy\0\u{3}survives_port\0\u{1}text\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.privacy) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.survivesPort) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.text) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.privacy.isEmpty {
+      try visitor.visitSingularStringField(value: self.privacy, fieldNumber: 2)
+    }
+    if self.survivesPort != false {
+      try visitor.visitSingularBoolField(value: self.survivesPort, fieldNumber: 3)
+    }
+    if !self.text.isEmpty {
+      try visitor.visitSingularStringField(value: self.text, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireCustomValue, rhs: WireCustomValue) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.privacy != rhs.privacy {return false}
+    if lhs.survivesPort != rhs.survivesPort {return false}
+    if lhs.text != rhs.text {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireFieldCatalog: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".FieldCatalog"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}fields\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._provenance) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
+      case 3: try { try decoder.decodeSingularFixed32Field(value: &self.ocn) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.fields) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._provenance {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if !self.requests.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.requests, fieldNumber: 2)
+    }
+    if self.ocn != 0 {
+      try visitor.visitSingularFixed32Field(value: self.ocn, fieldNumber: 3)
+    }
+    if !self.fields.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.fields, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireFieldCatalog, rhs: WireFieldCatalog) -> Bool {
+    if lhs._provenance != rhs._provenance {return false}
+    if lhs.requests != rhs.requests {return false}
+    if lhs.ocn != rhs.ocn {return false}
+    if lhs.fields != rhs.fields {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireFieldCatalog.Field: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireFieldCatalog.protoMessageName + ".Field"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}privacy\0\u{3}survives_port\0\u{1}description\0\u{1}type\0\u{1}choices\0\u{1}removed\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self.privacy) }()
+      case 3: try { try decoder.decodeSingularBoolField(value: &self.survivesPort) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self.description_p) }()
+      case 5: try { try decoder.decodeSingularStringField(value: &self.type) }()
+      case 6: try { try decoder.decodeRepeatedStringField(value: &self.choices) }()
+      case 7: try { try decoder.decodeSingularBoolField(value: &self.removed) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.privacy.isEmpty {
+      try visitor.visitSingularStringField(value: self.privacy, fieldNumber: 2)
+    }
+    if self.survivesPort != false {
+      try visitor.visitSingularBoolField(value: self.survivesPort, fieldNumber: 3)
+    }
+    if !self.description_p.isEmpty {
+      try visitor.visitSingularStringField(value: self.description_p, fieldNumber: 4)
+    }
+    if !self.type.isEmpty {
+      try visitor.visitSingularStringField(value: self.type, fieldNumber: 5)
+    }
+    if !self.choices.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.choices, fieldNumber: 6)
+    }
+    if self.removed != false {
+      try visitor.visitSingularBoolField(value: self.removed, fieldNumber: 7)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireFieldCatalog.Field, rhs: WireFieldCatalog.Field) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.privacy != rhs.privacy {return false}
+    if lhs.survivesPort != rhs.survivesPort {return false}
+    if lhs.description_p != rhs.description_p {return false}
+    if lhs.type != rhs.type {return false}
+    if lhs.choices != rhs.choices {return false}
+    if lhs.removed != rhs.removed {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension WirePlanValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PlanValue"
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{1}text\0\u{3}is_map\0\u{1}items\0")
@@ -7249,7 +7491,7 @@ nonisolated extension WirePosition: SwiftProtobuf.Message, SwiftProtobuf._Messag
 
 nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".OCN"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}company\0\u{1}state\0\u{3}company_type\0\u{3}is_inactive\0\u{1}contacts\0\u{1}deactivation\0\u{4}3port_attempts\0\u{3}routing_number\0\u{3}area_routing\0\u{4}\u{1c}pool_use\0\u{1}mergers\0\u{3}listed_as\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}company\0\u{1}state\0\u{3}company_type\0\u{3}is_inactive\0\u{1}contacts\0\u{1}deactivation\0\u{4}3port_attempts\0\u{3}routing_number\0\u{3}area_routing\0\u{4}\u{1c}pool_use\0\u{1}mergers\0\u{3}listed_as\0\u{3}declines_subscriber_ports\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -7267,6 +7509,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
     var _poolUse: WirePoolUse? = nil
     var _mergers: [Data] = []
     var _listedAs: [String] = []
+    var _declinesSubscriberPorts: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -7292,6 +7535,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       _poolUse = source._poolUse
       _mergers = source._mergers
       _listedAs = source._listedAs
+      _declinesSubscriberPorts = source._declinesSubscriberPorts
     }
   }
 
@@ -7325,6 +7569,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
         case 90: try { try decoder.decodeSingularMessageField(value: &_storage._poolUse) }()
         case 91: try { try decoder.decodeRepeatedBytesField(value: &_storage._mergers) }()
         case 92: try { try decoder.decodeRepeatedStringField(value: &_storage._listedAs) }()
+        case 93: try { try decoder.decodeSingularBoolField(value: &_storage._declinesSubscriberPorts) }()
         default: break
         }
       }
@@ -7382,6 +7627,9 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
       if !_storage._listedAs.isEmpty {
         try visitor.visitRepeatedStringField(value: _storage._listedAs, fieldNumber: 92)
       }
+      if _storage._declinesSubscriberPorts != false {
+        try visitor.visitSingularBoolField(value: _storage._declinesSubscriberPorts, fieldNumber: 93)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -7406,6 +7654,7 @@ nonisolated extension WireOCN: SwiftProtobuf.Message, SwiftProtobuf._MessageImpl
         if _storage._poolUse != rhs_storage._poolUse {return false}
         if _storage._mergers != rhs_storage._mergers {return false}
         if _storage._listedAs != rhs_storage._listedAs {return false}
+        if _storage._declinesSubscriberPorts != rhs_storage._declinesSubscriberPorts {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -1,7 +1,9 @@
 /// Adds an OCN, or updates it from a draft.
 ///
-/// A carrier sets its own routing, and its OCN managers set its contacts. Only the registry can change the other
-/// fields. Deactivating an OCN stops allocations to that carrier, but numbers can still be ported away from it.
+/// A carrier sets its own routing, and its OCN managers set its contacts and who may start a port-in. Only the registry
+/// can change the other fields.
+///
+/// Deactivating an OCN stops allocations to that carrier, but numbers can still be ported away from it.
 /// Deactivation runs in two phases to ensure that no allocation is still in progress.
 public struct PutOCN: Sendable {
     public var context: CommandContext

@@ -4,7 +4,7 @@ package struct ChangeCatalog: Sendable {
         case add(CustomField)
         case update(String, choices: [String]?, help: String?)
         case remove(String)
-        /// Adds the fields of a merged carrier, except those whose names are in use.
+        /// Adds the fields of a merged carrier. One whose name is in use only adds its choices.
         case adopt([CustomField])
     }
 
@@ -61,7 +61,12 @@ package struct ChangeCatalog: Sendable {
         var field: CustomField
         switch change {
         case .adopt(let merged):
-            let revived = fields.map { $0.isRemoved ? merged.active.named($0.name) ?? $0 : $0 }
+            let revived = fields.map { own -> CustomField in
+                guard let other = merged.active.named(own.name) else { return own }
+                var both = own
+                both.choices += other.choices.filter { (try? own.stored($0)) == nil }
+                return own.isRemoved ? other : both.problem == nil ? both : own
+            }
             return Array((revived + merged.filter { fields.named($0.name) == nil }).prefix(FieldCatalog.capacity))
         case .add(let new):
             if let error = new.problem ?? obstacle(toAdding: new, to: fields) { throw .field(error) }
@@ -91,9 +96,12 @@ package struct ChangeCatalog: Sendable {
         }
         guard !fields.contains(field) else { return nil }
         // Files don't tell `cost_center` from `costcenter`.
-        let isAlike = { (other: CustomField) in other.name.listKey == field.name.listKey }
+        let isAlike = { (other: CustomField) in
+            [other.name.listKey, other.key.listKey].contains(field.name.listKey)
+                || other.name.listKey == field.key.listKey
+        }
         if fields.active.contains(where: isAlike) { return error("is already the name of a field") }
-        if others.contains(where: isAlike) {
+        if others.active.contains(where: isAlike) {
             return error("is taken by a field of " + (ocn == nil ? "a carrier" : "the whole registry"))
         }
         guard fields.active.count < FieldCatalog.limit else {

@@ -32,9 +32,9 @@ extension NumberRecord {
 
     var personalValues: [CustomValue] { custom.filter { $0.handling.privacy == .personal } }
 
-    /// Sets a value, or clears it if its text is empty. Repeating a value keeps its handling.
+    /// Sets a value, or clears it if its text is empty. Repeating a value never widens its handling.
     mutating func set(_ value: CustomValue) {
-        guard custom(value.name)?.text ?? "" != value.text else { return }
+        if let old = custom(value.name), old.text == value.text, !value.handling.isWithin(old.handling) { return }
         custom = (custom.filter { $0.name != value.name } + (value.text.isEmpty ? [] : [value])).sorted {
             $0.name < $1.name
         }

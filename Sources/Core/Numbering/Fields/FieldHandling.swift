@@ -1,6 +1,6 @@
-/// The privacy classes that a plain field can have. See `docs/concepts/PRIVACY.md`.
+/// The privacy classes that a plain field can have, from the widest. See `docs/concepts/PRIVACY.md`.
 public enum FieldPrivacy: String, CaseIterable, Sendable {
-    case `public`, shared, audited, personal, `private`
+    case `public`, shared, personal, audited, `private`
 
     package var access: FieldAccess {
         switch self {
@@ -23,6 +23,11 @@ package struct FieldHandling: Hashable, Sendable {
         self.privacy = privacy
         self.survivesPort = survivesPort
         self.describesOwner = describesOwner || privacy == .personal
+    }
+
+    /// Whether no more people can see a value than under another handling, now or after a port.
+    func isWithin(_ other: FieldHandling) -> Bool {
+        FieldPrivacy.allCases.drop { $0 != other.privacy }.contains(privacy) && (!survivesPort || other.survivesPort)
     }
 
     package func survives(_ transition: NumberTransition) -> Bool {

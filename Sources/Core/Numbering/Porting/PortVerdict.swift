@@ -33,7 +33,10 @@ package struct PortVerdict: Sendable {
         let named = customers.filter { name != nil && Self.name($0.value.name) == name }
         var meant = customers.filter { $0.value.reference != nil && $0.value.reference == details.accountNumber }
         if meant.isEmpty { meant = customers.filter { fits($0.value.reference) } }
-        if meant.isEmpty { meant = named }
+        // A mistyped account number can be a neighbor's.
+        if !named.isEmpty, !meant.keys.contains(where: named.keys.contains) { meant = named }
+        // A migration keeps account numbers on the numbers themselves.
+        let isAccountOnLines = lines.contains { fits($0.reference) }
         let results = customers.mapValues { customer -> PortMatch in
             if !meant.isEmpty, meant[customer.id] == nil { return .otherCustomer }
             if account != nil, customer.reference != nil, !fits(customer.reference) { return .wrongAccount }
@@ -42,8 +45,9 @@ package struct PortVerdict: Sendable {
         var (groups, places) = ([Group](), [CustomerID?: [PortMatch: Int]]())
         for line in lines where !answered.contains(line.number) {
             var result = line.customer.flatMap { results[$0.id] } ?? .unchecked
-            // A migration keeps the account number on the number itself.
-            if result != .otherCustomer, fits(line.reference) { result = .match }
+            if isAccountOnLines, result != .otherCustomer, line.reference != nil, !fits(line.customer?.reference) {
+                result = fits(line.reference) ? .match : .wrongAccount
+            }
             if let place = places[line.customer?.id]?[result] {
                 groups[place].numbers.append(line.number)
             } else {
@@ -81,6 +85,7 @@ package struct PortVerdict: Sendable {
                 isOwned ? "\(subject) \(belong) to \(owner) and \(match)." : "\(subject) \(match) the account number."
             case .otherCustomer:
                 "\(subject) \(belong) to \(names.count == 1 ? "another customer" : "\(names.count) other customers")."
+            case .wrongAccount where !isOwned: "\(subject) \(belong) to another account."
             case .wrongAccount: "\(subject) \(belong) to \(owner), and the account number differs."
             case .wrongName: "\(subject) \(belong) to \(owner), and the name differs."
             case .unchecked where isOwned: "\(subject) \(belong) to \(owner), which the request doesn't identify."

@@ -6,25 +6,27 @@ package struct CustomColumns: Hashable, Sendable {
     private var fields: [Int: CustomField] = [:]
 
     init(_ places: inout ColumnPlaces, _ mapping: ColumnMapping) throws(FieldError) {
-        for field in mapping.customFields.active {
-            if let place = try places.take([field.name.listKey, field.key.listKey]) { fields[place] = field }
-        }
-        // The command line sends these headings, and a value that it has sent must not be dropped.
-        if let heading = places.unknown.first(where: { CustomField.name(inKey: $0) != nil }),
-            !mapping.customFields.isEmpty
-        {
-            throw FieldError(unknownField: heading)
+        let defined = mapping.customFields.active
+        for field in defined {
+            let names: Set = [field.name.listKey, field.key.listKey]
+            // A merger can bring `costcenter` to a carrier that has `cost_center`.
+            let others = places.find(names).filter {
+                !places.isMapped($0) && defined.named(places.name($0)) ?? field != field
+            }
+            if let place = try places.take(names, except: others) { fields[place] = field }
         }
     }
 
-    /// Whether a field with this name would take a column or a request's member from a built-in field.
-    package static func isReserved(_ name: String) -> Bool {
+    /// Whether a field would take a column or a request's member from a built-in field.
+    package static func isReserved(_ field: CustomField) -> Bool {
+        // These columns are read as the private reference, and must stay private.
+        let spare = field.handling.privacy == .private ? InventoryList.referenceNames[1] : []
         let others =
             TagEdit.allCases.map(\.rawValue.listKey) + NumberColumns.targets + [
                 "custom", "port", "latitude", "longitude", "locationunresolved", "reason", ColumnMapping.ignore,
             ]
-        return InventoryList.columnNames.subtracting(InventoryList.referenceNames[1]).union(NumberList.columnNames)
-            .union(others).contains(name.listKey)
+        return InventoryList.columnNames.subtracting(spare).union(NumberList.columnNames)
+            .union(others).contains(field.name.listKey)
     }
 
     var targets: [Int: String] { fields.mapValues(\.key) }

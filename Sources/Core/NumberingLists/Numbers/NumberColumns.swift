@@ -18,8 +18,9 @@ public struct NumberColumns: Hashable, Sendable {
     private static let listNames: Set<String> = [
         "numbers", "telephonenumbers", "phonenumbers", "tns", "dids", "wtn", "workingtelephonenumber", "didnumber",
         "numbertoport", "numberstoport", "portingnumber", "range", "numberrange", "tnrange", "didrange", "phoneno",
-        "telephoneno", "fullnumber", "numbervale164", "tollfreenumber", "tollfreenumbers", "tfn",
+        "telephoneno", "fullnumber", "numbervale164",
     ]
+    private static let tollFreeNames: Set<String> = ["tollfreenumber", "tollfreenumbers", "tfn"]
     static let firstNames = names(["from", "first", "start", "starting", "begin", "beginning", "low"])
     private static let lastNames = names(["to", "last", "end", "ending", "through", "thru", "high"])
     private static let countNames: Set<String> = [
@@ -27,7 +28,7 @@ public struct NumberColumns: Hashable, Sendable {
     ]
 
     /// The names of a column that could stand for a row's number.
-    static let numberNames = NumberList.names(.number).union(listNames).union(firstNames)
+    static let numberNames = NumberList.names(.number).union(listNames).union(tollFreeNames).union(firstNames)
     static let columnNames = numberNames.union(lastNames)
 
     /// Combines words into names such as `From`, `From TN` and `Range Start`.
@@ -51,6 +52,7 @@ public struct NumberColumns: Hashable, Sendable {
             return
         }
         if number == nil { number = try places.take(Self.listNames) }
+        if number == nil { number = try places.take(Self.tollFreeNames) }
         if number == nil { number = try places.take(NumberParts.lastNames(places)) }
         guard let number else { return nil }
         first = number

@@ -136,7 +136,7 @@ public enum NumberTexts {
 
     // MARK: - Lists without a known header row
 
-    typealias Row = (line: Int, cells: [String], hasTab: Bool)
+    typealias Row = (line: Int, cells: [String], hasTab: Bool, isSpaced: Bool)
 
     private static func readWithoutKnownHeading(
         _ text: String,
@@ -175,18 +175,23 @@ public enum NumberTexts {
             line in
             let pieces = line.split { $0 == "," || $0 == ";" || $0 == "|" || $0 == "\t" }
                 .map { String($0.filter { $0 != "\"" }.drop(while: \.isWhitespace)) }
-                .flatMap(wholeNumbers)
+
+            let words = pieces.flatMap(wholeNumbers)
             // The semicolon of `tel:+12125550123;ext=123` starts no entry.
-            let cells = joiningRanges(pieces.filter { !$0.isEmpty && !$0.hasPrefix("ext=") })
-            return cells.isEmpty ? nil : (index + 1, cells, line.contains("\t"))
+            let cells = joiningRanges(words.filter { !$0.isEmpty && !$0.hasPrefix("ext=") })
+            return cells.isEmpty ? nil : (index + 1, cells, line.contains("\t"), words.count > pieces.count)
         }
     }
 
     /// Splits a cell at its spaces if every word has too many digits to be a part of a number.
     private static func wholeNumbers(in cell: String) -> [String] {
         let words = cell.split(whereSeparator: \.isWhitespace)
-        return words.count > 1 && words.allSatisfy { $0.count(where: \.isNumber) >= 9 }
-            ? words.map(String.init) : [cell]
+        // A dash next to a space belongs to a range.
+        let isWhole = { (word: Substring) in
+            word.count(where: \.isNumber) >= 9 && word.last?.isNumber == true
+                && word.first.map { $0.isNumber || "+(\\".contains($0) } == true
+        }
+        return words.count > 1 && words.allSatisfy(isWhole) ? words.map(String.init) : [cell]
     }
 
     /// Joins a range that is spread over three cells or arguments, with its word or hyphen in the middle.
@@ -214,6 +219,10 @@ public enum NumberTexts {
         else { return nil }
         if start > 0, rows[start - 1].cells.count >= rows[start].cells.count { return rows[start].line }
         let pairs = rows[start...].map { $0.cells.filter(isNumber) }.filter { $0.count > 1 }
+        // Under a heading, or with two on every line, spaces more likely separate columns.
+        if rows[start].isSpaced, start > 0 || pairs.count > 1 && pairs.allSatisfy({ $0.count == 2 }) {
+            return rows[start].line
+        }
         let counts = pairs.map { $0.count == 2 ? (try? NumberRange(first: $0[0], last: $0[1]))?.count : nil }
         let areRanges = !counts.contains(nil) && counts.contains { $0 ?? 0 > 2 }
         return areRanges && (pairs.count > 1 || rows[start].hasTab) ? rows[start].line : nil

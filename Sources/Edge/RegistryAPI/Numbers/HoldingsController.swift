@@ -71,7 +71,7 @@ extension HoldingsQuery {
         text = try filters.text.parsed(path + "q", "must be at most 100 characters and include a letter or digit") {
             SearchText($0)
         }
-        readRange(configuration)
+        try readRange(configuration)
         reference = filters.reference
         tag = filters.tag
         custom = filters.custom.map(CustomFilter.init)

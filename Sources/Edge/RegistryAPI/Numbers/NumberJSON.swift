@@ -45,6 +45,7 @@ extension JSONWriter {
             // fields to be present.
             let isShown = NumberField.location.isVisible(to: caller, in: record)
             location(isShown ? record.location : nil, zip: isShown ? record.locationZIP : nil, isShown ? position : nil)
+            if isShown { plain(Self.rows.personal, record) }
             semiRestricted(record, caller)
         }
         if record.shows(.audited, to: caller) {
@@ -76,7 +77,8 @@ extension JSONWriter {
     }
 
     private static let rows = (
-        open: fields(in: .public), shared: fields(in: .shared), audited: fields(in: .audited), own: fields(in: .private)
+        open: fields(in: .public), shared: fields(in: .shared), personal: fields(in: .personal),
+        audited: fields(in: .audited), own: fields(in: .private)
     )
 
     private static func fields(in privacy: FieldPrivacy) -> [PlainField] {

@@ -151,6 +151,12 @@ struct ImportController: Controller {
             $0.customFields = fields
             ($0.carriers, $0.isPorted) = (records.carrierNames(in: $0.plan.country), query.ported ?? false)
         }
+        // The command line names its source, and a value that it has sent must not be dropped.
+        if query.source != nil,
+            let name = table.list.places.unknown.first(where: { CustomField.name(inKey: $0) != nil })
+        {
+            throw Problem(FieldError(unknownField: name))
+        }
         let parser = InventoryParser(table, ocn: query.ocn, configuration: configuration.reading(in: plan))
         let answer = await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)
         let report = try answer.get(command.id)

@@ -67,7 +67,7 @@ struct FieldPages: Sendable {
         let field = CustomField(
             name: (form["name"] ?? "").lowercased().replacing(" ", with: "_"),
             kind: try form.read("kind", rule) { CustomField.Kind(rawValue: $0) } ?? .text,
-            choices: choices,
+            choices: form["kind"] == CustomField.Kind.choice.rawValue ? choices : [],
             handling: FieldHandling(privacy, survivesPort: form.flag("survivesPort")),
             help: help
         )

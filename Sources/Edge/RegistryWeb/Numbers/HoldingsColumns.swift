@@ -13,6 +13,7 @@ struct HoldingsColumns: Sendable {
     /// The query parameter that chooses a column.
     static let parameter = "column"
     private static let cookie = "e164_columns"
+    private static let customerName = "customer_name"
 
     init(_ request: PageRequest) {
         self.request = request
@@ -32,6 +33,16 @@ struct HoldingsColumns: Sendable {
     /// The shown columns that the template has no cell of its own for.
     var additional: [String] { shown.filter { !standard.contains($0) } }
 
+    /// The columns that a link to this view must add, because they come from the cookie.
+    var remembered: [String] { request.query[Self.parameter] == nil && shown != standard ? shown : [] }
+
+    /// The shown columns, followed by the IDs that an import needs in place of names.
+    var downloaded: [String] {
+        let (customer, isForAll) = (NumberField.customer.name, request.caller?.role.isForAllCarriers ?? false)
+        return [NumberField.number.name] + shown.map { $0 == customer ? Self.customerName : $0 }
+            + shown.filter { $0 == customer } + (isForAll ? [NumberField.ocn.name] : [])
+    }
+
     /// Every field that an import can read back.
     var exported: [String] {
         NumberField.allCases.filter { $0.access != .secret }.map(\.name) + request.customFields.active.map(\.key)
@@ -39,7 +50,7 @@ struct HoldingsColumns: Sendable {
 
     /// Makes the browser keep the columns that the user has just chosen.
     func remember(in response: inout Response) {
-        guard request.query[Self.parameter] != nil else { return }
+        guard request.query.flag("keep") else { return }
         request.set(
             &response,
             Self.cookie,
@@ -63,8 +74,9 @@ struct HoldingsColumns: Sendable {
         return request.site.customers.known(id, caller: caller)?.name ?? stored(name, of: entry)
     }
 
-    /// Returns a cell as the API exports it.
+    /// Returns a cell as a file has it.
     func stored(_ name: String, of entry: Versioned<NumberRecord>) -> String {
+        if name == Self.customerName { return text(NumberField.customer.name, of: entry) }
         let record = entry.record
         guard let field = NumberField(rawValue: name) else {
             return record.custom(shownTo: request.caller).first { $0.key == name }?.text ?? ""

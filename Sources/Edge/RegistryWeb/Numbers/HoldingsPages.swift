@@ -40,7 +40,9 @@ struct HoldingsPages: Sendable {
             query.keeping(names).pairs.map { ["name": $0.name, "value": $0.value] }
         }
         let columns = HoldingsColumns(request)
-        let view = query.keeping(Self.address).query(without: Table.place)
+        let view =
+            ([query.keeping(Self.address).query(without: Table.place)] + columns.remembered.map { "column=" + $0 })
+            .filter { !$0.isEmpty }.joined(separator: "&")
         model["filters"] = hidden(Self.address)
         model["keptFilters"] = hidden(Self.filterNames.union(["sort"]))
         model["keptColumns"] = hidden([HoldingsColumns.parameter])
@@ -69,7 +71,7 @@ struct HoldingsPages: Sendable {
         if let ocn = request.caller?.ocn { model["carrier"] = request.site.carrierModel(ocn) }
         do {
             let (filters, caller) = (try await Self.filters(query, request, limit: 1), try request.person())
-            let (entries, list) = try await Self.table(request).page(
+            let (entries, list) = try await Self.table(request, filters).page(
                 request,
                 isReversible: filters.text == nil,
                 read: reader(filters, caller, request.site),
@@ -101,7 +103,7 @@ struct HoldingsPages: Sendable {
 
     private typealias Table = SortedList<Versioned<NumberRecord>>
 
-    private static func table(_ request: PageRequest) -> Table {
+    private static func table(_ request: PageRequest, _ filters: HoldingsQuery) -> Table {
         let columns = HoldingsColumns(request)
         func column(_ name: String) -> Table.Column {
             Table.Column(key: name == NumberField.version.name ? "" : name, title: HoldingsColumns.title(name)) {
@@ -109,7 +111,7 @@ struct HoldingsPages: Sendable {
             }
         }
         // A word search is sorted by the word that matched.
-        let hasWords = request.query["q"]?.contains(where: \.isLetter) ?? false
+        let hasWords = filters.text?.text.contains(where: \.isLetter) ?? false
         return Table(
             path: "/numbers",
             noun: "number",
@@ -151,7 +153,7 @@ struct HoldingsPages: Sendable {
         if holdings.custom == nil, values["customValue"] != nil {
             throw Explanation.field("field", "must be selected for that value")
         }
-        holdings.readRange(request.site.configuration.api)
+        do throws(Problem) { try holdings.readRange(request.site.configuration.api) } catch { throw Explanation(error) }
         holdings.lacksRoute = try values.read("route", "must be none") { $0 == "none" ? true : nil } ?? false
         if let text = values["customer"] { holdings.customer = try await request.customer(named: text) }
         return holdings
@@ -163,21 +165,21 @@ struct HoldingsPages: Sendable {
         "customValue",
     ]
 
-    /// Streams every field of the matching numbers, in the format that imports accept.
+    /// Streams every field or the shown columns of the matching numbers, in the format that imports accept.
     private func export(_ request: PageRequest, isWhole: Bool) async throws -> Response {
         let (site, caller) = (request.site, try request.person())
         let read = reader(try await Self.filters(request.query, request, limit: 1), caller, site)
         // Report a refusal as a page, before the download starts.
         _ = try await read(nil, 1, false)
         let columns = HoldingsColumns(request)
-        let names = isWhole ? columns.exported : [NumberField.number.name] + columns.shown
+        let names = isWhole ? columns.exported : columns.downloaded
         return TableDownload("numbers", columns: names.map { CustomField.name(inKey: $0) ?? $0 }, request).response(
             from: String?.none
         ) {
             cursor in
             let (entries, next) = try await read(cursor, site.records.limits.pageSize, false)
             let rows = entries.map { entry in
-                names.map { isWhole ? columns.stored($0, of: entry) : columns.text($0, of: entry) }
+                names.map { columns.stored($0, of: entry) }
             }
             return (rows, next.map { .some($0) })
         }

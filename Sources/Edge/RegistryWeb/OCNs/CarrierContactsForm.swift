@@ -5,6 +5,8 @@ import RegistryHTTP
 
 /// The contacts form on a carrier's page, with one row per contact and a summary of who gets port notices.
 enum CarrierContactsForm {
+    static let declines = "declinesSubscriberPorts"
+
     static func model(_ record: OCNRecord, _ request: PageRequest) -> Model {
         let canEdit = request.may(.manageAccounts, .init(ocn: record.ocn))
         // Append an empty row, which the user can fill in to add a contact.
@@ -15,7 +17,7 @@ enum CarrierContactsForm {
                 ("contactPhone\(index)", contact.telephone?.description ?? ""),
             ]
         }
-        let edit = EditForm(request, fields)
+        let edit = EditForm(request, fields + [(declines, record.declinesSubscriberPorts ? "yes" : "no")])
         let rows = contacts.indices.map { index -> Model in
             [
                 "index": "\(index)", "isSaved": index < record.contacts.count, "name": edit["contactName\(index)"],
@@ -25,8 +27,7 @@ enum CarrierContactsForm {
         }
         return [
             "canEdit": canEdit,
-            "declines": edit.wasSubmitted
-                ? request.form.flag("declinesSubscriberPorts") : record.declinesSubscriberPorts, "edit": edit.model,
+            "declines": edit[declines] == "yes", "edit": edit.model,
             "contacts": rows, "hasContacts": !record.contacts.isEmpty,
             "recipients": recipients(record, namingManagers: canEdit, request.records) ?? "",
         ]

@@ -204,7 +204,9 @@ struct OCNPages: Sendable {
         return try await request.failing({ try await show(request, problem: $0) }) {
             var draft = OCNDraft()
             draft.contacts = try CarrierContactsForm.contacts(request)
-            draft.declinesSubscriberPorts = request.form.flag("declinesSubscriberPorts")
+            if request.form.isEdited(CarrierContactsForm.declines) {
+                draft.declinesSubscriberPorts = request.form[CarrierContactsForm.declines] == "yes"
+            }
             _ = try await ocns.put(ocn, draft, mustExist: true, request.command()).value(request.site)
             return request.redirect("/ocns/\(ocn)", notice: "The contacts are saved.")
         }

@@ -57,21 +57,22 @@ struct BulkChange {
     private var consequence: String? {
         switch order.operation {
         case .release:
-            "The numbers are disconnected and start aging. They lose their \(Self.fields(resetOn: .release)), "
+            "The numbers are disconnected and start aging. They lose their \(fields(resetOn: .release)), "
                 + "and reclaiming a number does not bring those back."
         case .suspend: "The numbers are out of service until you resume them."
         case .lock: "Locked numbers can't be ported."
         case .unlock: "Your port lock is removed. Locks set by others stay in place."
         case .update where order.changes.customer != nil:
-            "A number that leaves a customer loses its \(Self.fields(resetOn: .customerChange))."
+            "A number that leaves a customer loses its \(fields(resetOn: .customerChange))."
         default: nil
         }
     }
 
     /// Lists the fields that the rules reset when a number changes hands.
-    private static func fields(resetOn transition: NumberTransition) -> String {
+    private func fields(resetOn transition: NumberTransition) -> String {
         let fields = NumberField.allCases.filter { $0 != .gusi && $0.property.fate(on: transition) == .reset }
-        return fields.map { FieldWords.label($0.name) }.joined(separator: ", ") + " and Contacts"
+        let custom = request.customFields.active.filter { !$0.handling.survives(transition) }
+        return (fields.map(\.name) + custom.map(\.key)).map(FieldWords.label).joined(separator: ", ") + " and Contacts"
     }
 
     /// For each field, how many of the numbers lose their value.

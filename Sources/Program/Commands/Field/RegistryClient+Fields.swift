@@ -1,4 +1,3 @@
-import ArgumentParser
 import Numbering
 import RegistryClient
 import RegistryContract
@@ -32,7 +31,7 @@ extension RegistryClient {
         let known = NumberTable.columns + (try await customFields()).map(\.name)
         let unknown = names.filter { !known.contains($0) }
         guard unknown.isEmpty else {
-            throw ValidationError(
+            throw UsageProblem(
                 "Unknown field in --fields: \(unknown.joined(separator: ", ")). The fields are \(known.joined(separator: ", "))."
             )
         }

@@ -16,12 +16,14 @@ struct NoticeFeed: Sendable {
     private static let rounds = 40
     /// How late a version can arrive because of clock skew or outages, in milliseconds.
     private static let recent: Int64 = 600_000
+    /// How many calls can wait for the morning. More than that ring at once, because none may be dropped.
+    private static let heldLimit = 100_000
 
     /// Runs until the task is canceled.
     func run() async {
         var seen: [[UInt8]: Timestamp] = [:]
-        // When to read a cause again, because some of its calls wait for the morning.
-        var held: [[UInt8]: Timestamp] = [:]
+        // Calls that wait for the morning. A restart finds their causes again.
+        var held: [QueuedMessage] = []
         var round = 0
         while !Task.isCancelled {
             let isFull = round % Self.rounds == 0
@@ -29,18 +31,19 @@ struct NoticeFeed: Sendable {
             let now = registry.records.now
             let start = now.adding(milliseconds: -NumberRecord.noticePeriod)
             if isFull { seen = seen.filter { $0.value > start } }
-            for (row, time) in held where time <= now { (seen[row], held[row]) = (nil, nil) }
+            for call in held where call.queuedAt <= now {
+                await sender.take(call.message, owner: call.owner, queuedAt: call.queuedAt, registry)
+            }
+            held.removeAll { $0.queuedAt <= now }
             let since = isFull ? start : now.adding(milliseconds: -Self.recent)
             for batch in await registry.messages.notices(since: since, seen: Set(seen.keys), isPatient: isFull) {
-                held[batch.row] = batch.notices.compactMap(\.notBefore).filter { $0 > now }.min()
-                for notice in batch.notices where notice.notBefore ?? now <= now {
+                for notice in batch.notices {
                     let message = writer.message(notice.event, cause: notice.cause, to: Recipient(notice.address))
-                    await sender.take(
-                        message,
-                        owner: batch.provenance.node,
-                        queuedAt: notice.notBefore ?? batch.provenance.time,
-                        registry
-                    )
+                    if let time = notice.notBefore, held.count < Self.heldLimit {
+                        held.append(QueuedMessage(message: message, owner: batch.provenance.node, queuedAt: time))
+                    } else {
+                        await sender.take(message, causedBy: batch.provenance, registry)
+                    }
                 }
                 seen[batch.row] = batch.provenance.time
             }
