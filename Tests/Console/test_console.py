@@ -26,6 +26,7 @@ from porting import porting_tests
 from saturday import saturday
 from search import search_tests
 from story import story_tests
+from verdicts import verdict_tests
 
 # What each of some addresses answers; six at a time, as browsers do.
 FETCH = """
@@ -51,7 +52,7 @@ PRIVATE = {
     "ocnManager": ["/people", "/numbers"],
     "systemAdministrator": ["/numbers", "/ports", "/ports/request", "/people", "/ocns", "/ocns/9104", "/area-codes", "/area-codes/1-212", "/blocks", "/blocks/1646201-0",
                             "/cluster", "/numbers/+12125550199",
-                            "/messages", "/policy", "/outbox", "/experiment", "/reports?by=ocn", "/keys", "/take-over"],
+                            "/messages", "/policy", "/outbox", "/experiment", "/reports?by=ocn", "/keys", "/take-over", "/fields"],
 }
 
 
@@ -208,6 +209,7 @@ def tests(demo, person):
     porting_tests(demo, person, pages)
     customer_tests(demo, person)
     desk_tests(demo, person, pages)
+    verdict_tests(demo, pages)
     merger_tests(demo, person, pages)
     contact_tests(demo, person, pages)
     passkey_tests(demo, person, pages)

@@ -42,6 +42,9 @@ struct LossWords {
     }
 
     func shown(_ text: String, in field: String) -> String {
+        if [NumberField.ocn.name, NumberField.altSPID.name].contains(field), let ocn = OCN(text) {
+            return request.site.carrier(ocn)
+        }
         if field == NumberField.lock.name { return text.replacing("_", with: " ") }
         guard field == NumberField.customer.name, let id = CustomerID(text), let caller = request.caller else {
             return text

@@ -66,6 +66,7 @@ struct PortQueueModel {
             "direction": direction(of: entry), "other": other(in: entry),
             "customerName": entry.customerName ?? entry.details.name ?? "",
             "stateText": PortWords.state(entry.state), "tag": PortWords.tag(entry.state), "task": task(of: entry),
+            "needsAnswer": entry.task == .respond,
             "due": entry.state.isOpen || entry.state == .completed ? site.clock(shown(entry.dueAt), zone) : "",
             "updated": site.timeModel(entry.changedAt),
         ]

@@ -56,7 +56,7 @@ enum PortVerdictModel {
         switch result {
         case .match: "Matches"
         case .otherCustomer: "Another customer"
-        case .wrongAccount: "Account number differs"
+        case .wrongAccount: "Wrong account"
         case .wrongName: "Name differs"
         case .unchecked: "Not checked"
         }
