@@ -169,6 +169,10 @@ struct CustomFieldTests: MergerFixture {
 
     @Test("An export imports unchanged, and a heading is read in any spelling")
     func files() async throws {
+        try await add(#""name": "tier", "type": "choice", "choices": ["a", "b"]"#, as: owned.verizon)
+        try await set(#""tier": "b""#)
+        try await api.must(.patch, "/v1/fields/tier", as: owned.verizon, #"{"choices": ["a"]}"#)
+        #expect(try await importing("number,tier\n\(OwnedNumber.number),c\n").text.contains("must be one of a"))
         let export = try await api.must(.get, "/v1/numbers/export", as: owned.verizon).text
         #expect(try await importing(export)["unchanged"] == 1)
         let csv = "number,Cost Center\n\(OwnedNumber.number),0042\n"

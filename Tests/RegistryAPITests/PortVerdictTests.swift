@@ -32,7 +32,7 @@ struct PortVerdictTests: MergerFixture {
         (#""name": "ACME, Inc.","#, "match", "other-customer"),
         (#""name": "Acme", "accountNumber": "7","#, "wrong-account", "other-customer"),
         (#""name": "Zed","#, "wrong-name", "wrong-name"),
-        ("", "unchecked", "unchecked"),
+        ("", "unchecked", "unchecked"), (#""name": "Zed", "accountNumber": "acme","#, "wrong-name", "other-customer"),
         (#""name": "Acme", "accountNumber": "bolt","#, "wrong-account", "other-customer"),
     ])
     func verdict(details: String, acme: String, bolt: String) async throws {

@@ -22,7 +22,7 @@ public struct SearchText: Hashable, Sendable {
     public init?(_ text: String) {
         guard text.utf8.count <= 400, text.count <= 100 else { return nil }
         self.text = text
-        let isNumber = text.utf8.allSatisfy { (0x30...0x39).contains($0) || "+-(). ".utf8.contains($0) }
+        let isNumber = text.utf8.allSatisfy { (0x30...0x39).contains($0) || "\\+-(). ".utf8.contains($0) }
         digits = isNumber ? text.utf8.filter { (0x30...0x39).contains($0) } : []
         starts = CallingCode.starts(ofNational: String(decoding: digits, as: UTF8.self))
         run = digits.isEmpty ? nil : DigitRun(digits.map { $0 - 0x30 })

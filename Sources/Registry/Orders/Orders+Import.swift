@@ -11,6 +11,8 @@ public struct NumberImportRow: Sendable {
     /// The fields whose values were too short and were padded with zeros, each with the error for the short value. The
     /// row is accepted only if the number already has the padded values.
     public var padded: [NumberField: FieldError] = [:]
+    /// Cells whose choice is not offered, by the name of their custom field. A number that has that value can keep it.
+    package var retired: [(name: String, text: String, error: FieldError)] = []
 
     public init(line: Int, number: TelephoneNumber, ocn: OCN?, changes: NumberChanges) {
         self.line = line
@@ -141,14 +143,20 @@ extension Orders {
         _ row: NumberImportRow,
         noting overwrites: ImportOverwrites
     ) -> Command<NumberRecord> {
-        Command(key: RegisterKeys.key(allocate.number)) { [line = row.line, padded = row.padded] current, version in
+        Command(key: RegisterKeys.key(allocate.number)) {
+            [line = row.line, padded = row.padded, retired = row.retired] current, version in
             // As in single requests, a port that is due counts as having changed the number's carrier, and a reserved
             // number is allocated rather than updated.
             guard let current, !current.isAvailable(at: allocate.context.now), current.state != .reserved,
                 current.settled(at: allocate.context.now).ocn == allocate.ocn
             else {
                 if let short = padded.min(by: { $0.key.name < $1.key.name }) { return .refuse(.field(short.value)) }
+                if let cell = retired.first { return .refuse(.field(cell.error)) }
                 return allocate.decide(current: current, version: version)
+            }
+            let shown = current.custom(shownTo: allocate.context.caller)
+            for cell in retired where !shown.contains(where: { $0.name == cell.name && $0.text == cell.text }) {
+                return .refuse(.field(cell.error))
             }
             let update = UpdateNumber(
                 context: allocate.context,

@@ -199,7 +199,8 @@ extension OCNRecord {
     /// Returns the reason that a caller can't start a port to this carrier.
     package func refusal(ofPortBy caller: Caller) -> Refusal? {
         guard declinesSubscriberPorts, caller.role.isServed else { return nil }
-        let rule = "is that of \(company), which starts its ports itself; contact that carrier to move your number"
+        let rule =
+            "\(ocn) (\(company)) doesn't accept ports that subscribers start; contact that carrier to move your number"
         return .field(FieldError(field: "ocn", value: ocn.description, rule: rule))
     }
 }

@@ -37,16 +37,23 @@ package struct PortVerdict: Sendable {
         if !named.isEmpty, !meant.keys.contains(where: named.keys.contains) { meant = named }
         // A migration keeps account numbers on the numbers themselves.
         let isAccountOnLines = lines.contains { fits($0.reference) }
+        // With the right account number, one shared word is enough for a name that is written differently.
+        let asked = Set(Self.words(details.name ?? ""))
+        let strangers = customers.filter {
+            name != nil && named[$0.key] == nil && asked.isDisjoint(with: Self.words($0.value.name))
+        }
+        let isStranger = { (customer: CustomerRecord?) in customer.flatMap { strangers[$0.id] } != nil }
         let results = customers.mapValues { customer -> PortMatch in
             if !meant.isEmpty, meant[customer.id] == nil { return .otherCustomer }
             if account != nil, customer.reference != nil, !fits(customer.reference) { return .wrongAccount }
+            if isStranger(customer) { return .wrongName }
             return meant.count == 1 ? .match : meant.isEmpty && name != nil ? .wrongName : .unchecked
         }
         var (groups, places) = ([Group](), [CustomerID?: [PortMatch: Int]]())
         for line in lines where !answered.contains(line.number) {
             var result = line.customer.flatMap { results[$0.id] } ?? .unchecked
             if isAccountOnLines, result != .otherCustomer, line.reference != nil, !fits(line.customer?.reference) {
-                result = fits(line.reference) ? .match : .wrongAccount
+                result = !fits(line.reference) ? .wrongAccount : isStranger(line.customer) ? .wrongName : .match
             }
             if let place = places[line.customer?.id]?[result] {
                 groups[place].numbers.append(line.number)
@@ -100,9 +107,10 @@ package struct PortVerdict: Sendable {
         return key.isEmpty ? text : key
     }
 
-    private static func name(_ text: String) -> String? {
+    private static func name(_ text: String) -> String? { words(text).isEmpty ? nil : words(text).joined() }
+
+    private static func words(_ name: String) -> [String] {
         let forms: Set<String> = ["", "the", "and", "inc", "llc", "ltd", "limited", "corp", "co", "plc", "gmbh"]
-        let key = text.split(separator: " ").map { String($0).listKey }.filter { !forms.contains($0) }.joined()
-        return key.isEmpty ? nil : key
+        return name.split(separator: " ").map { String($0).listKey }.filter { !forms.contains($0) }
     }
 }

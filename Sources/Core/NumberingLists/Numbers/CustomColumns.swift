@@ -23,7 +23,8 @@ package struct CustomColumns: Hashable, Sendable {
         let spare = field.handling.privacy == .private ? InventoryList.referenceNames[1] : []
         let others =
             TagEdit.allCases.map(\.rawValue.listKey) + NumberColumns.targets + [
-                "custom", "port", "latitude", "longitude", "locationunresolved", "reason", ColumnMapping.ignore,
+                "custom", "port", "latitude", "longitude", "locationunresolved", "customername", "reason",
+                ColumnMapping.ignore,
             ]
         return InventoryList.columnNames.subtracting(spare).union(NumberList.columnNames)
             .union(others).contains(field.name.listKey)

@@ -77,13 +77,21 @@ package struct NumberImportParser {
             }
         }
 
+        var retired: [(name: String, text: String, error: FieldError)] = []
+        for field in fields where field.kind == .choice {
+            guard let text = changes[field.key] else { continue }
+            do throws(FieldError) { _ = try field.stored(text) } catch {
+                retired.append((field.name, text, error))
+                changes[field.key] = nil
+            }
+        }
         var row = NumberImportRow(
             line: line,
             number: number,
             ocn: ocn,
             changes: try NumberChanges(changes, plan: plan, fields: fields)
         )
-        row.padded = padded
+        (row.padded, row.retired) = (padded, retired)
         return row
     }
 }

@@ -32,11 +32,13 @@ struct HoldingsOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Include only numbers with this value in a custom field. A name alone means any value.",
-            valueName: "field=value"
+            "Search for a range, for digits in the phone number, or for the start of a word in the caller name, location or tags.",
+            valueName: "text"
         )
     )
-    var custom: String?
+    var text: String?
+
+    @OptionGroup var custom: CustomFilterOption
 
     @Flag(help: "Include only numbers in service whose calls have no route.")
     var noRoute = false
@@ -51,7 +53,8 @@ struct HoldingsOptions: ParsableArguments {
             $0.reference = reference
             $0.customer = customer
             $0.tag = tag
-            $0.custom = custom
+            $0.text = text
+            $0.custom = custom.text
             $0.route = noRoute ? .missing : nil
         }
     }
@@ -67,19 +70,12 @@ struct NumberList: AsyncParsableCommand {
 
             Examples:
               e164 number list --area-code 212 --state aging
+              e164 number list --text 2125550100-0199
               e164 number list --tag fax --fields number,cnam,tags
             """
     )
 
     @OptionGroup(title: "Filters") var holdings: HoldingsOptions
-
-    @Option(
-        help: ArgumentHelp(
-            "Search for a range, for digits in the phone number, or for the start of a word in the caller name, location or tags.",
-            valueName: "text"
-        )
-    )
-    var text: String?
 
     @Option(
         help: ArgumentHelp(
@@ -103,10 +99,8 @@ struct NumberList: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
-            var filters = holdings.filters
-            filters.text = text
             let pages = client.v1.numbers.list.pages(limit: list.count) {
-                $0.filters = filters
+                $0.filters = holdings.filters
                 $0[text: \.asOf] = asOf
             }
             let columns = try await client.columns(named: fields) ?? NumberCommand.columns

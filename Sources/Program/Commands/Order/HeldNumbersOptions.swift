@@ -25,13 +25,7 @@ struct HeldNumbersOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Select numbers that have exactly this tag.", valueName: "tag"))
     var tag: String?
 
-    @Option(
-        help: ArgumentHelp(
-            "Select numbers with this value in a custom field. A name alone means any value.",
-            valueName: "field=value"
-        )
-    )
-    var custom: String?
+    @OptionGroup var custom: CustomFilterOption
 
     var isGiven: Bool { all || filters != Model() }
 
@@ -43,7 +37,7 @@ struct HeldNumbersOptions: ParsableArguments {
             $0.reference = reference
             $0.customer = customer
             $0.tag = tag
-            $0.custom = custom
+            $0.custom = custom.text
         }
     }
 }

@@ -35,7 +35,8 @@ struct PortOrderPrinter {
         let state = order.order.state
         let others = numbers.filter { $0.state != state && $0.state != "portable" }
         if !others.isEmpty { list(others, Self.stateColumns) }
-        let mismatches = numbers.filter { $0.verdict?.isMismatch == true }
+        let hasMatches = numbers.contains { $0.verdict == .match }
+        let mismatches = numbers.filter { $0.verdict?.isMismatch == true || hasMatches && $0.verdict == .unchecked }
         if !mismatches.isEmpty { list(mismatches, ["verdict"]) }
         let routed = numbers.filter { $0.routing != nil }
         if !routed.isEmpty {

@@ -31,6 +31,12 @@ struct PortOrderOptions: ParsableArguments {
         guard numbers.isEmpty || file == nil else { throw ValidationError("Specify --number or --file, not both.") }
     }
 
+    func refuseNumbers(with flag: String) throws {
+        guard numbers.isEmpty, file == nil else {
+            throw ValidationError("\(flag) can't be combined with --number or --file.")
+        }
+    }
+
     /// Performs the step and prints the order. `body` builds the request from the members that all steps share.
     func run<Input>(
         _ step: KeyPath<PortOrderEndpoints, PortOrderEndpoints.Step<Input>>,
@@ -64,26 +70,30 @@ struct PortOrderApprove: AsyncParsableCommand {
     var matching = false
 
     func validate() throws {
-        guard !matching || order.numbers.isEmpty && order.file == nil else {
-            throw ValidationError("--matching can't be combined with --number or --file.")
-        }
+        if matching { try order.refuseNumbers(with: "--matching") }
     }
 
     func run() async throws {
         var (step, question) = (order, "Approve port-out order \(order.id)?")
-        if matching || Terminal.isInteractive {
+        if matching || !order.options.output.quiet {
             try await order.options.client.run { client in
                 // A key may be allowed to approve an order without reading it.
                 let status =
                     matching
                     ? try await client.v1.portOrders.show(order.id) : try? await client.v1.portOrders.show(order.id)
-                if let detail = status?.verdictDetail { Terminal.say(detail) }
+                if let detail = status?.verdictDetail, matching || status?.verdict?.isMismatch == true {
+                    Terminal.say(detail)
+                }
                 guard matching, let status else { return }
                 step.numbers = status.numbers.filter { $0.verdict == .match }.map(\.number)
                 guard !step.numbers.isEmpty else {
                     throw UsageProblem("No number that awaits your answer matches, so nothing was approved.")
                 }
-                if status.verdict != .match { Terminal.say("The other numbers still need your answer.") }
+                if status.verdict != .match {
+                    Terminal.say(
+                        "Reject the others with `e164 port order reject --unanswered`, or they may be auto-approved."
+                    )
+                }
                 question = "Approve the matching numbers of port-out order \(order.id)?"
             }
         }
@@ -117,8 +127,23 @@ struct PortOrderReject: AsyncParsableCommand {
     )
     var cause: String
 
+    @Flag(help: "Reject only the numbers that you have not approved.")
+    var unanswered = false
+
+    func validate() throws { if unanswered { try order.refuseNumbers(with: "--unanswered") } }
+
     func run() async throws {
-        try await order.run(\.reject) {
+        var step = order
+        if unanswered {
+            try await order.options.client.run { client in
+                step.numbers = try await client.v1.portOrders.show(order.id).numbers.filter { $0.state == "requested" }
+                    .map(\.number)
+                guard !step.numbers.isEmpty else {
+                    throw UsageProblem("No number awaits your answer, so nothing was rejected.")
+                }
+            }
+        }
+        try await step.run(\.reject) {
             $0[text: \.cause] = PortCause.apiName(cause)
             $0.step = $1
         }
