@@ -153,7 +153,7 @@ struct PortWordingTests {
             #expect(try await !page(path, as: visitor).contains("Call us"))
         }
         let queue = try await page("/ports?ocn=073H", as: .systemAdministrator)
-        #expect(queue.contains(#/Resubmit by</span> <small>\w{3}, \w{3} \d+,/#))
+        #expect(queue.contains(#/Resubmit by</span> \w{3}, \w{3} \d+,/#))
         let again = RegistryFixture.request("again", web.core.telnyxCaller)
         let record = try WebFixture.value(await registry.ports.move(of: WebFixture.number, .resubmit, again)).record
         #expect(record.port?.details.answer == nil)
