@@ -19,6 +19,7 @@ from drafts import draft_tests
 from forms import form_tests
 from harness import check_page, close_browsers, drivers, failures, links, some_of_each_kind, test
 from mergers import merger_tests
+from night import night_tests
 from passkey_recovery import passkey_recovery_tests
 from imports import import_tests
 from passkeys import passkey_tests
@@ -72,6 +73,7 @@ def main():
     finally:
         close_browsers()
         demo.stop()
+    night_tests()
     story_tests()
     if failures:
         sys.exit(f"{len(failures)} failed: {', '.join(failures)}")
