@@ -7,7 +7,7 @@ from browser import Demo, Page, browser
 from harness import test
 
 # Ten minutes before 8 AM in New York.
-DAWN = datetime.datetime(2027, 1, 5, 12, 50, tzinfo=datetime.timezone.utc)
+DAWN = datetime.datetime(2027, 1, 5, 12, 50, tzinfo=datetime.UTC)
 DESKS, MOBILE = ["+12125880001", "+12125880002"], "+12125880003"
 
 
