@@ -79,11 +79,9 @@ struct FieldPages: Sendable {
         _ notice: String,
         _ change: () async throws -> Answer<Versioned<FieldCatalog>>
     ) async throws -> Response {
-        do {
+        try await request.failing({ try await list(request, problem: $0) }) {
             _ = try await change().value(request.site)
             return request.redirect("/fields", notice: notice)
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list(request, problem: explanation)
         }
     }
 }

@@ -71,7 +71,7 @@ struct HoldingsPages: Sendable {
         if let ocn = request.caller?.ocn { model["carrier"] = request.site.carrierModel(ocn) }
         do {
             let (filters, caller) = (try await Self.filters(query, request, limit: 1), try request.person())
-            let (entries, list) = try await Self.table(request, filters).page(
+            let (entries, list) = try await Self.table(columns, filters).page(
                 request,
                 isReversible: filters.text == nil,
                 read: reader(filters, caller, request.site),
@@ -103,8 +103,7 @@ struct HoldingsPages: Sendable {
 
     private typealias Table = SortedList<Versioned<NumberRecord>>
 
-    private static func table(_ request: PageRequest, _ filters: HoldingsQuery) -> Table {
-        let columns = HoldingsColumns(request)
+    private static func table(_ columns: HoldingsColumns, _ filters: HoldingsQuery) -> Table {
         func column(_ name: String) -> Table.Column {
             Table.Column(key: name == NumberField.version.name ? "" : name, title: HoldingsColumns.title(name)) {
                 columns.text(name, of: $0)

@@ -142,7 +142,7 @@ struct PortPages: Sendable {
 
     private func export(_ request: PageRequest) async throws -> Response {
         let query = try Self.query(request, limit: .max)
-        let page = try await queue.list(query, caller: request.person()).value(request.site)
+        let page = try await queue.list(query, withVerdicts: false, caller: request.person()).value(request.site)
         var words = PortQueueModel(request, of: query.ocn ?? request.caller?.ocn)
         let header = [
             "number", "order_id", "reference", "number_count", "direction", "losing_ocn", "losing_carrier",

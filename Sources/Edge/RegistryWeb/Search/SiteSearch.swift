@@ -72,7 +72,9 @@ struct SiteSearch: Sendable {
 
     private func ports(_ text: String, _ request: PageRequest) async -> [Result] {
         let query = PortQueueQuery(view: .all, text: text, limit: Self.shown + 1)
-        guard let caller = request.caller, case .done(let page, _) = await portQueue.list(query, caller: caller) else {
+        guard let caller = request.caller,
+            case .done(let page, _) = await portQueue.list(query, withVerdicts: false, caller: caller)
+        else {
             return []
         }
         let site = request.site
