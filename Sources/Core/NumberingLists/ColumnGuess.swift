@@ -99,7 +99,8 @@ struct ColumnGuess {
             // A PBX says `SIP` about its devices and routes too.
             return !name.hasAny(of: ["tech", "protocol", "calltype"]) && isMostly(place) { LineType(listed: $0) != nil }
         case .locationZIP: return name.hasAny(of: ["zip", "postal", "postcode"]) && isMostly(place, isValid)
-        case .customer: return ["client", "clientname", "custname", "customername"].contains(name)
+        case .customer:
+            return !given.addsCustomers && ["client", "clientname", "custname", "customername"].contains(name)
         case .cnam: return name.hasAny(of: ["cnam", "callername", "calleridname"]) && isMostly(place, isCallerName)
         default: return ["note", "comment", "comments", "remark", "remarks"].contains(name)
         }

@@ -32,6 +32,13 @@ public struct ColumnMapping: Hashable, Sendable {
     package var isPorted = false
     /// The custom fields that a list of numbers can have columns for.
     package var customFields: [CustomField] = []
+    /// Whether a list of numbers can describe customers that don't exist yet.
+    package var addsCustomers = false
+
+    /// The fields that a list of numbers has only with this mapping.
+    package var moreTargets: [String] {
+        (addsCustomers ? CustomerColumns.Column.allCases.map(\.rawValue) : []) + customFields.active.map(\.key)
+    }
 
     public init() {}
 
@@ -116,7 +123,7 @@ public struct ColumnMapping: Hashable, Sendable {
     public var fingerprint: String {
         [columns, states, lineTypes].flatMap { $0.map { " \($0.key)=\($0.value)" }.sorted() }.joined()
             + (plan.has(.builtIn) ? "" : " +\(plan.code)") + (layout.map { " layout \($0)" } ?? "")
-            + (isPorted ? " ported" : "")
+            + (isPorted ? " ported" : "") + (addsCustomers ? " adding customers" : "")
     }
 
     private static func sides(_ pair: String) -> (String, String)? {

@@ -32,13 +32,16 @@ public struct ColumnPlaces: Hashable, Sendable {
             guard written.contains(name) else {
                 throw FieldError(field: name, value: "", rule: "is mapped, but the header row has no such column")
             }
-            let custom = mapping.customFields.active
-            let targets = targets + custom.map(\.name)
+            let targets = targets + mapping.customFields.active.map(\.name)
             guard
                 field == ColumnMapping.ignore
-                    || (targets + custom.map(\.key)).contains(where: { Self.plainName($0) == field })
+                    || (targets + mapping.moreTargets).contains(where: { Self.plainName($0) == field })
             else {
-                let rule = "must be mapped to ignore or to one of " + targets.joined(separator: ", ")
+                let isAboutCustomers = CustomerColumns.Column.allCases.contains { $0.rawValue.listKey == field }
+                let rule =
+                    isAboutCustomers
+                    ? "can describe a customer only in an import that adds customers"
+                    : "must be mapped to ignore or to one of " + targets.joined(separator: ", ")
                 throw FieldError(field: name, value: field, rule: rule)
             }
         }

@@ -51,7 +51,7 @@ public struct TableSketch: Sendable {
             let field = isSettled ? targets?[place] : fields[place] ?? List.field(of: heading)
             let isImported =
                 field.map {
-                    List.targets.contains($0) || CustomField.name(inKey: $0) != nil || $0 == NumberParts.target
+                    List.targets.contains($0) || mapping.moreTargets.contains($0) || $0 == NumberParts.target
                 } ?? false
             return Column(
                 name: heading,

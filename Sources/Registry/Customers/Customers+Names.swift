@@ -126,7 +126,7 @@ extension Customers {
     }
 
     /// Returns the IDs of a carrier's customers that have this name, ignoring case.
-    private func ids(named name: String, _ ocn: OCN) async -> [CustomerID] {
+    func ids(named name: String, _ ocn: OCN) async -> [CustomerID] {
         let prefix = RegistryIndex.customers(of: ocn) + (name.uppercased() + "\n").utf8
         return await records.registers.scanIndex(prefix: prefix, after: nil, limit: 16).compactMap { row in
             // A customer can have two index rows while a change is pending.

@@ -15,6 +15,9 @@ public struct ImportReport: Sendable {
     /// How many stored values of numbers were removed. A repeated request does not count them again.
     public var cleared = 0
 
+    /// The customers that were added for the rows.
+    package var newCustomers: [ListedCustomer] = []
+
     public init() {}
 
     /// Why a row did not take effect, or may not have.

@@ -14,6 +14,9 @@ public struct NumberImportRow: Sendable {
     /// Cells whose choice is not offered, by the name of their custom field. A number that has that value can keep it.
     package var retired: [(name: String, text: String, error: FieldError)] = []
 
+    /// The customer, if it is to be added unless the carrier has it.
+    package var customer: ListedCustomer?
+
     public init(line: Int, number: TelephoneNumber, ocn: OCN?, changes: NumberChanges) {
         self.line = line
         self.number = number
@@ -41,20 +44,22 @@ extension Orders {
             rows.compactMap(\.changes.alternativeProvider)
         )
         return await records.deciding(confirming: doubts) {
-            await write(rows, listsOverwrites: listsOverwrites, request)
+            await .of { try await write(rows, listsOverwrites: listsOverwrites, request) }
         }
     }
 
-    private func write(_ rows: [NumberImportRow], listsOverwrites: Bool, _ request: RegistryRequest) async -> Answer<
-        ImportReport
-    > {
-        let customers = await numbers.customers.ids(
-            of: rows.lazy.map { ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn)) },
-            for: request.caller
-        )
+    private func write(_ rows: [NumberImportRow], listsOverwrites: Bool, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Answer<
+            ImportReport
+        >
+    {
+        let customers = try await ImportedCustomers(rows, numbers.customers, request)
         let context = records.context(request)
         var report = ImportReport()
-        let overwrites = ImportOverwrites(caller: request.caller)
+        let overwrites = ImportOverwrites(
+            caller: request.caller,
+            newCustomers: listsOverwrites ? customers.labels : [:]
+        )
         var firstLines: [TelephoneNumber: Int] = [:]
         var facts: [BlockPrefix: CodeFacts] = [:]
         var rules: [TelephoneNumber?: LRNRule] = [:]
@@ -66,7 +71,7 @@ extension Orders {
                 continue
             }
             var changes = row.changes.imported(by: request.caller, for: ocn)
-            let customer = changes.customer.flatMap { customers[CarriersCustomer(name: $0, ocn: ocn)] }
+            let customer = customers.id(in: row, at: ocn)
             if case .success(let id)? = customer { changes = changes.naming(id) }
             if case .failure(let error)? = customer {
                 guard records.isRetry(request, on: row.number) else {
@@ -115,7 +120,14 @@ extension Orders {
             )
         }
         items = await counted(items)
-        let open = zip(lines, items).filter { $0.1.earlyOutcome == nil }
+        var open = zip(lines, items).filter { $0.1.earlyOutcome == nil }
+        let stopped = await customers.add(for: open.map { ($0, $1.command) }, noting: &report)
+        for (line, item) in open {
+            guard let reason = stopped[line] else { continue }
+            report.problems.append(.init(line: line, reason: reason))
+            if let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
+        }
+        open.removeAll { stopped[$0.0] != nil }
         for (line, item) in zip(lines, items) {
             if let refusal = item.refusal { report.problems.append(.init(line: line, reason: .rejected(refusal))) }
             if item.isUnavailable { report.problems.append(.init(line: line, reason: .unavailable)) }

@@ -34,7 +34,7 @@ public struct PutCustomer: Sendable {
             provenance: context.provenance(of: .manageCustomers, after: current?.provenance),
             requests: current?.requests ?? RequestRing()
         )
-        if let refusal = Self.problem(in: record).map({ .field($0) }) ?? context.mismatch(with: version) {
+        if let refusal = CustomerDraft(record).problem.map({ .field($0) }) ?? context.mismatch(with: version) {
             return .refuse(refusal)
         }
         context.sign(
@@ -45,36 +45,6 @@ public struct PutCustomer: Sendable {
             previous: current?.provenance
         )
         return .write(record)
-    }
-
-    private static func problem(in record: CustomerRecord) -> FieldError? {
-        if let problem = FieldText.problem(in: record.name, length: 1...100) {
-            return FieldError(field: "name", value: record.name, rule: problem)
-        }
-        if let reference = record.reference {
-            if let problem = FieldText.problem(in: reference, length: 1...64) {
-                return FieldError(field: "reference", value: reference, rule: problem)
-            }
-            // Reject a reference that looks like a customer ID, because a lookup would treat it as an ID and never find
-            // the customer.
-            if CustomerID(reference) != nil {
-                return FieldError(
-                    field: "reference",
-                    value: reference,
-                    rule: "must not have the format of a customer ID"
-                )
-            }
-        }
-        guard let contact = record.contact else {
-            return nil
-        }
-        if let problem = FieldText.problem(in: contact.name, length: 1...100) {
-            return FieldError(field: "contact.name", value: contact.name, rule: problem)
-        }
-        guard contact.mail.isEmpty || MailAddress(contact.mail) != nil else {
-            return FieldError(field: "contact.mail", value: contact.mail, rule: MailAddress.rule)
-        }
-        return nil
     }
 }
 

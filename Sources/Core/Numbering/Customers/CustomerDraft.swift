@@ -9,6 +9,39 @@ public struct CustomerDraft: Hashable, Sendable {
     /// Creates a draft with no changes.
     public init() {}
 
+    package init(name: String, reference: String? = nil, contact: OCNRecord.Contact? = nil) {
+        (self.name, self.reference, self.contact) = (name, .some(reference), .some(contact))
+    }
+
+    init(_ record: CustomerRecord) {
+        self.init(name: record.name, reference: record.reference, contact: record.contact)
+    }
+
+    /// Why no customer can have exactly these values.
+    package var problem: FieldError? {
+        func problem(_ field: String, _ text: String, atMost count: Int) -> FieldError? {
+            FieldText.problem(in: text, length: 1...count).map { FieldError(field: field, value: text, rule: $0) }
+        }
+        if let problem = problem("name", name ?? "", atMost: 100) { return problem }
+        if case let reference?? = reference {
+            if let problem = problem("reference", reference, atMost: 64) { return problem }
+            // A lookup would treat such a reference as an ID, and never find the customer.
+            if CustomerID(reference) != nil {
+                return FieldError(
+                    field: "reference",
+                    value: reference,
+                    rule: "must not have the format of a customer ID"
+                )
+            }
+        }
+        guard case let contact?? = contact else { return nil }
+        if let problem = problem("contact.name", contact.name, atMost: 100) { return problem }
+        guard contact.mail.isEmpty || MailAddress(contact.mail) != nil else {
+            return FieldError(field: "contact.mail", value: contact.mail, rule: MailAddress.rule)
+        }
+        return nil
+    }
+
     /// Adds the draft to a request digest. The digest covers what was requested, not the resulting record.
     func combine(into digest: inout RequestDigest) {
         digest.combine(name)

@@ -25,7 +25,7 @@ struct FieldParser {
         case .tags: .tags(try tags())
         case .routingNumber:
             .routingNumber(text.isEmpty ? nil : try TelephoneNumber(routing: text, in: plan))
-        case .customer: .customer(try plainText(upTo: 64).map { CustomerName($0) })
+        case .customer: .customer(try plainText(upTo: 100).map { CustomerName($0) })
         case .pin, .password, .accessCode:
             // Never include a secret in an error.
             throw FieldError(field: field.name, value: "", rule: "cannot be changed by an update")

@@ -102,7 +102,7 @@ package struct PortVerdict: Sendable {
     }
 
     /// Bills print an account number with other separators and leading zeros than billing systems keep.
-    private static func account(_ text: String) -> String {
+    static func account(_ text: String) -> String {
         let key = String(text.listKey.drop { $0 == "0" })
         return key.isEmpty ? text : key
     }

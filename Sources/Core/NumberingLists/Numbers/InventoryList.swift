@@ -228,7 +228,7 @@ public struct InventoryList: MappableList {
         "NULL", "null", "(null)", "\\N", "0000-00-00", "0000-00-00 00:00:00",
     ]
 
-    private static func said(_ text: String) -> String? {
+    static func said(_ text: String) -> String? {
         text.isEmpty || nothings.contains(text) ? nil : text
     }
 

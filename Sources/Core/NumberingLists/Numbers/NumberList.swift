@@ -8,6 +8,7 @@ public struct NumberList: MappableList {
         public var values: [Value]
         /// The cells of custom fields, by key.
         package var custom: [String: String] = [:]
+        package var customer: [CustomerColumns.Column: String] = [:]
 
         /// The number as it is written in the table.
         public var number: String { values.first { $0.field == .number }?.text ?? "" }
@@ -40,6 +41,7 @@ public struct NumberList: MappableList {
     private let numbers: NumberColumns
     private let status: StatusColumn
     private let custom: CustomColumns
+    private let customer: CustomerColumns
     /// What the rows so far say about the columns that may be the status, or `nil` if there are no such columns.
     public private(set) var survey: StatusSurvey?
     public var numberColumns: NumberColumns? { numbers }
@@ -62,7 +64,7 @@ public struct NumberList: MappableList {
     public var targets: [Int: String] {
         Dictionary(uniqueKeysWithValues: zip(columns, fields.map(\.name))).merging(numbers.targets) { $1 }.merging(
             custom.targets
-        ) { $1 }
+        ) { $1 }.merging(customer.targets) { $1 }
     }
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
@@ -78,6 +80,7 @@ public struct NumberList: MappableList {
             guard let column = try places.take(Self.names(field)) else { continue }
             if field.access == .secret { secrets.append(places.name(column)) } else { found.append((field, column)) }
         }
+        customer = try CustomerColumns(&places, mapping, hasCustomer: found.contains { $0.field == .customer })
         found.sort { $0.column < $1.column }
         fields = found.map(\.field)
         columns = found.map(\.column)
@@ -107,7 +110,11 @@ public struct NumberList: MappableList {
             }
             values.append(Value(field: field, text: field == .state ? try state(text, column, record) : text))
         }
-        return Entry(values: values, custom: try custom.texts(in: record, places))
+        return Entry(
+            values: values,
+            custom: try custom.texts(in: record, places),
+            customer: try customer.texts(in: record, places)
+        )
     }
 
     /// The error for an entry's state that is neither empty nor `assigned`.

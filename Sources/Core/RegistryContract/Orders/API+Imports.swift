@@ -43,6 +43,10 @@ extension API {
             "unknownColumns", .choice(UnknownColumns.self), default: .reject,
             "How to handle columns that are not number fields."
         )
+        public let addCustomers = Member(
+            "addCustomers", optional: .boolean,
+            "Read the columns customer_name, customer_reference and customer_email, and add the customers that you lack."
+        )
         public let blankCells = Member(
             "blankCells", .choice(BlankCells.self), default: .clear,
             "Whether a blank cell clears the number's stored value or keeps it."
@@ -95,9 +99,17 @@ extension API {
         public let warnings = Member(
             "warnings", optional: .list(.text), "In a number import, the ignored columns that may be the status."
         )
+        public let newCustomers = Member(
+            "newCustomers", optional: .list(.object(NewCustomer.self)), "The customers that a number import adds.")
         public let problems = Member("problems", .list(.object(ImportProblem.self)))
         public let routes = Member(
             "routes", optional: .object(RouteCounts.self), "In a dry run, and for blocks that could change routes.")
+    }
+
+    public struct NewCustomer: ResponseBody {
+        public static let shape = Shape(Self())
+        public let name = Member("name", .text)
+        public let reference = Member("reference", nullable: .text)
     }
 
     /// What a row would change in a number that the carrier already holds.

@@ -103,7 +103,7 @@ struct ImportController: Controller {
             columns: query.columns,
             statuses: query.statuses,
             lineTypes: query.lineTypes
-        ) { $0.customFields = fields }
+        ) { ($0.customFields, $0.addsCustomers) = (fields, query.addCustomers ?? false) }
         if query.unknownColumns == .reject {
             if let name = table.list.places.unknown.first {
                 throw Problem(FieldError(unknownField: name))
@@ -116,6 +116,7 @@ struct ImportController: Controller {
         let parser = NumberImportParser(
             table,
             keepsBlank: query.blankCells == .keep,
+            addsCustomers: query.addCustomers ?? false,
             fields: fields,
             configuration: configuration.reading(in: plan)
         )

@@ -45,6 +45,7 @@ extension Reply<API.ImportReport> {
             $0.standing = standing.map(Self.groups)
             $0.overwrites = listsOverwrites ? report.overwrites.map(Self.model) : nil
             $0.cleared = report.cleared > 0 ? report.cleared : nil
+            $0.newCustomers = report.newCustomers.isEmpty ? nil : report.newCustomers.map { Model($0) }
             $0.routes = report.routes.map { Model($0) }
             $0.warnings = warnings.isEmpty ? nil : warnings
             $0.problems = problems.map(Self.model)
@@ -85,4 +86,8 @@ extension Reply<API.ImportReport> {
         }
         return row
     }
+}
+
+extension Model<API.NewCustomer> {
+    init(_ customer: ListedCustomer) { self.init { ($0.name, $0.reference) = (customer.name, customer.reference) } }
 }

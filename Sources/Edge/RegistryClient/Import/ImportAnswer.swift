@@ -47,6 +47,7 @@ enum ImportAnswer {
                 changes: row.changes.map { RowOverwrite.Change(field: $0.field, old: $0.old, new: $0.new) }
             )
         }
+        sent.newCustomers = (report.newCustomers ?? []).map { ListedCustomer(name: $0.name, reference: $0.reference) }
         sent.cleared = report.cleared ?? 0
         if let counts = report.routes { sent.routes = counts.impact }
         return sent

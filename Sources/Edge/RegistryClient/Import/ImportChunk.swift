@@ -24,6 +24,7 @@ struct ImportChunk<Entry: Sendable>: Sendable {
         var balance: InventoryBalance
         var overwrites: [RowOverwrite]
         var cleared: Int
+        var newCustomers: [ListedCustomer]
         var routes: RouteImpact
         var fraction: Double
     }

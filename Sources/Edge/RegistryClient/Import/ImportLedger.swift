@@ -11,6 +11,8 @@ struct ImportLedger {
     private let rejects: RejectedRows?
     private let reasonColumn: Int?
     private var fraction = 0.0
+    /// The hashes of the new customers. In a preview, a customer is new in every chunk that names it.
+    private var customers: Set<Int> = []
 
     /// Resumes saved progress for the same file and kind of import, or starts over.
     init(path: String, kind: String, header: CSVHeader, chunkSize: Int, options: ImportOptions) throws {
@@ -56,6 +58,8 @@ struct ImportLedger {
         }
         progress.summary.add(done.balance)
         progress.summary.add(done.overwrites)
+        let new = done.newCustomers.filter { customers.insert($0.key.hashValue).inserted }
+        progress.summary.add(customers: new)
         progress.summary.add(cleared: done.cleared, routes: done.routes)
         try rejects?.flush()
         progress.rejectsLength = rejects?.length ?? 0

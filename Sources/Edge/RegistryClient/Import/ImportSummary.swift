@@ -49,6 +49,10 @@ package struct ImportSummary: Hashable, Codable, Sendable {
     /// What the rows do to calls, or `nil` if nothing.
     package private(set) var routes: RouteImpact?
 
+    /// How many customers were added, and the first of them.
+    package private(set) var customerCount: Int?
+    package private(set) var customers: [ListedCustomer]?
+
     package init() {}
 
     package var rejected: Int { rejections.reduce(0) { $0 + $1.count } }
@@ -78,6 +82,12 @@ package struct ImportSummary: Hashable, Codable, Sendable {
         guard !more.isEmpty else { return }
         overwritten = (overwritten ?? 0) + more.count
         overwrites = Array(((overwrites ?? []) + more).prefix(ImportSummary.maximumOverwrites))
+    }
+
+    mutating func add(customers more: [ListedCustomer]) {
+        guard !more.isEmpty else { return }
+        customerCount = (customerCount ?? 0) + more.count
+        customers = Array(((customers ?? []) + more).prefix(10))
     }
 
     mutating func add(cleared count: Int, routes more: RouteImpact) {

@@ -10,6 +10,7 @@ package struct SentRows: Sendable {
     package var overwrites: [RowOverwrite] = []
     /// How many stored values were cleared.
     package var cleared = 0
+    package var newCustomers: [ListedCustomer] = []
     package var routes = RouteImpact()
 
     package init(_ outcomes: [RowOutcome], balance: InventoryBalance = InventoryBalance()) {

@@ -165,6 +165,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         var outcomes: [RowOutcome] = Array(repeating: .notTried, count: chunk.rows.count)
         var overwrites: [RowOverwrite] = []
         var cleared = 0
+        var newCustomers: [ListedCustomer] = []
         var routes = RouteImpact()
         var places: [Int] = []
         var rows: [Format.List.Entry] = []
@@ -189,6 +190,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
             balance.add(sent.balance)
             overwrites += sent.overwrites
             cleared += sent.cleared
+            newCustomers += sent.newCustomers
             routes.add(sent.routes)
             precondition(answers.count == rows.count, "every row has an answer")
             for (place, answer) in zip(places, answers) {
@@ -212,6 +214,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
             balance: balance,
             overwrites: overwrites,
             cleared: cleared,
+            newCustomers: newCustomers,
             routes: routes,
             fraction: chunk.fraction
         )

@@ -16,17 +16,20 @@ package struct NumberImportParser {
 
     private let configuration: APIConfiguration
     private let keepsBlank: Bool
+    private let addsCustomers: Bool
     private let fields: [CustomField]
 
     /// With `keepsBlank`, a blank cell leaves the stored value as it is. Otherwise, it clears the value.
     package init(
         _ table: ListTable<NumberList>,
         keepsBlank: Bool = false,
+        addsCustomers: Bool,
         fields: [CustomField],
         configuration: APIConfiguration
     ) {
         self.configuration = configuration
         self.keepsBlank = keepsBlank
+        self.addsCustomers = addsCustomers
         self.fields = fields
         for record in table.records {
             switch table.list.read(record) {
@@ -77,6 +80,8 @@ package struct NumberImportParser {
             }
         }
 
+        let described = addsCustomers ? entry.describedCustomer : nil
+        if let text = described?.text, !keepsBlank || !text.isEmpty { changes[NumberField.customer.name] = text }
         var retired: [(name: String, text: String, error: FieldError)] = []
         for field in fields where field.kind == .choice {
             guard let text = changes[field.key] else { continue }
@@ -91,7 +96,7 @@ package struct NumberImportParser {
             ocn: ocn,
             changes: try NumberChanges(changes, plan: plan, fields: fields)
         )
-        (row.padded, row.retired) = (padded, retired)
+        (row.padded, row.retired, row.customer) = (padded, retired, described?.customer)
         return row
     }
 }

@@ -1,3 +1,5 @@
+import Crypto
+import FoundationEssentials
 import Hummingbird
 import Numbering
 import NumberingLists
@@ -25,6 +27,7 @@ struct ImportPages: Sendable {
         let request = upload.request
         var model = upload.model(problem: problem, results: results)
         model["keepBlank"] = request.form.flag("keepBlank")
+        model["addCustomers"] = request.http.method == .get || request.form.flag("addCustomers")
         return request.page("import", title: "Import", model, status: problem?.status ?? .ok)
     }
 
@@ -35,6 +38,7 @@ struct ImportPages: Sendable {
             let parser = NumberImportParser(
                 table.indexed,
                 keepsBlank: request.form.flag("keepBlank"),
+                addsCustomers: request.form.flag("addCustomers"),
                 fields: request.customFields,
                 configuration: request.site.configuration.api.reading(in: request.country.plan)
             )
@@ -70,11 +74,22 @@ struct ImportPages: Sendable {
                 ["text": warning.text, "isUniform": warning.problemOfPart != nil]
             }
             results["reading"] = upload.reading(of: table) { $0.number }
+            results["newCustomers"] = Self.model(report.newCustomers)
             results["button"] = "Import numbers"
             return form(upload, results: results)
         } catch let explanation as Explanation where !explanation.isUnknown {
             return form(upload, problem: explanation)
         }
+    }
+
+    /// The script needs the `keys` to count a customer once if it is in several batches.
+    private static func model(_ customers: [ListedCustomer]) -> Model {
+        let keys = customers.map { Data(SHA256.hash(data: Array($0.key.utf8)).prefix(9)).base64EncodedString() }
+        return [
+            "isEmpty": customers.isEmpty, "keys": keys.joined(separator: " "),
+            "figure": CountWords.grouped(customers.count),
+            "names": zip(keys, customers).prefix(500).map { ["key": $0, "label": $1.label] as Model },
+        ]
     }
 
     /// One row for each field that would change, with its old and new values.

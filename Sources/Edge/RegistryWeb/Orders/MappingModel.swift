@@ -6,10 +6,14 @@ enum MappingModel {
     /// If more columns than this are not imported, they are folded away. A PBX's export can have a hundred.
     private static let shownIgnored = 6
 
-    static func make<List: MappableList>(_ sketch: TableSketch, as _: List.Type, _ request: PageRequest) -> Model {
-        let form = request.form
+    static func make<List: MappableList>(
+        _ sketch: TableSketch,
+        as _: List.Type,
+        with more: [String],
+        _ form: FormValues
+    ) -> Model {
         let fields =
-            (List.targets + request.customFields.active.map(\.key)).map { ($0, label($0)) } + [
+            (List.targets + more).map { ($0, label($0)) } + [
                 (ColumnMapping.ignore, "Ignore this column")
             ]
         let menus = sketch.columns.map { column -> (model: Model, isUsed: Bool) in
@@ -80,6 +84,8 @@ enum MappingModel {
         "number": "Number or range", "from": "First number of a range", "to": "Last number of a range",
         "count": "Size of a range", "number_part": "Part of the number", "state": "Status",
         "ported": "Ported (yes or no)", "lnp_type": "LNP type", "download_reason": "NPAC download reason",
+        "customer_name": "Customer's name", "customer_reference": "Customer's account number",
+        "customer_email": "Customer's email",
     ]
 
     private static let typeLabels = [

@@ -9,6 +9,7 @@ struct TableUpload<List: MappableList> {
     let request: PageRequest
     let sketch: TableSketch?
     private let bytes: [UInt8]
+    private let moreTargets: [String]
     /// The line at which the table starts in its file. The browser's script sends a large file in batches.
     private let firstLine: Int
 
@@ -20,8 +21,8 @@ struct TableUpload<List: MappableList> {
         firstLine = request.form["firstLine"].flatMap { Int32($0) }.map { max(Int($0), 1) } ?? 1
         // Later batches, and the import itself, get the guesses that the first batch of the preview made.
         let suggests = TableForm.isDryRun(request) && firstLine == 1
-        var mapping = (try? TableForm.mapping(request)) ?? ColumnMapping()
-        mapping.customFields = request.customFields
+        let mapping = (try? Self.mapping(request)) ?? ColumnMapping()
+        moreTargets = mapping.moreTargets
         sketch = TableSketch(bytes, as: List.self, mapping: mapping, suggests: suggests)
     }
 
@@ -31,6 +32,12 @@ struct TableUpload<List: MappableList> {
         return TableUpload(request)
     }
 
+    private static func mapping(_ request: PageRequest, guesses: [String] = []) throws(Explanation) -> ColumnMapping {
+        var mapping = try TableForm.mapping(request, guesses: guesses)
+        (mapping.customFields, mapping.addsCustomers) = (request.customFields, request.form.flag("addCustomers"))
+        return mapping
+    }
+
     var guesses: [String] { sketch?.guesses ?? [] }
 
     /// How many rows of the file follow this batch.
@@ -38,8 +45,7 @@ struct TableUpload<List: MappableList> {
 
     func table() throws(Explanation) -> ListTable<List> {
         try request.chooseCountry(request.form)
-        var mapping = try TableForm.mapping(request, guesses: guesses)
-        mapping.customFields = request.customFields
+        var mapping = try Self.mapping(request, guesses: guesses)
         if List.importsAllStates { mapping.carriers = request.records.carrierNames(in: mapping.plan.country) }
         do throws(ListProblem) {
             let limit = request.records.limits.importRows
@@ -63,7 +69,7 @@ struct TableUpload<List: MappableList> {
         var model: Model = ["csv": request.form.raw("csv") ?? "", "part": "\(TableForm.rowsOfPart)"]
         model["problem"] = problem.map { AlertModel.make($0) }
         model["results"] = results
-        model["mapping"] = sketch.map { MappingModel.make($0, as: List.self, request) }
+        model["mapping"] = sketch.map { MappingModel.make($0, as: List.self, with: moreTargets, request.form) }
         model["isMappingOpen"] = problem != nil || TableForm.isDryRun(request)
         return model
     }

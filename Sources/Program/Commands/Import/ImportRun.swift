@@ -111,14 +111,22 @@ struct ImportRun: Sendable {
             return try confirmation.ask("The changes can't be previewed: \(error.cause)\nImport without a preview?")
         }
         guard let overwritten = summary.overwritten else {
-            return try await confirmation.review(question) { summary.routes?.sentences ?? [] }
+            return try await confirmation.review(question) {
+                Self.newCustomers(summary) + (summary.routes?.sentences ?? [])
+            }
         }
         printOverwrites(summary, of: format, with: Terminal.say)
-        for line in summary.routes?.sentences ?? [] { Terminal.say(line) }
+        for line in Self.newCustomers(summary) + (summary.routes?.sentences ?? []) { Terminal.say(line) }
         let clearing = summary.cleared.map { " and clear \(Self.values($0))" } ?? ""
         try confirmation.ask(
             question ?? "Overwrite \(ProgressText.grouped(overwritten)) of the existing \(format.noun)\(clearing)?"
         )
+    }
+
+    private static func newCustomers(_ summary: ImportSummary) -> [String] {
+        guard let count = summary.customerCount, let first = summary.customers else { return [] }
+        let names = first.map(\.label).joined(separator: ", ") + (count > first.count ? ", ..." : "")
+        return [TextTable.printable("\(ProgressText.grouped(count)) new customer\(count == 1 ? "" : "s"): \(names)")]
     }
 
     private static func values(_ count: Int) -> String {
@@ -172,6 +180,12 @@ struct ImportRun: Sendable {
             if !report.unusedColumns.isEmpty {
                 Terminal.say("Ignored columns: \(report.unusedColumns.joined(separator: ", ")).")
             }
+            let namesCustomers =
+                report.unusedColumns.contains(where: CustomerColumns.isName)
+                || report.summary.rejections.contains { $0.kind.hasSuffix("add the customer first") }
+            if format is NumberImport, !mapping.addsCustomers, namesCustomers {
+                Terminal.say("To add the file's customers too, pass --add-customers.")
+            }
             if let encoding = report.guessedEncoding {
                 Terminal.say(
                     """
@@ -214,7 +228,7 @@ struct ImportRun: Sendable {
         if let cleared = summary.cleared {
             table.add([isDryRun ? "would be cleared" : "cleared", Self.values(cleared)])
         }
-        for line in table.lines(withHeader: false) + (summary.routes?.sentences ?? []) {
+        for line in table.lines(withHeader: false) + Self.newCustomers(summary) + (summary.routes?.sentences ?? []) {
             StandardOutput.write(line: line)
         }
         for rejection in summary.rejections.sorted(by: { ($1.count, $0.code) < ($0.count, $1.code) }) {

@@ -16,6 +16,9 @@ struct NumberImportCommand: AsyncParsableCommand {
             changes nothing. On a terminal, the command first shows the values that it would overwrite or clear, and \
             asks for confirmation. With --dry-run, it only shows them.
 
+            With --add-customers, the columns customer_name, customer_reference (the account number) and \
+            customer_email describe each number's customer. Existing customers are not changed.
+
             Only assigned numbers can be imported, so map each status value to assigned or skip. For other states, a \
             system administrator runs `e164 number migrate`.
 
@@ -25,6 +28,7 @@ struct NumberImportCommand: AsyncParsableCommand {
 
             Examples:
               e164 number import numbers.xlsx --dry-run
+              e164 number import billing.xlsx --add-customers
               e164 number import numbers.csv --rejects rejected.csv
             """
     )
@@ -34,6 +38,9 @@ struct NumberImportCommand: AsyncParsableCommand {
 
     @Flag(help: "Keep a stored value if its cell is blank, instead of clearing it.")
     var keepBlank = false
+
+    @Flag(help: "Add the customers that the file names, if you don't have them yet.")
+    var addCustomers = false
 
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
@@ -48,15 +55,22 @@ struct NumberImportCommand: AsyncParsableCommand {
             dryRun.apply(to: &configuration)
         }
         try await client.run(change: change) { client in
+            var mapping = try await origin.mapping(mapping.mapping(), for: path, client)
+            mapping.addsCustomers = addCustomers
             try await ImportRun(
                 path: path,
                 options: options,
-                mapping: try await origin.mapping(mapping.mapping(), for: path, client),
+                mapping: mapping,
                 isDryRun: dryRun.isOn,
                 confirmation: confirmation
             )
             .run(
-                NumberImport(client: client, keepsBlank: keepBlank, country: origin.country),
+                NumberImport(
+                    client: client,
+                    keepsBlank: keepBlank,
+                    addsCustomers: addCustomers,
+                    country: origin.country
+                ),
                 nodes: client.configuration.nodes.count
             )
         }

@@ -12,6 +12,16 @@ const csvRecords = text => {
   return isOpen ? lines.map((text, index) => ({ line: index + 1, text })) : records;
 };
 
+// In a preview, a customer is new in every batch that names it.
+const addCustomers = (sum, part) => {
+  if (!part || part.hidden) return;
+  const list = sum.querySelector("ul"), keys = sum.keys ??= new Set(sum.hidden ? [] : sum.dataset.keys.split(" "));
+  list.append(...[...part.querySelectorAll("li")].filter(item => !keys.has(item.dataset.key)).slice(0, 500 - list.children.length));
+  for (const key of part.dataset.keys.split(" ")) keys.add(key);
+  sum.querySelector("h2 span").textContent = keys.size.toLocaleString("en-US");
+  sum.hidden = false;
+};
+
 // Adds the figures and table rows of a batch's results to those of the earlier batches.
 const addResults = (sum, part) => {
   const add = (figures, more) => figures.forEach((figure, index) => {
@@ -20,6 +30,7 @@ const addResults = (sum, part) => {
   });
   const totals = root => root.querySelectorAll("[data-count]:not(td)");
   add(totals(sum), totals(part));
+  addCustomers(sum.querySelector("#new-customers"), part.querySelector("#new-customers"));
   for (const id of ["#import-reading", "#import-warnings"]) {
     const notes = sum.querySelector(id);
     if (!notes.children.length) notes.append(...part.querySelector(id).children);

@@ -1,0 +1,68 @@
+import Formats
+import Numbering
+
+/// The columns in which a billing export describes each number's customer.
+package struct CustomerColumns: Hashable, Sendable {
+    package enum Column: String, CaseIterable, Sendable {
+        case name = "customer_name"
+        case reference = "customer_reference"
+        case mail = "customer_email"
+
+        /// The normalized headings. The first that a table has is used.
+        fileprivate var headings: [String] {
+            switch self {
+            case .name: ["customername", "accountname", "clientname", "custname", "client"]
+            case .reference:
+                [
+                    "customerreference", "accountnumber", "accountno", "acctnumber", "acctno", "customernumber",
+                    "customerno", "billingaccount", "billingaccountnumber", "ban", "accountid", "customerid", "account",
+                    "acct",
+                ]
+            case .mail: ["customeremail", "contactemail", "billingemail"]
+            }
+        }
+    }
+
+    private var columns: [Column: Int] = [:]
+
+    package static func isName(_ heading: String) -> Bool { Column.name.headings.contains(heading.listKey) }
+
+    init(_ places: inout ColumnPlaces, _ mapping: ColumnMapping, hasCustomer: Bool) throws(FieldError) {
+        guard mapping.addsCustomers else { return }
+        for column in Column.allCases {
+            // Where nothing names a customer, an account can as well be a trunk's.
+            let isExpected = column == .name || hasCustomer || !columns.isEmpty
+            for heading in column.headings.prefix(isExpected ? .max : column == .mail ? 0 : 1)
+            where columns[column] == nil {
+                columns[column] = try places.take([heading])
+            }
+        }
+    }
+
+    var targets: [Int: String] { Dictionary(uniqueKeysWithValues: columns.map { ($1, $0.rawValue) }) }
+
+    func texts(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> [Column: String] {
+        var texts: [Column: String] = [:]
+        for (column, place) in columns {
+            // This refuses a cell that a spreadsheet has damaged.
+            _ = try places.text(of: .reference, place, record)
+            texts[column] = InventoryList.said(places.text(place, record)) ?? ""
+        }
+        return texts
+    }
+}
+
+extension NumberList.Entry {
+    /// The text for the number's `customer` field, and the customer to add if there is none like it. Returns `nil` if the list says
+    /// nothing about customers.
+    package var describedCustomer: (text: String, customer: ListedCustomer?)? {
+        let own = values.first { $0.field == .customer }?.text.split(separator: " ").joined(separator: " ")
+        guard own != nil || !customer.isEmpty else { return nil }
+        let filled = { (text: String?) in text == "" ? nil : text }
+        // Next to one of the other two, a column that is headed `Customer` has what that one lacks.
+        let reference = filled(customer[.reference] ?? (customer[.name] == nil || customer[.name] == own ? nil : own))
+        if let id = [own, reference].compactMap(\.self).first(where: { CustomerID($0) != nil }) { return (id, nil) }
+        guard let name = filled(customer[.name]) ?? filled(own) ?? reference else { return ("", nil) }
+        return (reference ?? name, ListedCustomer(name: name, reference: reference, mail: filled(customer[.mail])))
+    }
+}

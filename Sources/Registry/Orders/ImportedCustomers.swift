@@ -1,0 +1,58 @@
+import Numbering
+import Wire
+
+/// The customers that the rows of an import name.
+struct ImportedCustomers {
+    private let records: Records
+    private let named: [CarriersCustomer: Result<CustomerID, FieldError>]
+    private var intake: CustomerIntake?
+    /// By line.
+    private var described: [Int: Result<CustomerID, FieldError>] = [:]
+
+    init(_ rows: [NumberImportRow], _ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
+        records = customers.records
+        let names = rows.lazy.filter { $0.customer == nil }.map {
+            ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn))
+        }
+        named = await customers.ids(of: names, for: request.caller)
+        let listed = rows.compactMap { row in row.customer.map { (line: row.line, customer: $0) } }
+        guard !listed.isEmpty else { return }
+        var intake = try await CustomerIntake(customers, request)
+        // A row with only a name can mean a customer that a later row describes in full.
+        for row in listed.filter({ $0.customer.reference != nil }) + listed.filter({ $0.customer.reference == nil }) {
+            described[row.line] = await intake.id(of: row.customer)
+        }
+        self.intake = intake
+    }
+
+    /// The new customers' names, by ID.
+    var labels: [CustomerID: String] { intake?.missing.mapValues { $0.label + ", new" } ?? [:] }
+
+    func id(in row: NumberImportRow, at ocn: OCN) -> Result<CustomerID, FieldError>? {
+        row.customer != nil
+            ? described[row.line] : row.changes.customer.flatMap { named[CarriersCustomer(name: $0, ocn: ocn)] }
+    }
+
+    /// Adds the new customers of the rows that will be accepted. Returns the rows that can't go on, by line.
+    func add(for rows: [(line: Int, command: Command<NumberRecord>)], noting report: inout ImportReport) async -> [Int:
+        ImportReport.Reason]
+    {
+        guard let intake else { return [:] }
+        let new = rows.compactMap { row -> (line: Int, command: Command<NumberRecord>, id: CustomerID)? in
+            guard case .success(let id)? = described[row.line], intake.missing[id] != nil else { return nil }
+            return (row.line, row.command, id)
+        }
+        let doubtful = new.filter { row in
+            let known = records.local(row.command.key, as: NumberRecord.self)
+            return if case .refuse = row.command.decide(known?.record, known?.version ?? 0) { true } else { false }
+        }
+        var stopped: [Int: ImportReport.Reason] = [:]
+        for (row, answer) in zip(doubtful, doubtful.isEmpty ? [] : await records.dryRun(doubtful.map(\.command))) {
+            stopped[row.line] = answer.refusal.map { .rejected($0) }
+        }
+        let (added, failed) = await intake.add(new.filter { stopped[$0.line] == nil }.map(\.id))
+        report.newCustomers = added
+        for row in new where failed.contains(row.id) { stopped[row.line] = .unavailable }
+        return stopped
+    }
+}
