@@ -54,8 +54,8 @@ static const cconsole_file files[] = {
     {"assets/pickers.js", (const unsigned char[]){
 #embed "../RegistryWeb/Files/assets/pickers.js"
     , 0}},
-    {"assets/port-order.js", (const unsigned char[]){
-#embed "../RegistryWeb/Files/assets/port-order.js"
+    {"assets/port-in.js", (const unsigned char[]){
+#embed "../RegistryWeb/Files/assets/port-in.js"
     , 0}},
     {"fields.txt", (const unsigned char[]){
 #embed "../RegistryWeb/Files/fields.txt"
@@ -309,6 +309,9 @@ static const cconsole_file files[] = {
     {"templates/pin.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/pin.mustache"
     , 0}},
+    {"templates/port-accounts.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-accounts.mustache"
+    , 0}},
     {"templates/port-buttons.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-buttons.mustache"
     , 0}},
@@ -333,20 +336,17 @@ static const cconsole_file files[] = {
     {"templates/port-facts.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-facts.mustache"
     , 0}},
+    {"templates/port-in-form.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-in-form.mustache"
+    , 0}},
+    {"templates/port-in.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-in.mustache"
+    , 0}},
     {"templates/port-list.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-list.mustache"
     , 0}},
-    {"templates/port-order-form.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/port-order-form.mustache"
-    , 0}},
-    {"templates/port-order-new.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/port-order-new.mustache"
-    , 0}},
     {"templates/port-order.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-order.mustache"
-    , 0}},
-    {"templates/port-request.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/port-request.mustache"
     , 0}},
     {"templates/port-reversal-new.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-reversal-new.mustache"

@@ -108,6 +108,7 @@ public enum RegistryAPI {
             PolicyController(registry: registry).routes,
             CountryController(registry: registry).routes,
             FieldController(registry: registry).routes,
+            PortInController(registry: registry, configuration: configuration).routes,
             OperationsController(registry: registry, configuration: configuration, metrics: metrics).routes,
         ]
         return Array(groups.joined())

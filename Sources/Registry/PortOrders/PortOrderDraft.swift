@@ -8,7 +8,8 @@ public struct PortOrderDraft: Sendable {
     public var numbers: [TelephoneNumber]?
     /// A PIN that covers all of the numbers, or `nil` to request the losing carrier's approval.
     public var pin: PINText?
-    public var dueAt: Timestamp
+    /// The due date, or `nil` for the earliest one.
+    public var dueAt: Timestamp?
     public var reference: String?
     public var details: PortDetails
     public var remarks: String?
@@ -24,7 +25,7 @@ public struct PortOrderDraft: Sendable {
         ocn: OCN? = nil,
         numbers: [TelephoneNumber]?,
         pin: PINText? = nil,
-        dueAt: Timestamp,
+        dueAt: Timestamp?,
         reference: String? = nil,
         details: PortDetails = .none,
         remarks: String? = nil,

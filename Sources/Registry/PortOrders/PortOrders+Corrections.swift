@@ -86,7 +86,7 @@ extension PortOrders {
             return .done(zone(of: placed.record), isReplay: false)
         }
         var anytime = draft
-        anytime.dueAt = records.now.adding(days: 1)
+        anytime.dueAt = nil
         return await check(anytime, request).map { calendar(of: $0.numbers).zone }
     }
 }

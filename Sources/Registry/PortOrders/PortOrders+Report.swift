@@ -33,7 +33,7 @@ extension PortOrders {
                 requestedUnder: plan
             )
             if obstacles.isEmpty, let pin = report.pin, let hash = pin.hash, let record {
-                obstacles = record.obstacles(toMovingBy: hash, dueAt: draft.dueAt, ports.policy, at: now)
+                obstacles = record.obstacles(toMovingBy: hash, dueAt: place.dueAt, ports.policy, at: now)
                 if obstacles.isEmpty {
                     report.pin?.coolsUntil = max(pin.coolsUntil, record.coolsUntil(ports.policy, at: now))
                 }

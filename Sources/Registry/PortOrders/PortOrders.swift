@@ -28,21 +28,10 @@ public final class PortOrders: Sendable {
         }
     }
 
-    /// Whether all of a draft's numbers are in service and get a route, as far as can be told without counting a wrong PIN
-    /// twice.
-    package func needsNoWarning(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Bool {
-        let hasPIN = draft.pin != nil
-        var draft = draft
-        // Without numbers, `zone` has already verified the PIN.
-        if draft.numbers != nil { draft.pin = nil }
-        guard case .done(let report, _) = await check(draft, request) else { return true }
-        return report.unrouted.isEmpty && (hasPIN || report.idle.isEmpty)
-    }
-
     /// A draft's report, and the command that places the draft if there is a losing carrier.
-    private typealias Plan = (report: PortOrderReport, place: PlacePortOrder)
+    typealias Plan = (report: PortOrderReport, place: PlacePortOrder)
 
-    private func plan(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async throws(RequestFailure)
+    func plan(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async throws(RequestFailure)
         -> Plan
     {
         let listed = draft.numbers.map { [TelephoneNumber].sortedOnce($0) }
@@ -78,6 +67,11 @@ public final class PortOrders: Sendable {
             wanted = WantedNumbers(numbers: listed ?? [], records: try await orderBook.latest(listed ?? []))
         }
         var checked = if let early { early } else { try await routed(wanted.numbers) }
+        if draft.dueAt == nil {
+            let pinned = wanted.pinHash.map { hash in wanted.records.compactMap(\.self).filter { $0.pin?.hash == hash }
+            }
+            checked.place.dueAt = checked.place.earliestDueDate(pinned: pinned)
+        }
         var report = report(of: wanted, draft, checked.place)
         report.routing = checked.report.routing
         checked.place.hasIdleNumbers = !report.idle.isEmpty
@@ -185,7 +179,8 @@ public final class PortOrders: Sendable {
             gainingRecord: records.tables.ocn(gaining)?.record,
             losing: losing,
             numbers: numbers,
-            dueAt: draft.dueAt,
+            // The earliest date depends on the numbers' records.
+            dueAt: draft.dueAt ?? records.now.adding(days: 1),
             reference: draft.reference,
             details: draft.details,
             remarks: draft.remarks,
@@ -193,6 +188,7 @@ public final class PortOrders: Sendable {
             calendar: calendar(of: numbers)
         )
         place.corrects = draft.corrects
+        place.isDueAtEarliest = draft.dueAt == nil
         place.routing = draft.routing
         // The PIN's validity is known only after the PIN has been checked.
         if draft.pin != nil { place.pin = PortOrderPIN(hash: nil, coolsUntil: .epoch) }

@@ -80,18 +80,7 @@ public final class Ports: Sendable {
         return await records.deciding(for: gaining) {
             // The carrier may just have changed whether it takes such ports.
             if request.caller.role.isServed { _ = await records.ask(for: [RegisterKeys.key(gaining)]) }
-            var port = RequestPort(
-                context: records.context(request),
-                number: number,
-                gaining: gaining,
-                gainingRecord: records.tables.ocn(gaining)?.record,
-                proof: nil,
-                isSimple: isSimple,
-                policy: policy,
-                calendar: calendar(of: number),
-                details: details
-            )
-            port.routing = try await prepared(routing, of: number, to: gaining, request)
+            var port = try await command(porting: number, to: gaining, isSimple: isSimple, details, routing, request)
             let unrouted = await refusal(ofRouting: routing, of: number, to: gaining)
             guard let pin else {
                 port.unregistered = numbers.unregistered(number, for: request.caller)
@@ -102,6 +91,29 @@ public final class Ports: Sendable {
             if let unrouted, !records.isRetry(request, on: number) { return .rejected(unrouted) }
             return await counting(gaining, request) { try await tryPIN(pin, &port) }
         }
+    }
+
+    func command(
+        porting number: TelephoneNumber,
+        to gaining: OCN,
+        isSimple: Bool,
+        _ details: PortDetails,
+        _ routing: PortRouting.Changes,
+        _ request: RegistryRequest
+    ) async throws(RequestFailure) -> RequestPort {
+        var port = RequestPort(
+            context: records.context(request),
+            number: number,
+            gaining: gaining,
+            gainingRecord: records.tables.ocn(gaining)?.record,
+            proof: nil,
+            isSimple: isSimple,
+            policy: policy,
+            calendar: calendar(of: number),
+            details: details
+        )
+        port.routing = try await prepared(routing, of: number, to: gaining, request)
+        return port
     }
 
     /// Checks a PIN that a carrier submitted. A wrong PIN is counted against the carrier, and the response to a wrong

@@ -38,13 +38,27 @@ extension Routes {
             if defaults?.routingNumber(for: number) != nil, records.tables.policy.planWithKinds(of: number) == nil {
                 return false
             }
-            let stored = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
-            guard
-                let record = stored.flatMap({ $0.isAvailable(at: records.now) ? nil : $0 })
-                    ?? records.unregistered(number, wantedBy: gaining)
-            else { return false }
-            return lacksRoute(record.ported(to: gaining, with: routing.routing(of: number)))
+            return record(of: number, portedTo: gaining, with: routing).map(lacksRoute) ?? false
         }
+    }
+
+    /// Returns the different LRNs that numbers would have after a port.
+    func routingNumbers(of numbers: [TelephoneNumber], portedTo gaining: OCN, with routing: PortOrderRouting)
+        -> [TelephoneNumber]
+    {
+        .sortedOnce(
+            numbers.compactMap { record(of: $0, portedTo: gaining, with: routing).flatMap { route(of: $0).lrn } }
+        )
+    }
+
+    private func record(of number: TelephoneNumber, portedTo gaining: OCN, with routing: PortOrderRouting)
+        -> NumberRecord?
+    {
+        let stored = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record
+        let record =
+            stored.flatMap { $0.isAvailable(at: records.now) ? nil : $0 }
+            ?? records.unregistered(number, wantedBy: gaining)
+        return record?.ported(to: gaining, with: routing.routing(of: number))
     }
 
     /// Returns the numbers that an open order will leave without a route.

@@ -89,7 +89,7 @@ extension NumberingPolicy {
 extension OCNRecord? {
     /// Returns the reason that the OCN with this record cannot receive numbers or blocks, or `nil` if the OCN can
     /// receive them.
-    func refusalAsHolder(_ ocn: OCN) -> Refusal? {
+    package func refusalAsHolder(_ ocn: OCN) -> Refusal? {
         guard let record = self, record.ocn == ocn, ocn.isAllocatable else {
             return .ocnUnknown(ocn)
         }

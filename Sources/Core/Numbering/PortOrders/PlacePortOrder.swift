@@ -28,6 +28,8 @@ public struct PlacePortOrder: Sendable {
     /// Whether the order is for all numbers that the PIN covers, instead of a list of numbers that the caller provided.
     public var isWholePIN = false
     package var hasIdleNumbers = false
+    /// Whether the registry chose the due date, which is then no part of the request.
+    package var isDueAtEarliest = false
     public var policy: PortingPolicy
     /// The business calendar for the numbers' location.
     public var calendar: BusinessCalendar
@@ -127,11 +129,25 @@ public struct PlacePortOrder: Sendable {
         return PortOrderRecord.refusal(ofTime: dueAt, at: now)
     }
 
+    /// The first due date that needs nobody's favor. `pinned` are the numbers that a verified PIN covers.
+    package func earliestDueDate(pinned: [NumberRecord]?) -> Timestamp {
+        let minute: Int64 = 60_000
+        if let pinned {
+            return (pinned.map { $0.coolsUntil(policy, at: context.now) }.max() ?? context.now).adding(
+                milliseconds: 5 * minute
+            )
+        }
+        // At 10 PM, which must be after the losing carrier's deadline.
+        return calendar.end(ofBusinessDays: max(policy.otherDays, policy.responseDays + 1), after: context.now).adding(
+            milliseconds: -120 * minute
+        )
+    }
+
     private var digest: RequestDigest {
         var digest = context.digest(of: .requestPort)
         // Omit the losing carrier from the request digest. The losing carrier is derived from the numbers and may have
         // changed by the time of a retry.
-        for text in [gaining.description, dueAt.description, reference, remarks] {
+        for text in [gaining.description, isDueAtEarliest ? nil : dueAt.description, reference, remarks] {
             digest.combine(text)
         }
         details.combine(into: &digest)

@@ -5,7 +5,7 @@
 public struct PortDetails: Hashable, Sendable {
     /// The subscriber's name at the losing carrier.
     public private(set) var name: String?
-    public private(set) var accountNumber: String?
+    public package(set) var accountNumber: String?
     /// The postal code on the subscriber's bill.
     public private(set) var postalCode: String?
     /// The date of the letter of authorization (LOA), such as `2026-12-24`.

@@ -153,6 +153,13 @@ public enum NumberTexts {
         return try grid.texts(ColumnMapping(numbersAt: column.position), limit: limit, onRow)
     }
 
+    /// Returns the line of each number in a plain list.
+    static func lines(ofPlain text: String, limit: Int) throws(Problem) -> [Int] {
+        var lines: [Int] = []
+        for cell in try cells(of: text) { lines += try expand([cell], limit: limit).map { _ in cell.line ?? 0 } }
+        return lines
+    }
+
     private static func cells(of text: String) throws(Problem) -> [(line: Int?, text: String)] {
         let rows = rows(of: text)
         if let line = unclearLine(rows) { throw .unclearColumns(line: line) }

@@ -14,6 +14,8 @@ public struct RoutedNumbers: Sendable {
 
     /// All numbers as they were written, with their ranges expanded. The caller parses them.
     public let texts: [String]
+    /// The line of each of the `texts`.
+    let lines: [Int]
     /// Empty if the list has no routing column.
     public let groups: [Group]
     /// The headings or positions of the columns that have data but were neither read nor ignored by the user.
@@ -32,6 +34,7 @@ public struct RoutedNumbers: Sendable {
         }
         texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { doubt = $0 }) { rows.append($0) }
         self.doubt = doubt
+        lines = rows.count == texts.count ? rows.map(\.record.line) : try NumberTexts.lines(ofPlain: text, limit: limit)
         guard let first = rows.first else {
             if !texts.isEmpty { try Self.checkPlainList(text) }
             (groups, unusedColumns) = ([], [])

@@ -26,6 +26,10 @@ public struct PortEndpoints: EndpointGroup {
     public let resubmit: Step<API.PortResubmission> = step("resubmit", "Resubmit a port after a rejection or conflict")
     public let setRouting: Step<API.PortRoutingDraft> = step("routing", "Change a pending port's routing")
     public let list = Endpoint<Void, API.PortQuery, API.Page<API.Number>>(.get, "/v1/ports", "List a carrier's ports")
+    public let portIn = Endpoint<Void, API.PortInRequest, API.PortInReport>(
+        .post, "/v1/port-ins", "Port any numbers, with one port or order for each losing carrier", .bulk,
+        statuses: [200, 201], problems: [.number, .rule, .ocnUnknown, .ocnInactive]
+    )
     public let createMany = Endpoint<Void, API.PortBatch, API.PortReport>(
         .post, "/v1/ports", "Port several numbers", problems: [.number, .rule, .ocnUnknown]
     )

@@ -112,7 +112,7 @@ extension Model<API.PortOrderStatus> {
         return item
     }
 
-    private static func item(
+    static func item(
         _ number: String,
         _ state: String,
         _ cause: PortCause?,

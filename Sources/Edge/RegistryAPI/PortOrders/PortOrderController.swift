@@ -28,7 +28,7 @@ struct PortOrderController: Controller {
         Route(endpoint) { (call, input) throws(Problem) in
             let (id, command) = (try Self.id(call), try call.command())
             let (step, body) = read(input)
-            let remarks = try Self.line(body.remarks, "remarks", atMost: API.PortOrderStep.remarksLength)
+            let remarks = try PortOrderDraft.line(body.remarks, "remarks", atMost: API.PortOrderStep.remarksLength)
             let numbers = try configuration.numbers(body.numbers, limit: PortOrderRecord.maximumCount)
             let answer = await portOrders.change(id, step, numbers: numbers, remarks: remarks, command)
             return try Reply(answer, to: call, status)
@@ -49,51 +49,17 @@ struct PortOrderController: Controller {
     }
 
     private func place(_ call: APIRequest, _ body: Model<API.PortOrderRequest>) async throws(Problem) -> Status {
-        let (command, texts) = (try call.command(), body.numbers)
-        var draft = PortOrderDraft(ocn: body.ocn, numbers: nil, dueAt: body.dueAt)
-        draft.pin = try body.pin.map(PINText.init(asked:))
-        draft.reference = try Self.line(body.reference, "reference", atMost: API.PortOrderRequest.referenceLength)
-        draft.details = try PortDetails(body.details)
-        draft.remarks = try Self.line(body.remarks, "remarks", atMost: API.PortOrderStep.remarksLength)
-        draft.leavesOut = body.leaveOut
-        if let original = body.corrects {
-            guard let id = Identifier(uuid: original) else { throw .field("corrects", "must be a port order's ID") }
-            draft.corrects = id
-        }
-        guard texts != nil || draft.pin != nil || draft.corrects != nil else {
-            throw .field("numbers", "is required unless a PIN is given")
-        }
-        var unread: [(text: String, problem: Problem)] = []
-        var invalid: Set<String> = []
-        if let texts {
-            var numbers: [TelephoneNumber] = []
-            for text in try configuration.expanded(texts, limit: PortOrderRecord.maximumCount) {
-                do throws(Problem) {
-                    numbers.append(try configuration.number(text))
-                } catch {
-                    unread.append((FieldError(field: "", value: text, rule: "").value, error))
-                    invalid.insert(text)
-                }
-            }
-            if numbers.isEmpty, let first = unread.first { throw first.problem }
-            draft.numbers = numbers
-        }
-        let numbering = configuration.numbering()
-        let plan = draft.numbers?.first.flatMap(numbering.plan(of:)) ?? numbering.homePlan
-        draft.routing = try PortOrderRouting.Changes(
-            .init(unchecked: body.json),
-            in: plan,
-            skipping: invalid,
-            configuration
-        )
+        let command = try call.command()
+        let list = try configuration.list(body.numbers)
+        var draft = try PortOrderDraft(body, list, dueAt: body.dueAt, configuration)
         draft = try await portOrders.completing(draft, command).get(command.id)
         // An invalid phone number prevents the order from being placed, just as a number that is not portable does.
-        let isTried = body.dryRun || !unread.isEmpty && !draft.leavesOut
+        let isTried = body.dryRun || !list.unread.isEmpty && !draft.leavesOut
         let answer = isTried ? await portOrders.check(draft, command) : await portOrders.place(draft, command)
         let report = try answer.get(command.id)
         let zone = portOrders.calendar(of: report.numbers).zone
         let model =
-            report.order.map { Model($0.record, zone) } ?? Model(report, unread: unread, dueAt: body.dueAt, zone)
+            report.order.map { Model($0.record, zone) } ?? Model(report, unread: list.unread, dueAt: body.dueAt, zone)
         return Reply(
             model.warning(.noRoute(report.unrouted, at: "the gaining carrier")).warning(
                 .losingValues(in: report.ignoredFields)
@@ -144,14 +110,5 @@ struct PortOrderController: Controller {
             throw Problem(.noSuchResource, "No port order has this ID.")
         }
         return id
-    }
-
-    /// Validates a single line of text. Returns `nil` if the text is empty.
-    private static func line(_ value: String?, _ name: String, atMost count: Int) throws(Problem) -> String? {
-        do throws(FieldError) {
-            return try PortDetails.text(value, name, atMost: count)
-        } catch {
-            throw Problem(error)
-        }
     }
 }

@@ -1,4 +1,5 @@
 import Numbering
+import Registry
 import RegistryContract
 
 /// The warnings about ported numbers, which the API and the console word alike.
@@ -31,6 +32,15 @@ package struct PortWarning: Sendable {
             code: "not-in-service",
             detail: "The registry doesn't list \(name(numbers)) as in service, so this order is never auto-approved."
         )
+    }
+
+    package static func all(of group: PortInPlan.Group, at carrier: String, terms: (String) -> String = { $0 })
+        -> [Self]
+    {
+        [
+            noRoute(group.unrouted, at: carrier, terms: terms), losingValues(in: group.ignoredFields),
+            notInService(group.idle),
+        ].compactMap(\.self)
     }
 
     private static func name(_ numbers: [TelephoneNumber]) -> String {

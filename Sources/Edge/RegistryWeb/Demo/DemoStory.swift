@@ -95,7 +95,7 @@ struct DemoStory: Sendable {
         case (.pin, let number?): "/numbers/\(number)"
         case (.port, let number?):
             pendingPort == nil
-                ? "/ports/request?number=\(number.description.percentEncoded)" : SinglePortPages.path(number)
+                ? "/ports/new?number=\(number.description.percentEncoded)" : SinglePortPages.path(number)
         case (.route, _): "/demo/route"
         }
     }

@@ -22,11 +22,11 @@ extension PageRequest {
     }
 
     /// Like `numberTexts`, for a port order, whose rows can also give their numbers a routing.
-    func routedNumbers(limit: Int) throws(Explanation) -> RoutedNumbers {
+    func routedNumbers(in text: String? = nil, limit: Int) throws(Explanation) -> RoutedNumbers {
         let mapping = try TableForm.mapping(self)
         let list: RoutedNumbers
         do throws(NumberTexts.Problem) {
-            list = try RoutedNumbers(form.raw("csv") ?? "", limit: limit, mapping: mapping)
+            list = try RoutedNumbers(text ?? form.raw("csv") ?? "", limit: limit, mapping: mapping)
         } catch {
             throw Self.explanation(of: error)
         }
@@ -36,10 +36,10 @@ extension PageRequest {
     }
 
     /// The menu of the columns that have telephone numbers, if the list was refused or a column has been chosen.
-    func listColumns(after problem: Explanation?) -> Model? {
+    func listColumns(of text: String? = nil, after problem: Explanation?) -> Model? {
         let chosen = form["column"]
         guard chosen != nil || problem?.field == "csv" || problem?.field == "column" else { return nil }
-        let choices = NumberGrid(form.raw("csv") ?? "").columns.map { column -> Model in
+        let choices = NumberGrid(text ?? form.raw("csv") ?? "").columns.map { column -> Model in
             // Browsers change line breaks in form values, and a mapping ignores them anyway.
             let value = column.name.filter { !$0.isNewline } + "=number"
             let text = (column.heading == nil ? "Column " : "") + column.description

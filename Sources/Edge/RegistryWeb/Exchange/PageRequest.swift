@@ -142,7 +142,7 @@ package struct PageRequest: Sendable {
 
     /// Fields whose values are never echoed back.
     private static let secrets: Set<String> = [
-        "password", "present", "again", "code", "pin", "list", "clientSecret", FormToken.field,
+        "password", "present", "again", "code", "pin", "clientSecret", FormToken.field,
     ]
 
     /// The values of a rejected form by field name, so that templates can refill it, as in `typed.mail`.

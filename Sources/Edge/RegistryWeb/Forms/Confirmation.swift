@@ -25,8 +25,8 @@ enum Confirmation {
     }
 
     /// Whether a field's value never appears in a page, and so must be entered again after a question.
-    private static func isSecret(_ name: String, _ value: String) -> Bool {
-        name == "pin" || name == "clientSecret" || name == "list" && value.contains(where: ",;\t".contains)
+    private static func isSecret(_ name: String) -> Bool {
+        name == "pin" || name == "clientSecret"
     }
 
     /// Returns a route that first answers a form's `confirm` field. `dryRun` is the version that writes nothing.
@@ -57,20 +57,16 @@ enum Confirmation {
             "question": verb + "?", "text": request.form[names.text] ?? "", "verb": verb,
             "action": request.http.uri.path, "back": request.referringPage ?? "/",
             "hasLosses": !losses.isEmpty, "losses": losses.map { ["line": $0] as Model },
-            "fields": fields.filter { !isSecret($0.name, $0.value) }.map {
+            "fields": fields.filter { !isSecret($0.name) }.map {
                 ["name": $0.name, "value": $0.value] as Model
             },
-            "secrets": fields.filter { isSecret($0.name, $0.value) && !$0.value.isEmpty }
-                .map { ["name": $0.name, "label": FieldWords.label($0.name), "isList": $0.name == "list"] as Model },
+            "secrets": fields.filter { isSecret($0.name) && !$0.value.isEmpty }
+                .map { ["name": $0.name, "label": FieldWords.label($0.name)] as Model },
         ]
         return request.page("confirm", title: verb, model)
     }
 
     private static func losses(of request: PageRequest, _ dryRun: PageRoute) async -> [String] {
-        // A dry run would try the PINs without counting them.
-        if dryRun.path == "/ports/request" {
-            return await PortRequestPages.forecast(request) + PortRequestPages.doubts(request)
-        }
         let isRerouting = PageRoute.rerouting.contains(dryRun.path)
         guard isRerouting || PageRoute.previewed.contains(dryRun.path), let caller = request.caller else { return [] }
         let preview = ChangePreview(for: caller)

@@ -1,4 +1,5 @@
 import Numbering
+import NumberingLists
 
 /// A form that was submitted after its session ended, and that waits for its user to log in again.
 struct KeptForm: Sendable {
@@ -56,7 +57,10 @@ struct KeptForm: Sendable {
             "fields": fields.map { ["name": $0.name, "value": $0.value] as Model },
             "entries": entered.prefix(30).map { field -> Model in
                 let value = field.value.count > 200 ? field.value.prefix(200) + "…" : field.value
-                return ["label": FieldWords.label(field.name), "value": field.name == "pin" ? "(hidden)" : value]
+                return [
+                    "label": FieldWords.label(field.name),
+                    "value": field.name == "pin" ? "(hidden)" : field.name == "csv" ? ListedPINs(value).masked : value,
+                ]
             },
         ]
     }

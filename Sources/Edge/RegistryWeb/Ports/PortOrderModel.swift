@@ -54,6 +54,7 @@ struct PortOrderModel {
         let porting = site.ports.policy.following(site.ports.calendar(ofOrder: order.numbers))
         var model = model
         model["ahead"] = ahead
+        model["ranges"] = site.ranges(order.numbers, limit: 10)
         // Reload the page automatically when the due date is near, because porting teams watch the page at that time.
         let isNear = order.state == .approved && order.dueAt < request.now.adding(milliseconds: 900_000)
         model["reload"] = order.state == .placing || order.state == .moving ? "1000" : isNear ? "5000" : ""
@@ -130,7 +131,7 @@ struct PortOrderModel {
         ]
         let open = corrections.uncorrected
         guard !open.isEmpty, request.may(.requestPort, .init(ocn: order.gaining)) else { return model }
-        var form = PortOrderForm.model(correcting: order, open, zone, request)
+        var form = PortInForm.model(correcting: order, open, zone, request)
         form["size"] = Self.count(open.count)
         form["canDismiss"] = order.needsCorrection
         form["wasStopped"] = order.removals.contains { removal in

@@ -107,7 +107,7 @@ struct PortRoutingForm {
             let original = request.form["old." + field.name] ?? ""
             if text != original { edited[field.name] = text }
         }
-        let values = try await request.resolvingNames(in: edited)
+        let values = request.form.flag("addCustomer") ? edited : try await request.resolvingNames(in: edited)
         do throws(FieldError) {
             return try PortRouting.Changes(NumberChanges(anywhere: values, preferring: plan ?? request.country.plan))
         } catch {

@@ -10,7 +10,7 @@ enum PortVerdictModel {
         let rows = verdict.groups.prefix(shownGroups).map { group -> Model in
             [
                 "href": group.customer.map { "/customers/\($0.id)" } ?? "", "customerName": group.customer?.name ?? "",
-                "account": group.customer?.reference ?? "", "ranges": ranges(group.numbers, site),
+                "account": group.customer?.reference ?? "", "ranges": site.ranges(group.numbers, limit: shownRanges),
                 "result": words(group.result), "resultTag": tag(group.result),
             ]
         }
@@ -60,19 +60,5 @@ enum PortVerdictModel {
         case .wrongName: "Name differs"
         case .unchecked: "Not checked"
         }
-    }
-
-    private static func ranges(_ numbers: [TelephoneNumber], _ site: Site) -> String {
-        var runs: [[TelephoneNumber]] = []
-        for number in numbers {
-            if let run = runs.last, run.last?.advanced(by: 1) == number {
-                runs[runs.count - 1] = [run[0], number]
-            } else {
-                runs.append([number])
-            }
-        }
-        return runs.prefix(shownRanges).map { $0.map { site.configuration.national($0) }.joined(separator: " to ") }
-            .joined(separator: ", ")
-            + (runs.count > shownRanges ? " and others" : "")
     }
 }

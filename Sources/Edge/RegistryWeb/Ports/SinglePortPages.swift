@@ -78,7 +78,7 @@ struct SinglePortPages: Sendable {
         )
         var model = PortDetailsModel.fields(request.form, otherwise: port.details)
         // A port that the subscriber stopped, or that failed long ago, can only be requested again.
-        model["action"] = canResubmit ? Self.path(number) + "/resubmit" : obstacles.isEmpty ? "/ports/request" : ""
+        model["action"] = canResubmit ? Self.path(number) + "/resubmit" : obstacles.isEmpty ? PortInPages.path : ""
         model["obstacle"] = obstacles.first.map { Explanation($0, site: request.site).title } ?? ""
         model["isResubmission"] = canResubmit
         model["canDismiss"] = port.needsCorrection

@@ -62,8 +62,7 @@ enum Navigation {
                     isShown: may(.listPorts),
                     details: "/port-orders"
                 ),
-                Page(text: "New port-in", address: "/ports/request", isShown: may(.requestPort)),
-                Page(text: "New port order", address: "/port-orders/new", isShown: may(.requestPort)),
+                Page(text: "Port in", address: PortInPages.path, isShown: may(.requestPort)),
                 Page(text: "Reversals", address: "/port-reversals", isShown: may(.listPorts)),
             ]
         ),

@@ -88,10 +88,9 @@ public enum RegistryWeb {
             AccountPages(accounts: registry.accounts).routes,
             PortPages(queue: registry.portQueue).routes,
             port.routes,
-            PortOrderFormPages(portOrders: registry.portOrders).routes,
+            PortInPages(portOrders: registry.portOrders).routes,
             PortOrderPages(portOrders: registry.portOrders, queue: registry.portQueue).routes,
             PortReversalPages(reversals: registry.portReversals, dryRun: registry.dryRun().portReversals).routes,
-            PortRequestPages().routes,
             NumberPortPages(ports: registry.ports, page: number, portPage: port).routes,
             ContactPages(accounts: registry.accounts, page: number).routes,
             BlockRequestPages(

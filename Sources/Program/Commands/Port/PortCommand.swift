@@ -11,7 +11,8 @@ struct PortCommand: AsyncParsableCommand {
             which the losing carrier must confirm (FOC) or reject by a deadline.
             """,
         subcommands: [
-            PortPIN.self, PortCheck.self, PortRequest.self, PortTransfer.self, Former<Word.HandOver, PortTransfer>.self,
+            PortInCommand.self, PortPIN.self, PortCheck.self, PortRequest.self, PortTransfer.self,
+            Former<Word.HandOver, PortTransfer>.self,
             PortApprove.self, PortReject.self,
             PortDispute.self, PortCancel.self, PortRestore.self, PortResubmit.self, PortRoutingCommand.self,
             PortShow.self, PortList.self, PortOrderCommand.self, PortReverse.self, PortReversalCommand.self,

@@ -25,7 +25,14 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
     func read(_ path: String, _ client: RegistryClient) async throws -> (
         numbers: [String], routing: [Model<API.NumberRoutingDraft>]?
     ) {
-        let (text, given) = (try NumberFile.text(at: path), try mapping())
+        let (list, routing) = try await read(NumberFile.text(at: path), from: path, client)
+        return (list.texts, routing)
+    }
+
+    func read(_ text: String, from path: String, _ client: RegistryClient) async throws -> (
+        list: RoutedNumbers, routing: [Model<API.NumberRoutingDraft>]?
+    ) {
+        let given = try mapping()
         // Without a node, a fault in the file is still reported first.
         var (mapping, failure): (ColumnMapping, (any Error)?) = (given, nil)
         do { mapping = try await ClusterPlans(client).mapping(given, country: nil) } catch { failure = error }
@@ -53,7 +60,7 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
                 $0.fields = Model<API.PortRoutingDraft>(routing: group.values)
             }
         }
-        return (list.texts, routing.isEmpty ? nil : routing)
+        return (list, routing.isEmpty ? nil : routing)
     }
 
     private func mapping() throws -> ColumnMapping { try MappingOptions.mapping(columns: column, states: []) }

@@ -10,7 +10,7 @@ struct PortOrderPlace: AsyncParsableCommand {
         discussion: """
             If any number is not portable, the command lists all the reasons and places no order. Fix the reported \
             problems, or use --leave-out to skip the numbers that are not portable. If the numbers belong to several \
-            carriers, place one order per losing carrier, and give all the orders the same due date.
+            carriers, use `e164 port in`.
 
             The numbers of a table come from one column. If several columns could be meant, choose one with --column. \
             Columns for the LRN, SIP address, caller name and customer give each number its own routing. A blank cell \
@@ -31,16 +31,7 @@ struct PortOrderPlace: AsyncParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp(NumberArguments.help))
-    var numbers: [String] = []
-
-    @Option(
-        help: ArgumentHelp("Read the numbers from this file, which can be a table or a plain list.", valueName: "file"),
-        completion: .file()
-    )
-    var file: String?
-
-    @OptionGroup var list: PortOrderFileOptions
+    @OptionGroup var draft: PortDraftOptions
 
     @Option(
         help: ArgumentHelp(
@@ -50,35 +41,8 @@ struct PortOrderPlace: AsyncParsableCommand {
     )
     var due: String
 
-    @Flag(name: .customLong("with-pin"), help: "Prompt for the customer's PIN.")
-    var withPIN = false
-
-    @Option(
-        help: ArgumentHelp("Read the PIN from this file. Use - for standard input.", valueName: "file"),
-        completion: .file()
-    )
-    var pinFile: String?
-
-    @Option(help: ArgumentHelp("The gaining carrier. Defaults to the API key's carrier.", valueName: "ocn"))
-    var ocn: String?
-
-    @Option(help: ArgumentHelp("Your own reference, such as a purchase order number.", valueName: "text"))
-    var reference: String?
-
     @Option(help: ArgumentHelp("The ID of the order that this order corrects.", valueName: "id"))
     var corrects: String?
-
-    @OptionGroup(title: "Customer service record (CSR) validation") var details: PortDetailsOptions
-    @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
-
-    @Option(help: ArgumentHelp("Remarks for the losing carrier.", valueName: "text"))
-    var remarks: String?
-
-    @Flag(help: "Skip numbers that are not portable and place the order for the remaining numbers.")
-    var leaveOut = false
-
-    @Flag(help: "Check the numbers without placing the order. The exit status is 1 if any of them is not portable.")
-    var dryRun = false
 
     @OptionGroup var confirmation: Confirmation
     @OptionGroup var request: RequestOptions
@@ -86,42 +50,36 @@ struct PortOrderPlace: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func validate() throws {
-        guard numbers.isEmpty || file == nil else {
-            throw ValidationError("Specify phone numbers or --file, not both.")
-        }
-        guard !numbers.isEmpty || file != nil || withPIN || pinFile != nil || corrects != nil else {
-            throw ValidationError(
-                "Specify phone numbers, --file, or --with-pin to order every number that a customer's PIN covers."
-            )
-        }
+        guard draft.hasNumbers || corrects != nil else { throw PortDraftOptions.noNumbers }
     }
 
     func run() async throws {
-        let (given, routing) = (try NumberArguments.expanded(numbers), try routing.model())
+        let (given, routing) = (try NumberArguments.expanded(draft.numbers), try draft.routing.model())
+        let (dryRun, leaveOut) = (draft.dryRun, draft.leaveOut)
         try await client.run { client in
             var table: (numbers: [String], routing: [Model<API.NumberRoutingDraft>]?)?
-            if let file { table = try await list.read(file, client) }
+            if let file = draft.file { table = try await draft.list.read(file, client) }
             let numbers = table?.numbers ?? given
-            let pin = withPIN || pinFile != nil ? try PortPIN.read(pinFile) : nil
+            let pin = try draft.readPIN()
             func place(isDryRun: Bool) async throws -> Model<API.PortOrderStatus> {
                 try await client.v1.portOrders.place(id: isDryRun ? nil : request.id) {
                     $0.numbers = numbers.isEmpty ? nil : numbers
                     $0.pin = pin
                     $0[text: \.dueAt] = due
-                    $0[text: \.ocn] = ocn
-                    $0.reference = reference
-                    $0.remarks = remarks
+                    $0[text: \.ocn] = draft.ocn
+                    $0.reference = draft.reference
+                    $0.remarks = draft.remarks
                     $0.corrects = corrects
                     $0.leaveOut = leaveOut
                     $0.dryRun = isDryRun
-                    $0.details = details.model
+                    $0.details = draft.details.model
                     $0.routing = routing
                     $0.numberRouting = table?.routing
                 }
             }
             let printer = PortOrderPrinter(output: output)
             let noOrder = "No order would be placed, because of the numbers that are not portable."
-            if !dryRun, pinFile != "-" {
+            if !dryRun, draft.pinFile != "-" {
                 try await confirmation.review("Place the port order? The numbers' current carrier will lose them.") {
                     let check = try await place(isDryRun: true)
                     if let lines = PortOrderPrinter.outlook(check, leavingOut: leaveOut) {

@@ -73,6 +73,10 @@ setInterval(() => countDown(document), 1000);
 const stateElement = name =>
   element("span", { class: "state state-" + name }, element("span", { class: "state-dot", "aria-hidden": "true" }), name);
 
+// The port-in form shows this in place of a PIN. Only the node can tell a list's PINs from its other cells.
+const pinMask = "••••";
+const mayHavePINs = field => "pins" in field.dataset && /[^\d \r\n+().\\-]/.test(field.value.replace(/ to /g, ""));
+
 // Copy buttons.
 const prepareCopies = root => {
   for (const button of root.querySelectorAll("[data-copy]")) {

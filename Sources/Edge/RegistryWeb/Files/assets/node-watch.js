@@ -84,8 +84,8 @@ const carriedDraft = (() => {
   const action = form => form.getAttribute("action");
   const isTicked = field => ["checkbox", "radio"].includes(field.type);
   const fieldsOf = form => [...form.elements].filter(field => field.name && field.matches("input, select, textarea") && !["hidden", "file", "submit"].includes(field.type));
-  // `list` has a PIN on each line, and a table can have a column of them.
-  const isSecret = field => field.type === "password" || ["pin", "list", "code"].includes(field.name) || field.type === "textarea" && /^.*\bpin\b/i.test(field.value);
+  // Any table can have a column of PINs.
+  const isSecret = field => field.type === "password" || ["pin", "code"].includes(field.name) || mayHavePINs(field) || field.type === "textarea" && /^.*\bpin\b/i.test(field.value);
   const fromBase64 = text => Uint8Array.from(atob(text), letter => letter.charCodeAt(0));
   const toBase64 = bytes => btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(""));
 
@@ -111,7 +111,7 @@ const carriedDraft = (() => {
     const draft = { page, action: action(form), at: Date.now(), values: [], leftOut: [] };
     for (const field of fieldsOf(form)) {
       if (isSecret(field) || field.type === "textarea" && !hasLists) {
-        if (field.value || form.elements[field.name + ".again"]?.value || form.elements[field.name + ".kept"]?.value) draft.leftOut.push(field.name);
+        if (field.value || form.elements[field.name + ".again"]?.value) draft.leftOut.push(field.name);
       } else if (form.elements["old." + field.name]?.value !== field.value) {
         // An unchanged field of an edit form stays behind, so that it can't undo somebody else's change.
         draft.values.push([field.name, field.value, isTicked(field) ? field.checked : null]);
@@ -142,6 +142,7 @@ const carriedDraft = (() => {
     }
     // With this mark, the node refuses the form without its secret, instead of going ahead differently.
     for (const name of draft.leftOut) if (form.elements[name + ".again"]) form.elements[name + ".again"].value = "1";
+    if (draft.leftOut.includes("pin") && form.elements["pin.kept"]) form.elements.pin.value = pinMask;
     const missing = fieldsOf(form).filter(field => draft.leftOut.includes(field.name));
     if (!changed.length && !missing.length) return;
     for (const field of [...changed, ...missing]) field.closest("details")?.setAttribute("open", "");

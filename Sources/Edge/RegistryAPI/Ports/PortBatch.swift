@@ -1,56 +1,41 @@
 import Numbering
 import Registry
 import RegistryContract
+import RegistryHTTP
 
 /// Requests ports for several numbers at once. Each number succeeds or fails independently.
-package struct PortBatch: Sendable {
+struct PortBatch: Sendable {
     let ports: Ports
     let configuration: APIConfiguration
 
-    /// Creates a batch that parses numbers according to `configuration`.
-    package init(ports: Ports, configuration: APIConfiguration) {
-        self.ports = ports
-        self.configuration = configuration
-    }
-
     /// A number as entered, with its optional PIN and routing.
-    package struct Item: Sendable {
-        package let number: String
-        package let pin: String?
-        package let routing: PortRouting.Changes
-
-        package init(number: String, pin: String?, routing: PortRouting.Changes = .none) {
-            self.number = number
-            self.pin = pin
-            self.routing = routing
-        }
+    struct Item: Sendable {
+        let number: String
+        let pin: String?
+        let routing: PortRouting.Changes
     }
 
-    package struct Result: Sendable {
+    struct Result: Sendable {
         /// The number in E.164 format, or as entered if it is invalid.
-        package let number: String
-        package let outcome: Outcome
-        package var warning: PortWarning?
+        let number: String
+        let outcome: Outcome
+        var warning: PortWarning?
     }
 
-    package enum Outcome: Sendable {
+    enum Outcome: Sendable {
         case port(NumberPort)
         case problem(Problem)
     }
 
-    /// The maximum count of numbers per request.
-    package static let maximumCount = API.PortBatch.maximumCount
     /// How many ports run concurrently. This number is well below a carrier's hourly limit on incorrect PINs.
     private static let width = 8
 
     /// Requests every port and returns the results in the order of `items`.
-    ///
-    /// The same customer service record (CSR) `details` are sent with every port request.
-    package func run(
+    func run(
         _ items: [Item],
         to ocn: OCN?,
         isSimple: Bool,
-        details: PortDetails = .none,
+
         _ request: RegistryRequest
     ) async -> [Result] {
         await withTaskGroup(of: (Int, Result).self) { group in
@@ -81,7 +66,7 @@ package struct PortBatch: Sendable {
                         to: ocn,
                         pin: pin,
                         isSimple: isSimple,
-                        details: details,
+
                         routing: item.routing,
                         request
                     )

@@ -1,0 +1,11 @@
+extension Sequence<TelephoneNumber> {
+    /// The runs of consecutive numbers, in ascending order.
+    package var runs: [ClosedRange<TelephoneNumber>] {
+        sorted().reduce(into: []) { runs, number in
+            guard let run = runs.last, run.upperBound.advanced(by: 1) == number else {
+                return runs.append(number...number)
+            }
+            runs[runs.count - 1] = run.lowerBound...number
+        }
+    }
+}

@@ -1,0 +1,130 @@
+import Numbering
+
+/// Takes the PINs out of a list of numbers, before anything reads it that could quote one in an error.
+///
+/// A PIN is in a column with a heading such as `PIN`, or follows the number on its line. One that is written the way that the
+/// registry prints it counts anywhere.
+package struct ListedPINs {
+    /// The list without its PINs, which has the same lines.
+    package private(set) var text = ""
+    /// The list with a mask such as `••1••` for each PIN, which is safe to show.
+    package private(set) var masked = ""
+    /// The different PINs as they were written, in the order of their masks. One that was lost is empty.
+    package private(set) var pins: [String] = []
+    private var places: [Int: Int] = [:]
+    private var unclearLine: Int?
+
+    package static let maskSign: Character = "•"
+    private static let separators = ",;\t|"
+    private static let headings: Set = [
+        "pin", "pins", "portingpin", "portpin", "portoutpin", "transferpin", "pac", "paccode", "portingpac", "rio",
+        "nip",
+    ]
+
+    /// `kept` are the `pins` of the list that had these masks.
+    package init(_ list: String, kept: [String] = []) {
+        var (column, separator, hasHeader, hasRows): (Int?, Character?, Bool, Bool) = (nil, nil, false, false)
+        var known: [String: Int] = [:]
+        for (index, line) in list.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
+            if index > 0 { append("\n", masked: "\n") }
+            let cells = Self.cells(line, separator)
+            hasRows = hasRows || cells.contains { Self.isNumber(Self.bare($0)) }
+            if !hasRows, column == nil, cells.count > 1 {
+                hasHeader = true
+                column = cells.firstIndex { Self.headings.contains(String($0).listKey) }
+                if column != nil {
+                    separator = line[cells[0].endIndex]
+                    append(line, masked: line)
+                    continue
+                }
+            }
+            var found =
+                line.contains(where: { $0.isLetter || $0 == Self.maskSign }) || line.count(where: { $0 == "-" }) > 2
+                ? Self.obviousPINs(in: line) : []
+            if found.isEmpty, let column, column < cells.count, !Self.bare(cells[column]).isEmpty {
+                found = [cells[column]]
+            } else if found.isEmpty, !hasHeader, cells.count > 1, Self.isNumber(Self.bare(cells[0])),
+                Self.isLikelyPIN(Self.bare(cells[1]))
+            {
+                found = [cells[1]]
+            }
+            // A line break in a cell shifts the columns.
+            if found.count > 1 || column != nil && !line.count(where: { $0 == "\"" }).isMultiple(of: 2) {
+                unclearLine = unclearLine ?? index + 1
+            }
+            var rest = line
+            for cell in found {
+                var pin = Self.bare(cell)
+                if pin.contains(Self.maskSign) {
+                    pin =
+                        Int(pin.filter { $0 != Self.maskSign }).flatMap {
+                            $0 > 0 && $0 <= kept.count ? kept[$0 - 1] : nil
+                        } ?? ""
+                }
+                let place = known[pin] ?? pins.count
+                if place == pins.count { pins.append(pin) }
+                (known[pin], places[index + 1]) = (place, place)
+                append(rest[..<cell.startIndex], masked: rest[..<cell.startIndex] + "••\(place + 1)••")
+                rest = rest[cell.endIndex...]
+            }
+            append(rest, masked: rest)
+        }
+    }
+
+    /// Returns the PIN for each of the numbers that were read from `text`.
+    package func pins(of list: RoutedNumbers) throws(NumberTexts.Problem) -> [PINText?] {
+        let problem = { (rule: String, line: Int) in
+            NumberTexts.Problem.invalid(FieldError(field: "PIN", value: "", rule: rule), line: line)
+        }
+        if let line = unclearLine ?? Set(places.keys).subtracting(list.lines).min() {
+            throw problem("must be on one line with its numbers, and be the only one there", line)
+        }
+        return try list.lines.map { (line) throws(NumberTexts.Problem) in
+            guard let place = places[line] else { return nil }
+            guard !pins[place].isEmpty else { throw problem("must be entered again", line) }
+            do throws(FieldError) { return try PINText(pins[place]) } catch { throw problem(error.rule, line) }
+        }
+    }
+
+    private mutating func append(_ plain: Substring, masked shown: Substring) {
+        text += plain
+        masked += shown
+    }
+
+    private static func cells(_ line: Substring, _ separator: Character?) -> [Substring] {
+        var isQuoted = false
+        return line.split(omittingEmptySubsequences: false) { character in
+            if character == "\"" { isQuoted.toggle() }
+            return !isQuoted && (separator.map { $0 == character } ?? separators.contains(character))
+        }
+    }
+
+    private static func bare(_ cell: Substring) -> String {
+        cell.filter { $0 != "\"" }.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    }
+
+    private static func isNumber(_ cell: String) -> Bool {
+        NumberTexts.isNumber(cell) || NumberTexts.hasTrunkPrefix(cell)
+    }
+
+    /// The masks, and the words that are grouped like `7Q4M-K2XD-9F3T-5`, also with a character too many or too few.
+    private static func obviousPINs(in line: Substring) -> [Substring] {
+        line.split { $0.isWhitespace || $0 == "\"" || separators.contains($0) }.filter { word in
+            let sizes = word.split(separator: "-").map(\.count)
+            let isGrouped = sizes.count == 4 && zip(sizes, [4, 4, 4, 1]).reduce(0) { $0 + abs($1.0 - $1.1) } <= 1
+            return word.hasPrefix("••") || isGrouped && word.allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" }
+        }
+    }
+
+    /// Whether the cell after a number is a PIN, perhaps a mistyped one, as opposed to another number or a name.
+    private static func isLikelyPIN(_ cell: String) -> Bool {
+        let signs = cell.filter { $0 != "-" && $0 != " " }
+        guard (6...16).contains(signs.count), signs.allSatisfy({ $0.isLetter || $0.isNumber }), WrittenDay(cell) == nil
+        else { return false }
+        guard signs.contains(where: \.isLetter) else { return signs == cell && !isNumber(cell) }
+        guard signs.contains(where: \.isNumber) else {
+            return cell.split(separator: "-").count == 3 && signs.count == 12
+        }
+        return (try? PINText(cell)) != nil || !cell.contains(" ") && !isNumber(cell)
+    }
+}

@@ -1,0 +1,83 @@
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryContract
+import RegistryHTTP
+
+/// `/v1/port-ins`: ports a list of numbers from any carriers.
+struct PortInController: Controller {
+    let registry: Registry
+    let configuration: APIConfiguration
+
+    var routes: [Route] { [Route(API.v1.ports.portIn, create)] }
+
+    private func create(_ call: APIRequest, _ body: Model<API.PortInRequest>) async throws(Problem) -> Reply<
+        API.PortInReport
+    > {
+        let (command, list) = (try call.command(), try configuration.list(body.numbers))
+        var answer = await portOrders.portIns.check(try portIn(body, list), command)
+        var plan = try answer.get(command.id)
+        if !body.dryRun, plan.canBePlaced, body.leaveOut || list.unread.isEmpty && plan.obstacles.isEmpty {
+            answer = await portOrders.portIns.place(plan, command)
+            plan = try answer.get(command.id)
+        }
+        let isPlaced = plan.groups.contains(where: \.isPlaced)
+        let groups = try plan.groups.map { (group) throws(Problem) in
+            do throws(Problem) {
+                return model(group, try group.outcome.get(command.id))
+            } catch {
+                // A retry places the remaining groups.
+                guard case .rejected = group.outcome else {
+                    throw isPlaced || !body.dryRun ? .unknownOutcome(command.id) : error
+                }
+                var model = model(group, .planned)
+                (model.state, model.problem) = ("refused", error.obstacle)
+                return model
+            }
+        }
+        let obstructed =
+            list.unread.map { ($0.text, [$0.problem]) }
+            + plan.obstacles.sorted { $0.key < $1.key }.map { ($0.description, $1.map { Problem(refused: $0) }) }
+        let warnings = plan.groups.flatMap { PortWarning.all(of: $0, at: "the gaining carrier") }
+        let report = Model<API.PortInReport> {
+            ($0.gaining, $0.groups) = (plan.gaining, groups)
+            $0.notPortable = obstructed.map { Model<API.PortOrderStatus>.item($0, "obstructed", nil, $1) }
+            $0.newCustomer = plan.newCustomer.map { Model($0) }
+            $0.warnings = warnings.isEmpty ? nil : warnings.map(\.model)
+        }
+        return Reply(report, status: isPlaced ? .created : .ok, isReplay: answer.isReplay)
+    }
+
+    private func portIn(_ body: Model<API.PortInRequest>, _ list: ListedNumbers) throws(Problem) -> PortIn {
+        var portIn = PortIn(try PortOrderDraft(.init(unchecked: body.json), list, dueAt: body.dueAt, configuration))
+        var pins: [(text: String, pin: PINText)] = []
+        for entry in body.pins ?? [] {
+            let pin = try PINText(asked: entry.pin)
+            pins += try configuration.expanded(entry.numbers, limit: PortOrderRecord.maximumCount - pins.count).map {
+                ($0, pin)
+            }
+        }
+        (portIn.pins, portIn.isSimple) = (try list.pins(pins, configuration), body.simple)
+        for account in body.accounts ?? [] { portIn.accounts[account.losing] = account.accountNumber }
+        try portIn.readCustomer(isNew: body.addCustomer, reference: body.customerReference)
+        return portIn
+    }
+
+    private func model(_ group: PortInPlan.Group, _ stage: PortInPlan.Stage) -> Model<API.PortInGroup> {
+        Model {
+            ($0.losing, $0.company) = (group.losing, group.losing.flatMap(records.tables.company))
+            $0.kind = group.isOrder ? "order" : "port"
+            switch stage {
+            case .planned: ($0.state, $0.order) = ("not-placed", nil)
+            case .port(let port): ($0.state, $0.order) = (port.state.rawValue, nil)
+            case .order(let order): ($0.state, $0.order) = (order.state.rawValue, order.id.uuid)
+            }
+            ($0.numbers, $0.hasPIN, $0.accountNumber) = (
+                group.numbers, group.draft.pin != nil, group.draft.details.accountNumber
+            )
+            ($0.dueAt, $0.silence) = (group.dueAt, group.silence)
+            $0.dueAtLocal = group.dueAt.map { portOrders.calendar(of: group.numbers).zone.clock($0) }
+            ($0.routingNumbers, $0.routing) = (group.routingNumbers, Model<API.PlannedRouting>(group.routing.common))
+        }
+    }
+}

@@ -1,0 +1,130 @@
+import Crypto
+import Numbering
+import NumberingLists
+import Registry
+import RegistryHTTP
+
+/// The values of the port-in form, which also corrects an earlier order.
+struct PortInForm {
+    private(set) var portIn: PortIn
+    let list: ListedNumbers
+    let unusedColumns: String
+    private(set) var zone = CivilZone.utc
+
+    /// Followed by a losing carrier's OCN, the name of the field for the account number there.
+    static let accountPrefix = "account."
+
+    init(_ request: PageRequest, _ pins: PortInPINs, _ orders: PortOrders) async throws {
+        let (form, api) = (request.form, request.site.configuration.api)
+        guard pins.common != "" else { throw Explanation.field("pin", "must be entered again") }
+        let routed = try request.routedNumbers(in: pins.list.text, limit: PortOrderRecord.maximumCount)
+        unusedColumns = PortRoutingForm.unusedColumns(of: routed)
+        do {
+            let listed = zip(routed.texts, try pins.list.pins(of: routed)).compactMap { text, pin in
+                pin.map { (text, $0) }
+            }
+            list = try ListedNumbers(routed.texts, api)
+            guard
+                !list.numbers.isEmpty
+                    || pins.common != nil && form["csv"] == nil && request.caller?.role.isServed == false
+            else {
+                throw Explanation.field("csv", "must contain a telephone number")
+            }
+            request.country.follow(number: list.numbers.first)
+            var draft = PortOrderDraft(
+                ocn: try request.ocn("ocn"),
+                numbers: list.numbers.isEmpty ? nil : list.numbers,
+                pin: try pins.common.map { try PINText($0) },
+                dueAt: nil,
+                reference: try PortDetails.text(form["reference"], "reference", atMost: 64),
+                details: try request.portDetails(),
+                remarks: try PortDetails.text(form["remarks"], "remarks", atMost: PortDetails.remarksLength),
+                leavesOut: form["run"] == "rest"
+            )
+            draft.corrects = try form.read("corrects", "must be a port order's ID") { Identifier(uuid: $0) }
+            draft.routing = try await PortRoutingForm(request: request).orderChanges(with: routed)
+            portIn = PortIn(draft)
+            (portIn.pins, portIn.isSimple) = (try list.pins(listed, api), !form.flag("complex"))
+            try portIn.readCustomer(
+                isNew: form.flag("addCustomer"),
+                reference: form.flag("addCustomer") ? form["customerReference"] : nil
+            )
+        } catch let error as FieldError {
+            throw Explanation(Problem(error))
+        } catch let problem as Problem {
+            throw Explanation(problem)
+        } catch let problem as NumberTexts.Problem {
+            throw Explanation.field("csv", "can't be read: " + request.country.reworded("\(problem)"))
+        }
+        portIn.accounts = Self.accounts(form)
+        guard form["due"] != nil else { return }
+        zone = try await orders.zone(of: portIn.draft, request.command()).value(request.site)
+        portIn.draft.dueAt = try request.dueAt(in: zone)
+    }
+
+    static func accounts(_ form: FormValues) -> [OCN: String?] {
+        let names = form.pairs.map(\.name).filter { $0.hasPrefix(accountPrefix) }
+        return Dictionary(
+            names.compactMap { name in OCN(name.dropFirst(accountPrefix.count)).map { ($0, form[name]) } }
+        ) { $1 }
+    }
+
+    /// Summarizes what the preview depends on, so that its button submits nothing else. The summary is keyed with the session token,
+    /// so it reveals nothing about the PINs.
+    func fingerprint(_ request: PageRequest) -> String {
+        var code = HMAC<SHA256>(key: SymmetricKey(data: Array((request.sessionToken ?? "").utf8)))
+        func add(_ texts: [String?], _ routing: PortRouting.Changes?) {
+            for text in texts + (routing?.changes.edits ?? []).map({ "\($0.field.name) \($0.text)" }) {
+                code.update(data: Array((text ?? "").utf8) + [0])
+            }
+        }
+        let draft = portIn.draft
+        add(
+            [
+                draft.ocn?.description, draft.pin?.secret, draft.dueAt?.description, draft.reference, draft.remarks,
+                portIn.newCustomer?.label, "\(portIn.isSimple) \(list.unread.count)",
+            ],
+            draft.routing.common
+        )
+        for number in list.numbers { add([number.digits, portIn.pins[number]?.secret], draft.routing.numbers[number]) }
+        return code.finalize().prefix(12).map { String($0, radix: 16) }.joined(separator: "-")
+    }
+
+    /// The model of the `port-in-form` partial, without the list and the PINs.
+    static func model(_ form: FormValues, _ request: PageRequest) -> Model {
+        var model = PortDetailsModel.fields(form)
+        for name in ["due", "ocn", "reference", "remarks", "corrects", "customerReference"] {
+            model[name] = form.raw(name) ?? ""
+        }
+        model["hasOptions"] = ["reference", "remarks", "complex"].contains { form[$0] != nil }
+        (model["isComplex"], model["addCustomer"]) = (form.flag("complex"), form.flag("addCustomer"))
+        (model["needsOCN"], model["isServed"]) = (request.caller?.carrier == nil, request.caller?.role.isServed)
+        model["limit"] = CountWords.grouped(PortOrderRecord.maximumCount)
+        model["draftOwner"] = request.caller?.actor ?? ""
+        // The order's page may have a menu of columns for its own list.
+        for name in ["listColumns", "checked", "keptPINs", "pinMask"] { model[name] = "" }
+        return model
+    }
+
+    /// The form that requests an order's failed numbers again, with everything else as it was in that order.
+    static func model(
+        correcting order: PortOrderRecord,
+        _ numbers: [TelephoneNumber],
+        _ zone: CivilZone,
+        _ request: PageRequest
+    ) -> Model {
+        var model = model(FormValues(), request)
+        model.merge(PortDetailsModel.fields(FormValues(), otherwise: order.details)) { _, new in new }
+        model["csv"] = numbers.map(\.description).joined(separator: "\n")
+        model["due"] = order.closesAt > request.now ? String(zone.reading(order.dueAt).description.prefix(16)) : ""
+        model["ocn"] = request.site.carrier(order.gaining)
+        (model["reference"], model["corrects"]) = (order.reference ?? "", order.id.uuid)
+        (model["pinMask"], model["needsPIN"]) = (order.pin == nil ? "" : PortInPINs.mask, order.pin != nil)
+        model["routingForm"] = PortRoutingForm(request: request).model(
+            to: order.gaining,
+            FormValues(),
+            otherwise: order.routing.common
+        )
+        return model
+    }
+}

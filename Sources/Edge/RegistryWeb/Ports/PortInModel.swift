@@ -1,0 +1,124 @@
+import Numbering
+import Registry
+import RegistryHTTP
+
+/// Says what a port-in does with each group of its numbers.
+struct PortInModel {
+    let plan: PortInPlan
+    let form: PortInForm
+    let request: PageRequest
+
+    private var site: Site { request.site }
+    private var leftOut: Int { plan.obstacles.count + form.list.unread.count }
+
+    func model(isSubmitted: Bool) -> Model {
+        let good = plan.groups.filter { isSubmitted ? $0.isPlaced : $0.stage != nil }
+        let size = PortOrderModel.count(good.reduce(0) { $0 + $1.numbers.count })
+        let obstructed = plan.obstacles.sorted { $0.key < $1.key }.map { number, obstacles in
+            let titles = obstacles.map { Explanation($0, site: site, reader: request.caller, zone: form.zone).title }
+            return OutcomeRow(
+                number: number,
+                outcome: "not portable",
+                tag: "tag-bad",
+                detail: titles.joined(separator: " ")
+            )
+        }
+        let rows =
+            form.list.unread.map { OutcomeRow.invalid($0.text, Explanation($0.problem).title) }
+            + site.folded(obstructed)
+        let results: Model = [
+            "heading": isSubmitted ? "\(size) submitted" : "\(size) can be ported", "size": size,
+            "isSubmitted": isSubmitted,
+            "groups": plan.groups.map(model(of:)), "gainer": site.company(plan.gaining).asSentence,
+            "unusedColumns": form.unusedColumns,
+            "newCustomer": plan.newCustomer?.label ?? "",
+            "run": isSubmitted || !plan.canBePlaced ? "" : leftOut > 0 ? "rest" : "checked",
+            "leftOut": leftOut > 0 ? PortOrderModel.count(leftOut) : "",
+            "rows": Array(rows.prefix(PortOrderModel.rowLimit)),
+        ]
+        return ["results": results, "isFinished": isSubmitted && good.count == plan.groups.count]
+    }
+
+    /// The error to show instead of a plan, if the form is about just one port or order, or if one field fails them all.
+    var onlyProblem: Explanation? {
+        if plan.groups.isEmpty, leftOut == 1, let refusal = plan.obstacles.first?.value.first {
+            return Explanation(refusal, site: site, reader: request.caller, zone: form.zone)
+        }
+        let problems = plan.groups.compactMap(problem)
+        guard problems.count == plan.groups.count, Set(problems.map(\.sentence)).count == 1 else { return nil }
+        return problems.count == 1 || problems[0].field != nil ? problems[0] : nil
+    }
+
+    /// What became of the only group.
+    var notice: String {
+        let rest = leftOut > 0 ? " Left out: \(PortOrderModel.count(leftOut))." : ""
+        let group = plan.groups[0]
+        let result =
+            group.isOrder
+            ? "Port order submitted for \(PortOrderModel.count(group.numbers.count))." : outlook(of: group)
+        return ([result + rest + form.unusedColumns] + (group.isOrder ? [] : warnings(about: group))).joined(
+            separator: " "
+        )
+    }
+
+    func path(of group: PortInPlan.Group) -> String {
+        switch group.stage {
+        case .order(let order): "/port-orders/" + order.id.uuid
+        case .port: "/numbers/\(group.numbers[0])"
+        case .planned, nil: ""
+        }
+    }
+
+    private func model(of group: PortInPlan.Group) -> Model {
+        let problem = problem(of: group)
+        let lrns = group.routingNumbers.prefix(3).map { request.country.written(lrn: $0) }.joined(separator: ", ")
+        let through =
+            lrns.isEmpty
+            ? "" : PageCountry.terms(" through LRN ") + lrns + (group.routingNumbers.count > 3 ? " and others" : "")
+        return [
+            "size": PortOrderModel.count(group.numbers.count), "loser": group.losing.map(site.company) ?? "",
+            "ranges": site.ranges(group.numbers, limit: 20), "href": path(of: group),
+            "kind": group.isOrder ? "order" : "port",
+            "failure": problem.map { $0.sentence + ($0.isUnknown || group.hasWrongPIN ? " " + $0.advice : "") } ?? "",
+            "outlook": outlook(of: group),
+            "calls": group.unrouted.count == group.numbers.count
+                ? "" : "Calls then go to \(site.company(plan.gaining))\(through)".asSentence,
+            "warnings": warnings(about: group).map { ["text": $0] as Model },
+            "routingFacts": PortRoutingForm(request: request).facts(ofOrder: group.routing, group.numbers),
+        ]
+    }
+
+    private func outlook(of group: PortInPlan.Group) -> String {
+        if case .port(let port) = group.stage { return PortWords.result(of: port, group.numbers[0], site) }
+        guard let dueAt = group.dueAt else {
+            return "If the \(PageCountry.pin) is right, the number ports at once, unless a hold period applies."
+        }
+        let zone = site.ports.calendar(ofOrder: group.numbers).zone
+        let due =
+            group.isOrder
+            ? "One order, due \(site.clock(dueAt, zone))." : "One port, due \(site.deadline(dueAt, zone))."
+        guard let silence = group.silence else { return "\(due) \(PageCountry.pin) verified, so it needs no approval." }
+        return due
+            + (silence == .approves
+                ? " The losing carrier reviews it, and without an answer it is auto-approved."
+                : " It needs the losing carrier's approval.")
+    }
+
+    private func warnings(about group: PortInPlan.Group) -> [String] {
+        PortWarning.all(of: group, at: site.company(plan.gaining), terms: PageCountry.terms).map(\.detail)
+    }
+
+    private func problem(of group: PortInPlan.Group) -> Explanation? {
+        do {
+            try PortRoutingForm.checkRows(group.outcome, group.draft.routing)
+            _ = try group.outcome.value(site, reader: request.caller, zone: form.zone)
+            return nil
+        } catch {
+            var explanation = error as? Explanation
+            if explanation?.isUnknown == true {
+                explanation?.advice = "Preview the list again to see whether these numbers have a port."
+            }
+            return explanation
+        }
+    }
+}

@@ -1,0 +1,104 @@
+import HTTPTypes
+import Hummingbird
+import Numbering
+import NumberingLists
+import Registry
+import RegistryHTTP
+
+/// `/ports/new`: ports one number or thousands, from any carriers, with or without PINs.
+struct PortInPages: Sendable {
+    let portOrders: PortOrders
+
+    static let path = "/ports/new"
+
+    var routes: [PageRoute] {
+        let access = PageRoute.Access.operation(.requestPort)
+        return [
+            PageRoute(.get, Self.path, access) { request in await page(request, PortInPINs(request)) },
+            PageRoute(.post, Self.path, access, formLimit: PortOrderPages.formLimit, handle: submit),
+            PageRoute(moved: "/ports/request", to: Self.path, access),
+            PageRoute(moved: "/port-orders/new", to: Self.path, access),
+        ]
+    }
+
+    private func submit(_ request: PageRequest) async throws -> Response {
+        let pins = await PortInPINs(request)
+        return try await request.failing({ await page(request, pins, problem: $0) }) {
+            let (form, command) = (try await PortInForm(request, pins, portOrders), try request.command())
+            var plan = try await portOrders.portIns.check(form.portIn, command).value(
+                request.site,
+                reader: request.caller
+            )
+            let fingerprint = form.fingerprint(request)
+            // The preview's button is `checked`, or `rest` to leave out what is not portable.
+            let confirms = ["checked", "rest"].contains(request.form["run"])
+            let wasEdited = confirms && request.form["draft.checked"] != fingerprint
+            let isWhole = form.list.unread.isEmpty && plan.obstacles.isEmpty
+            let isWanted = confirms ? !wasEdited : request.form["run"] != "dry" && !Self.needsPreview(plan, request)
+            let isSubmitted = isWanted && plan.canBePlaced && (isWhole || form.portIn.draft.leavesOut)
+            if isSubmitted {
+                plan = try await portOrders.portIns.place(plan, command).value(request.site)
+                request.site.portQueue.noteChange(by: command.caller)
+            }
+            let shown = PortInModel(plan: plan, form: form, request: request)
+            if let problem = shown.onlyProblem { return await page(request, pins, plan, problem: problem) }
+            if isSubmitted, plan.groups.count == 1, plan.groups[0].isPlaced {
+                return request.redirect(shown.path(of: plan.groups[0]), notice: shown.notice)
+            }
+            var model = shown.model(isSubmitted: isSubmitted)
+            (model["wasEdited"], model["checked"]) = (wasEdited, fingerprint)
+            return await page(request, pins, plan, model)
+        }
+    }
+
+    /// Only a carrier's one port or order that holds no surprise can do without.
+    private static func needsPreview(_ plan: PortInPlan, _ request: PageRequest) -> Bool {
+        guard plan.groups.count == 1, let group = plan.groups.first, request.caller?.role.isServed == false else {
+            return true
+        }
+        return !PortWarning.all(of: group, at: "").isEmpty || request.country.reading?.isDoubtful == true
+            || group.isOrder && group.draft.dueAt == nil
+    }
+
+    private func page(
+        _ request: PageRequest,
+        _ pins: PortInPINs,
+        _ plan: PortInPlan? = nil,
+        _ more: Model = [:],
+        problem: Explanation? = nil
+    ) async -> Response {
+        let own = request.caller?.role == .subscriber ? request.caller?.number : nil
+        let number = own ?? request.query["number"].flatMap { try? request.site.configuration.api.number($0) }
+        request.country.follow(number: number)
+        let refused = (plan?.groups ?? []).filter(\.hasWrongPIN).compactMap(\.draft.pin)
+        var model = PortInForm.model(request.form, request).merging(more) { $1 }
+        model.merge(
+            await pins.model(refused: refused, isCommonRefused: problem?.code == Refusal.wrongPIN(attemptsLeft: 0).code)
+        ) { $1 }
+        if let number { (model["csv"], model["hasNumber"]) = (number.description, true) }
+        model["listColumns"] = request.listColumns(of: pins.list.text, after: problem)
+        model["routingForm"] = PortRoutingForm(request: request).model(request.form)
+        model["accounts"] = Self.accounts(plan, request)
+        model["problem"] = problem.map { AlertModel.make($0) }
+        let title =
+            request.form["corrects"] != nil
+            ? "Resubmit numbers" : request.caller?.role.isServed == true ? "Port to another carrier" : "Port in"
+        return request.page("port-in", title: title, model, status: problem?.status ?? .ok)
+    }
+
+    /// Once there are several losing carriers, each has its own field for the account number.
+    private static func accounts(_ plan: PortInPlan?, _ request: PageRequest) -> Model? {
+        var accounts = PortInForm.accounts(request.form)
+        let asked = (plan?.groups ?? []).filter { $0.draft.pin == nil }.compactMap { group in
+            group.losing.map { ($0, group.draft.details.accountNumber) }
+        }
+        if Set(asked.map(\.0)).count > 1 || !accounts.isEmpty && !asked.isEmpty { accounts = Dictionary(asked) { $1 } }
+        let fields = accounts.sorted { $0.key < $1.key }.map { ocn, text -> Model in
+            [
+                "name": PortInForm.accountPrefix + ocn.description, "company": request.site.company(ocn),
+                "value": text ?? "",
+            ]
+        }
+        return fields.isEmpty ? nil : ["fields": fields]
+    }
+}

@@ -1,0 +1,133 @@
+import ArgumentParser
+import Numbering
+import NumberingLists
+import RegistryClient
+import RegistryContract
+
+/// `e164 port in`.
+struct PortInCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "in",
+        abstract: "Port one number or thousands to your carrier, from any carriers, with or without PINs.",
+        discussion: """
+            The command groups the numbers by losing carrier, says what will happen to each group and where its calls \
+            will go, and places one port or order for each. If a number is not portable, it places nothing unless you \
+            pass --leave-out. The exit status is 1 unless every group was placed.
+
+            In a file, a PIN follows its number or range, or is in a column named PIN. Other columns can give each \
+            number its own routing, as in `e164 port order place`.
+
+            --account goes only to the first carrier that has to approve. Use --account-at for the others.
+
+            Examples:
+              e164 port in +12125550123 --with-pin
+              e164 port in --file numbers.csv --dry-run
+              e164 port in --file numbers.csv --name "Example Dental" --account-at 9104=4711 --account-at 6529=B-20 \\
+                --set customer="Example Dental" --add-customer
+            """
+    )
+
+    @OptionGroup var draft: PortDraftOptions
+
+    @Option(
+        help: ArgumentHelp(
+            "The due date and time with its UTC offset, such as 2026-12-26T22:00-05:00. [default: the earliest]",
+            valueName: "time"
+        )
+    )
+    var due: String?
+
+    @Option(help: ArgumentHelp("The account number at one losing carrier. Can be repeated.", valueName: "ocn=text"))
+    var accountAt: [String] = []
+
+    @Flag(help: "Add the customer that --set customer=NAME names, unless you have it already.")
+    var addCustomer = false
+
+    @Option(help: ArgumentHelp("Your own account number for the new customer.", valueName: "text"))
+    var customerReference: String?
+
+    @Flag(help: "Mark the port of a single number as non-simple, which takes longer.")
+    var complex = false
+
+    @OptionGroup var confirmation: Confirmation
+    @OptionGroup var request: RequestOptions
+    @OptionGroup(title: "Output") var output: OutputOptions
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func validate() throws {
+        guard draft.hasNumbers else { throw PortDraftOptions.noNumbers }
+        guard ListedPINs(draft.numbers.joined(separator: "\n")).pins.isEmpty else {
+            throw ValidationError(
+                "Other users of this machine can see arguments, so give a PIN with --with-pin or in a file."
+            )
+        }
+        _ = try accounts()
+    }
+
+    func run() async throws {
+        try await client.run { client in
+            let (body, printer) = (try await body(client), PortInPrinter(output: output))
+            func send(isDryRun: Bool) async throws -> Model<API.PortInReport> {
+                // With the ID of a retry, even the dry run finds the groups that are already placed.
+                try await client.v1.ports.portIn(id: request.id) {
+                    $0 = body
+                    $0.dryRun = isDryRun
+                }
+            }
+            func isRefused(_ report: Model<API.PortInReport>) -> Bool {
+                report.groups.isEmpty || report.groups.contains { $0.problem != nil }
+                    || !report.notPortable.isEmpty && !draft.leaveOut
+            }
+            if !draft.dryRun, draft.pinFile != "-" {
+                try await confirmation.review("Port these numbers? Their current carriers will lose them.") {
+                    let check = try await send(isDryRun: true)
+                    guard isRefused(check) else {
+                        return PortInPrinter.lines(check) + (check.warnings ?? []).map(\.detail)
+                    }
+                    printer.show(check, isDryRun: false)
+                    throw ExitStatus.refused.code
+                }
+            }
+            let report = try await send(isDryRun: draft.dryRun)
+            printer.show(report, isDryRun: draft.dryRun)
+            if isRefused(report) { throw ExitStatus.refused.code }
+        }
+    }
+
+    private func body(_ client: RegistryClient) async throws -> Model<API.PortInRequest> {
+        var body = Model<API.PortInRequest> {
+            ($0[text: \.ocn], $0[text: \.dueAt]) = (draft.ocn, due)
+            ($0.reference, $0.remarks, $0.leaveOut, $0.simple) = (
+                draft.reference, draft.remarks, draft.leaveOut, !complex
+            )
+            ($0.addCustomer, $0.customerReference) = (addCustomer, customerReference)
+            $0.details = draft.details.model
+        }
+        (body.routing, body.accounts) = (try draft.routing.model(), try accounts())
+        if !draft.numbers.isEmpty { body.numbers = try NumberArguments.expanded(draft.numbers) }
+        if let path = draft.file {
+            let listed = ListedPINs(try NumberFile.text(at: path))
+            let (list, routing) = try await draft.list.read(listed.text, from: path, client)
+            let pins: [PINText?]
+            do throws(NumberTexts.Problem) { pins = try listed.pins(of: list) } catch {
+                throw FileProblem("\(path): \(error)")
+            }
+            (body.numbers, body.numberRouting) = (list.texts, routing)
+            body.pins = Dictionary(grouping: zip(list.texts, pins), by: \.1).compactMap { pin, rows in
+                pin.map { pin in Model { ($0.numbers, $0.pin) = (rows.map(\.0), pin.text) } }
+            }
+        }
+        body.pin = try draft.readPIN()
+        return body
+    }
+
+    private func accounts() throws -> [Model<API.LosingAccount>] {
+        try accountAt.map { pair in
+            let sides = pair.split(separator: "=", maxSplits: 1).map(String.init)
+            guard sides.count == 2, let ocn = OCN(written: sides[0]) else {
+                throw ValidationError("--account-at must be a carrier's OCN and an account number, such as 9104=4711.")
+            }
+            return Model { ($0.losing, $0.accountNumber) = (ocn, sides[1]) }
+        }
+    }
+}

@@ -1,0 +1,68 @@
+import Numbering
+
+/// A request to port any numbers to one carrier. It is never stored, but becomes ports and port orders.
+package struct PortIn: Sendable {
+    /// The numbers in the order of their list, and what all of their ports have in common.
+    package var draft: PortOrderDraft
+    /// The PINs of single numbers, which take precedence over the draft's.
+    package var pins: [TelephoneNumber: PINText] = [:]
+    /// The account number at each losing carrier. The draft's goes only to the first one that has to approve.
+    package var accounts: [OCN: String?] = [:]
+    /// The customer that the routing names, if it is to be added.
+    package var newCustomer: ListedCustomer?
+    /// Whether a number that is ported on its own is a simple port.
+    package var isSimple = true
+
+    /// The most ports and orders in one request. Each PIN takes a slow hash.
+    package static let maximumGroups = 100
+
+    package init(_ draft: PortOrderDraft) { self.draft = draft }
+}
+
+/// What a port-in would do, or has done.
+package struct PortInPlan: Sendable {
+    package enum Stage: Sendable {
+        case planned
+        case port(NumberPort)
+        case order(PortOrderRecord)
+    }
+
+    /// The numbers that have one losing carrier, country and PIN.
+    package struct Group: Sendable {
+        /// It is `nil` only if a PIN without numbers was refused.
+        package internal(set) var losing: OCN?
+        /// The portable numbers, in ascending order.
+        package internal(set) var numbers: [TelephoneNumber]
+        package internal(set) var outcome = Answer.done(Stage.planned, isReplay: false)
+        /// It is `nil` until the PIN of a single port has been tried, because a hold period is a secret.
+        package internal(set) var dueAt: Timestamp?
+        /// What follows if the losing carrier doesn't answer, unless there is a PIN.
+        package internal(set) var silence: PortSilence?
+        package internal(set) var routing = PortOrderRouting.none
+        package internal(set) var routingNumbers: [TelephoneNumber] = []
+        package internal(set) var unrouted: [TelephoneNumber] = []
+        package internal(set) var idle: [TelephoneNumber] = []
+        package internal(set) var ignoredFields: [NumberField] = []
+        package internal(set) var draft: PortOrderDraft
+        /// The request that places the order, or `nil` for a single port.
+        var orderRequest: RegistryRequest?
+
+        package var isOrder: Bool { orderRequest != nil }
+        package var stage: Stage? { try? outcome.value() }
+        package var isPlanned: Bool { if case .planned? = stage { true } else { false } }
+        package var isPlaced: Bool { stage != nil && !isPlanned }
+        package var hasWrongPIN: Bool { if case .wrongPIN? = outcome.refusal { true } else { false } }
+    }
+
+    package let gaining: OCN
+    package internal(set) var groups: [Group] = []
+    /// Why the other numbers are not portable.
+    package internal(set) var obstacles: [TelephoneNumber: [Refusal]] = [:]
+    /// The customer that the carrier doesn't have yet.
+    package internal(set) var newCustomer: ListedCustomer?
+    var intake: CustomerIntake?
+    let isSimple: Bool
+
+    /// Whether something is portable, and no group was refused.
+    package var canBePlaced: Bool { !groups.isEmpty && groups.allSatisfy { $0.stage != nil } }
+}

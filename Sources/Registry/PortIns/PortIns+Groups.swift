@@ -1,0 +1,137 @@
+import Numbering
+import Wire
+
+/// Divides a port-in's numbers into groups. By the time of a retry, they can have other carriers, so the ports and orders of the
+/// first attempt come first.
+extension PortIns {
+    private enum GroupKey: Hashable {
+        case placed(slot: Int)
+        case single(TelephoneNumber)
+        case shared(losing: OCN, country: UInt16, pin: PINText?)
+    }
+
+    /// Returns the records that the ports start from.
+    func divide(_ portIn: PortIn, into plan: inout PortInPlan, _ request: RegistryRequest) async throws
+        -> [TelephoneNumber: NumberRecord]
+    {
+        var seen: Set<TelephoneNumber> = []
+        let listed = (portIn.draft.numbers ?? []).filter { seen.insert($0).inserted }
+        let slots = (0..<min(max(listed.count, 1), PortIn.maximumGroups)).map { Self.request(request, slot: $0) }
+        let placed = try await placedOrders(slots)
+        guard portIn.draft.numbers != nil else {
+            plan.groups = [.init(numbers: [], draft: portIn.draft, orderRequest: slots[0])]
+            if let order = placed[0] { plan.groups[0].note(order, isReplay: true) }
+            return [:]
+        }
+        var keys: [TelephoneNumber: GroupKey] = [:]
+        for (slot, order) in placed {
+            for number in order.numbers + order.removals.flatMap(\.numbers) { keys[number] = .placed(slot: slot) }
+        }
+        guard keys.keys.allSatisfy(seen.contains) else { throw RequestFailure.rejected(.requestIDReused(.requestPort)) }
+        let (context, open) = (records.context(request), listed.filter { keys[$0] == nil })
+        var held: [TelephoneNumber: NumberRecord] = [:]
+        var requested: [TelephoneNumber: NumberPort] = [:]
+        for (number, stored) in zip(open, try await orders.orderBook.latest(open)) {
+            let pin = portIn.pins[number] ?? portIn.draft.pin
+            let unregistered =
+                pin == nil && stored?.state != .assigned ? ports.numbers.unregistered(number, for: request.caller) : nil
+            let record = context.record(toPort: stored, orElse: unregistered)?.settled(at: records.now)
+            held[number] = record
+            if stored?.requests.entry(for: request.id, of: context.requester)?.operation == .requestPort {
+                keys[number] = .single(number)
+                requested[number] = record?.port.flatMap { $0.gaining == plan.gaining ? $0 : nil }
+            } else if let record, let losing = record.ocn, losing != plan.gaining, !record.isAvailable(at: records.now)
+            {
+                // Only carriers place orders.
+                keys[number] =
+                    request.caller.role.isServed
+                    ? .single(number) : .shared(losing: losing, country: number.callingCode, pin: pin)
+            } else {
+                plan.obstacles[number] = NumberRecord.obstacles(
+                    toOrdering: record,
+                    from: nil,
+                    to: plan.gaining,
+                    records.tables.ocn(plan.gaining)?.record,
+                    at: records.now
+                )
+            }
+        }
+        var members = Dictionary(grouping: listed.filter { keys[$0] != nil }) { keys[$0] }
+        guard members.count <= PortIn.maximumGroups else {
+            let rule =
+                "would need \(members.count) ports or orders, one for each losing carrier and PIN, but the limit is \(PortIn.maximumGroups); split the list"
+            throw FieldError(field: "numbers", value: "", rule: rule)
+        }
+        var free = slots.indices.filter { placed[$0] == nil }[...]
+        for first in listed {
+            guard let key = keys[first], let numbers = members.removeValue(forKey: key)?.sorted() else { continue }
+            var group = PortInPlan.Group(losing: held[first]?.ocn, numbers: numbers, draft: portIn.draft(for: numbers))
+            switch key {
+            case .placed(let slot):
+                group.orderRequest = slots[slot]
+                if let order = placed[slot] { group.note(order, isReplay: true) }
+            case .single: if let port = requested[first] { group.note(port, isReplay: true) }
+            case .shared: if group.draft.needsOrder { group.orderRequest = free.popFirst().map { slots[$0] } }
+            }
+            plan.groups.append(group)
+        }
+        try portIn.keepApart(&plan.groups, names: records.tables.company)
+        return held
+    }
+
+    /// The request that places one of a port-in's orders.
+    private static func request(_ whole: RegistryRequest, slot: Int) -> RegistryRequest {
+        let id = slot == 0 ? nil : RequestID(Identifier(hashing: "port-in \(whole.id) \(slot)").uuid)
+        return RegistryRequest(id: id ?? whole.id, caller: whole.caller)
+    }
+
+    /// Reads the orders of an earlier attempt from a quorum, by slot.
+    private func placedOrders(_ slots: [RegistryRequest]) async throws(RequestFailure) -> [Int: PortOrderRecord] {
+        let reads = slots.map { slot in
+            Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: PortOrders.id(of: slot))) { current, _ in
+                current.map { .repeated($0) } ?? .refuse(.notFound)
+            }
+        }
+        var placed: [Int: PortOrderRecord] = [:]
+        for (slot, answer) in await records.dryRun(reads).enumerated() where answer.refusal != .notFound {
+            placed[slot] = try answer.value()?.visible(to: slots[slot].caller)
+        }
+        return placed
+    }
+}
+
+extension PortIn {
+    fileprivate func draft(for numbers: [TelephoneNumber]) -> PortOrderDraft {
+        var part = draft
+        (part.numbers, part.pin, part.routing.numbers) = (numbers, pins[numbers[0]] ?? draft.pin, [:])
+        for number in numbers { part.routing.numbers[number] = draft.routing.numbers[number] }
+        return part
+    }
+
+    /// Keeps one carrier's account number and PIN from the others.
+    fileprivate func keepApart(_ groups: inout [PortInPlan.Group], names: (OCN) -> String?) throws(FieldError) {
+        let sharing = Set(groups.filter { $0.draft.pin != nil && $0.draft.pin == draft.pin }.compactMap(\.losing))
+        guard sharing.count <= 1 else {
+            let carriers = sharing.sorted().prefix(3).map { names($0) ?? "\($0)" }.joined(separator: " and ")
+            throw FieldError(
+                field: "pin",
+                value: "",
+                rule: "can't be for numbers of \(carriers); write it after its own numbers in the list"
+            )
+        }
+        let first = (groups.first { $0.draft.pin == nil } ?? groups.first)?.losing
+        for (index, group) in groups.enumerated() {
+            let text =
+                group.losing.flatMap { accounts[$0] } ?? (group.losing == first ? draft.details.accountNumber : nil)
+            groups[index].draft.details.accountNumber = try PortDetails(accountNumber: text).accountNumber
+        }
+    }
+}
+
+extension PortOrderDraft {
+    /// Whether it asks for anything that a single port can't have.
+    fileprivate var needsOrder: Bool {
+        numbers?.count != 1 || dueAt != nil || reference != nil || remarks != nil || corrects != nil
+            || routing.numbers.values.contains { $0.changes.edits.contains { !$0.text.isEmpty } }
+    }
+}
