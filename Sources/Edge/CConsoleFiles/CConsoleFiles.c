@@ -66,6 +66,9 @@ static const cconsole_file files[] = {
     {"templates/alert.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/alert.mustache"
     , 0}},
+    {"templates/allocation.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/allocation.mustache"
+    , 0}},
     {"templates/area-code.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/area-code.mustache"
     , 0}},
@@ -170,9 +173,6 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/fields.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/fields.mustache"
-    , 0}},
-    {"templates/find-allocated.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/find-allocated.mustache"
     , 0}},
     {"templates/find.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/find.mustache"
@@ -284,9 +284,6 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/order.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/order.mustache"
-    , 0}},
-    {"templates/orders.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/orders.mustache"
     , 0}},
     {"templates/other-nodes.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/other-nodes.mustache"

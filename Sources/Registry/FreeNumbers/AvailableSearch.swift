@@ -24,6 +24,8 @@ struct AvailableSearch {
     /// The remaining search budget, in steps that each take about a third of a microsecond.
     private var costLeft: Int
     private let limit: Int
+    /// The last digits of a run's first number. Its other numbers can't end in the same way.
+    private let firstEnding: String
 
     /// The most candidates in one slice.
     private static let sliceSize = 1_000
@@ -42,6 +44,8 @@ struct AvailableSearch {
         self.query = query
         self.now = now
         self.limit = limit
+        let ending = query.isConsecutive && limit > 1 ? query.pattern.endsWith.map(\.description).joined() : ""
+        firstEnding = ending.allSatisfy(\.isNumber) ? ending : ""
         costLeft = max(records.limits.searchSteps, limit * Self.costPerResult)
     }
 
@@ -112,7 +116,11 @@ struct AvailableSearch {
         of area: SearchScope.Area,
         in phase: AvailableCursor.Phase
     ) async {
-        var search = RangeSearch(range, pattern: query.pattern, areaLength: area.digits.utf8.count)
+        var search = RangeSearch(
+            range,
+            pattern: firstEnding.isEmpty ? query.pattern : query.pattern.ending(in: ""),
+            areaLength: area.digits.utf8.count
+        )
         let (facts, policy) = (await blocks.facts(near: range.lowerBound), policy)
         let holders = phase == .own ? [query.ocn] : area.isOnePass ? [query.ocn, nil] : [nil]
         var allowedThrough: TelephoneNumber?
@@ -155,7 +163,7 @@ struct AvailableSearch {
                 return
             }
             if query.isConsecutive, !continuesRun(number) { found.removeAll(keepingCapacity: true) }
-            found.append(number)
+            if firstEnding.isEmpty || !found.isEmpty || number.digits.hasSuffix(firstEnding) { found.append(number) }
         }
     }
 

@@ -70,6 +70,8 @@ public struct JobSummary: Equatable, Sendable {
         Hexadecimal.encode(Array(SHA256.hash(data: Array(text.utf8)).prefix(bytes)))
     }
 
+    var isEndedPreview: Bool { isDryRun && step.isEnd }
+
     var content: [UInt8] {
         var lines = JobLines()
         lines.add("job", id.text, kind, actor, owner, step.rawValue, "\(createdAt)", "\(updatedAt)")

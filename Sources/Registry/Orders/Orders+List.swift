@@ -7,7 +7,9 @@ import Synchronization
 extension Orders {
     /// Lists the jobs of the caller's carrier from the local replica, newest first. A system administrator's first page
     /// starts with everybody else's running jobs.
-    public func list(after cursor: String?, limit: Int, caller: Caller) async -> Answer<Page<JobSummary, String>> {
+    public func list(after cursor: String?, limit: Int, withPreviews: Bool = true, caller: Caller) async -> Answer<
+        Page<JobSummary, String>
+    > {
         if let denial = records.denial(of: .importNumbers, caller: caller, resource: .init(ocn: caller.ocn)) {
             return .rejected(denial)
         }
@@ -17,7 +19,8 @@ extension Orders {
         let rows = await records.registers.scanIndex(prefix: prefix, after: after, limit: limit + 1)
         let jobs = rows.prefix(limit).compactMap { row -> JobSummary? in
             guard let key = RegistryIndex.listedJob(row), let version = records.registers.local(key)?.version,
-                let job = JobSummary(content: version.content), RegistryIndex.jobRow(job, key) == row
+                let job = JobSummary(content: version.content), RegistryIndex.jobRow(job, key) == row,
+                withPreviews || !job.isEndedPreview
             else { return nil }
             return caller.hasScope(Order.Operation(rawValue: job.kind)?.permission ?? .importNumbers) ? job : nil
         }
@@ -26,14 +29,17 @@ extension Orders {
         return .done(Page(items: others + jobs, next: next, asOf: records.now), isReplay: false)
     }
 
-    /// Counts the index rows of the jobs of the caller's carrier.
+    /// Counts the jobs of the caller's carrier, without previews.
     public func count(caller: Caller) async -> ListTotal {
         let prefix = RegistryIndex.jobs(of: JobSummary.owner(caller))
         let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: ListTotal.limit + 1)
-        return ListTotal(count: rows.count, isExact: rows.count <= ListTotal.limit)
+        let count = await records.registers.reading { view in
+            view.registers(rows.compactMap(RegistryIndex.listedJob)).count {
+                $0.flatMap { JobSummary(content: $0.version.content) }?.isEndedPreview == false
+            }
+        }
+        return ListTotal(count: count, isExact: rows.count <= ListTotal.limit)
     }
-
-    // MARK: - Adding to the list
 
     /// Adds an order that ran while its client waited, unless the order was a dry run, had only one number, or came
     /// from a caller who may not place such an order for any number.

@@ -26,6 +26,13 @@ public final class ChangePreview: Sendable {
         public let new: String?
         /// Whether a value is removed or replaced, or the record's status gets worse.
         public let isLoss: Bool
+        /// A list's items before and after, if some of them stay.
+        var lists: [String?] = []
+
+        /// The same change with all items of a list.
+        package var whole: Change {
+            lists.isEmpty ? self : Change(field: field, old: lists[0], new: lists[1], isLoss: isLoss)
+        }
     }
 
     private typealias Versions = (old: (any PreviewedRecord)?, new: any PreviewedRecord)

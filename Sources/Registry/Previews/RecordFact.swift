@@ -32,7 +32,9 @@ struct RecordFact {
             field: name,
             old: visibility == .shown ? Self.text(removed) : nil,
             new: next.visibility == .shown || added.isEmpty ? Self.text(added) : "changed",
-            isLoss: !removed.isEmpty && rank.map { (next.rank ?? 0) < $0 } ?? true
+            isLoss: !removed.isEmpty && rank.map { (next.rank ?? 0) < $0 } ?? true,
+            lists: visibility == .shown && next.visibility == .shown && !before.isDisjoint(with: after)
+                ? [Self.text(items), Self.text(next.items)] : []
         )
     }
 

@@ -106,3 +106,14 @@ public struct NumberPattern: Hashable, Sendable {
         return start.map { $0..<($0 + contains.count) }
     }
 }
+
+extension NumberPattern {
+    /// The same pattern with other last digits, or this one if they don't fit.
+    package func ending(in digits: String) -> NumberPattern {
+        (try? NumberPattern(
+            startsWith: startsWith.map(\.description).joined(),
+            endsWith: digits,
+            contains: contains.map(\.description).joined()
+        )) ?? self
+    }
+}

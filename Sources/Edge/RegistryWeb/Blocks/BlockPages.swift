@@ -287,16 +287,13 @@ struct BlockPages: Sendable {
             guard !numbers.isEmpty else {
                 throw Explanation.field("number", "is required. Select at least one available number")
             }
-            var values: [String: String] = [:]
-            for name in ["cnam", "type"] { values[name] = request.form[name] }
+
             var order = Order(operation: .allocate, selection: .numbers(numbers))
             order.ocn = try request.ocn("ocn")
-            order.changes = try NumberChanges.reading(
-                values,
+            order.changes = try await request.allocationChanges(
                 plan: request.country.policy.plan(of: prefix.numbers.lowerBound)
             )
-            let report = try await orderPages.run(order, request)
-            return request.redirect("/blocks/\(prefix)", notice: OrderPages.summary(report))
+            return try await orderPages.page(for: order, back: "/blocks/\(prefix)", request)
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await show(request, problem: explanation)
         }

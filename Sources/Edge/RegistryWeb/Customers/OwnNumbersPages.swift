@@ -195,7 +195,7 @@ struct OwnNumbersPages: Sendable {
         let counts = [("done", results.count - failures.count), ("not done", failures.count)]
         let model: Model = [
             "counts": counts.map { ["name": $0.0, "count": CountWords.grouped($0.1)] as Model },
-            "rows": failures.prefix(100).map { OrderPages.row($0, isDryRun: false, request.site) },
+            "rows": request.site.folded(failures.prefix(100).map { OrderPages.row($0, isDryRun: false, request.site) }),
         ]
         return try await list(request, results: model)
     }
@@ -248,7 +248,9 @@ enum CustomerPINPage {
                 "count": "\(issued.results.count - without.count)", "hasNone": issued.results.count == without.count,
                 "expires": request.site.timeModel(issued.expiresAt), "hasWithout": !without.isEmpty,
                 "withoutCount": "\(without.count)",
-                "rows": without.prefix(100).map { OrderPages.row($0, isDryRun: false, request.site) },
+                "rows": request.site.folded(
+                    without.prefix(100).map { OrderPages.row($0, isDryRun: false, request.site) }
+                ),
             ]
         )
     }

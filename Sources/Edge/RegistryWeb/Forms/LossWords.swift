@@ -45,6 +45,7 @@ struct LossWords {
         if [NumberField.ocn.name, NumberField.altSPID.name].contains(field), let ocn = OCN(text) {
             return request.site.carrier(ocn)
         }
+        if field == NumberField.reachability.name { return text.replacing("100 10 sip ", with: "") }
         if field == NumberField.lock.name { return text.replacing("_", with: " ") }
         guard field == NumberField.customer.name, let id = CustomerID(text), let caller = request.caller else {
             return text

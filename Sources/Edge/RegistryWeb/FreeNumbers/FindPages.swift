@@ -40,18 +40,14 @@ struct FindPages: Sendable {
         for name in Self.filters { model[name] = query[name] ?? "" }
         if let refusal { model["refusal"] = AlertModel.make(refusal) }
         do {
-            let spelling = try Self.spelling(query)
-            var search = AvailableQuery(place: try place(request), pattern: spelling.pattern, limit: Self.pageSize)
-            // Without an open pool, an administrator's search needs a carrier whose blocks it covers.
-            if let text = query["holder"] { search.ocn = try request.carrier(named: text, field: "holder") }
+            var (search, spelling) = try self.search(request)
             search.cursor = query["cursor"].flatMap { AvailableCursor($0) }
-            if let count = try Self.runLength(query) { (search.limit, search.isConsecutive) = (count, true) }
             let page = try await freeNumbers.find(search, caller: request.caller).value(request.site)
-            if search.isConsecutive, let first = page.items.first, let last = page.items.last {
-                model["runStart"] = first.description
-                model["runLength"] = CountWords.counted(page.items.count, "number")
-                model["runRange"] = [first, last].map { request.site.configuration.national($0) }
-                    .joined(separator: " to ")
+            model["runs"] = try await runs(besides: page.items, search, request).map { run -> Model in
+                [
+                    "start": run.lowerBound.description, "size": CountWords.counted(search.limit, "number"),
+                    "range": request.site.words(run),
+                ]
             }
             let pressed = search.pattern.contains.map(\.description).joined()
             model["hint"] =
@@ -68,12 +64,39 @@ struct FindPages: Sendable {
             if let next = page.next {
                 model["more"] = "/find?" + joined(query.query(without: ["cursor"]), "cursor=" + next.description)
             }
-        } catch let problem as Problem {
-            model["problem"] = Self.model(Explanation(problem))
         } catch let explanation as Explanation {
             model["problem"] = Self.model(explanation)
         }
         return request.page("find", title: "Find a number", model, status: refusal?.status ?? .ok)
+    }
+
+    private func search(_ request: PageRequest) throws -> (AvailableQuery, NumberSpelling) {
+        let spelling = try Self.spelling(request.query)
+        var search: AvailableQuery
+        do {
+            search = AvailableQuery(place: try place(request), pattern: spelling.pattern, limit: Self.pageSize)
+        } catch let problem as Problem {
+            throw Explanation(problem)
+        }
+        // Without an open pool, an administrator's search needs a carrier whose blocks it covers.
+        if let text = request.query["holder"] { search.ocn = try request.carrier(named: text, field: "holder") }
+        if let count = try Self.runLength(request.query) { (search.limit, search.isConsecutive) = (count, true) }
+        return (search, spelling)
+    }
+
+    /// The run that was found and up to two more, with those that start at a round number first.
+    private func runs(besides found: [TelephoneNumber], _ search: AvailableQuery, _ request: PageRequest) async throws
+        -> [ClosedRange<TelephoneNumber>]
+    {
+        guard search.isConsecutive, !found.isEmpty else { return [] }
+        var (round, runs) = (search, [ClosedRange<TelephoneNumber>]())
+        if search.pattern.endsWith.isEmpty { round.pattern = search.pattern.ending(in: search.limit > 10 ? "00" : "0") }
+        for _ in 0..<2 {
+            let page = try await freeNumbers.find(round, caller: request.caller).value(request.site)
+            (runs, round.cursor) = (runs + page.items.runs, page.next)
+            if page.next == nil { break }
+        }
+        return runs + found.runs.filter { !runs.contains($0) }
     }
 
     private func result(_ number: TelephoneNumber, _ spelling: NumberSpelling, _ request: PageRequest) -> Model {
@@ -142,10 +165,21 @@ struct FindPages: Sendable {
         }
     }
 
-    /// The order for the run that the page showed, or else for the selected numbers.
-    private static func order(_ form: FormValues) throws -> Order {
-        if let first = form["runStart"].flatMap({ TelephoneNumber(e164: $0) }), let count = try runLength(form) {
+    /// The order for the run that the page showed, for any of its matches, or else for the selected numbers.
+    private func order(_ request: PageRequest) throws -> Order {
+        let (form, limit) = (request.form, request.records.limits.jobSize)
+        if let first = form["runStart"].flatMap({ TelephoneNumber(e164: $0) }), let count = try Self.runLength(form) {
             return Order(operation: .allocate, selection: .range(first: first, count: count), isAllOrNothing: true)
+        }
+        if form["run"] != nil || form["count"] != nil && form["number"] == nil {
+            guard let count = form["count"].flatMap({ Int($0) }), (1...limit).contains(count) else {
+                throw Explanation.field("count", "must be 1 to \(limit)")
+            }
+            return Order(
+                operation: .allocate,
+                selection: .matching(try search(request).0, count: count),
+                isDryRun: form["run"] != "real"
+            )
         }
         let numbers = Set(form.all("number").compactMap { TelephoneNumber(e164: $0) }).sorted()
         guard !numbers.isEmpty else { throw Explanation.field("number", "is required. Select at least one number") }
@@ -168,17 +202,13 @@ struct FindPages: Sendable {
     private func allocate(_ request: PageRequest) async throws -> Response {
         let search = request.ofPage(with: Set(Self.filters))
         return try await request.failing({ try await find(search, refusal: $0) }) {
-            var order = try Self.order(request.form)
+            var order = try order(search)
             order.ocn = try request.ocn("ocn")
-            let report = try await orderPages.run(order, request)
-            return request.page(
-                "find-allocated",
-                title: "Allocated numbers",
-                [
-                    "summary": OrderPages.summary(report), "back": "/find?" + search.query.query(),
-                    "rows": report.results.map { OrderPages.row($0, isDryRun: false, request.site) },
-                ]
+            order.changes = try await request.allocationChanges(
+                plan: order.selection.plan(under: request.country.policy)
             )
+            if case .matching(_, 1_001...) = order.selection { return try await orderPages.submit(order, request) }
+            return try await orderPages.page(for: order, back: "/find?" + search.query.query(), request)
         }
     }
 

@@ -1,16 +1,19 @@
 import Hummingbird
 import Numbering
 import Registry
+import RegistryHTTP
 
-/// `/numbers/actions`: bulk actions on the selected numbers, or on all numbers that match the list's filters.
+/// `/numbers/actions`: bulk actions on the selected or pasted numbers, or on all numbers that match the list's filters.
 struct HoldingsActionPages: Sendable {
     let orderPages: OrderPages
     /// The number list, which is shown again with the error if an action fails.
     let list: HoldingsPages
 
     var routes: [PageRoute] {
-        [PageRoute(.post, "/numbers/actions", .operation(.listHoldings), handle: act)]
+        [PageRoute(.post, "/numbers/actions", .operation(.listHoldings), formLimit: 2 << 20, handle: act)]
     }
+
+    private static let maximumListed = 10_000
 
     /// The actions available for allocated numbers.
     static let operations: [Order.Operation] = [.update, .lock, .unlock, .suspend, .resume, .release]
@@ -29,16 +32,13 @@ struct HoldingsActionPages: Sendable {
     private func act(_ request: PageRequest) async throws -> Response {
         let back = "/numbers?" + request.form.query(without: Self.own)
         do {
-            var order = try await Self.order(request)
+            var (order, unread) = try await Self.order(request)
             if case .holdings = order.selection {
                 // Start with a dry run, so that the order's page shows the count and the outcomes first.
                 order.isDryRun = true
                 return try await orderPages.submit(order, request)
             }
-            let model: Model = [
-                "results": try await orderPages.results(of: order, request), "verb": order.operation.verb, "back": back,
-            ]
-            return request.page("number-actions", title: "Numbers", model)
+            return try await orderPages.page(for: order, unread: unread, back: back, request)
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await list.list(request.ofPage(with: HoldingsPages.address), problem: explanation)
         }
@@ -47,17 +47,28 @@ struct HoldingsActionPages: Sendable {
     /// The form fields that are not filters.
     private static let own: Set<String> = [
         "token", "request", "number", "all", "allTagged", "allUnrouted", "allCustom", "operation", "field", "value",
-        "run",
+        "run", "csv", "listColumn",
     ]
 
-    private static func order(_ request: PageRequest) async throws -> Order {
+    private static func order(_ request: PageRequest) async throws -> (Order, unread: [String]) {
         let form = request.form
         guard let operation = form["operation"].flatMap(Order.Operation.init), operations.contains(operation) else {
             throw Explanation.field("operation", "must be selected from the list")
         }
         let selection: Order.Selection
+        var unread: [String] = []
         // An older node ignores a newer filter, and would select more numbers if the checkbox had its usual name.
-        if ["all", "allTagged", "allUnrouted", "allCustom"].contains(where: form.flag) {
+        let isForAll = ["all", "allTagged", "allUnrouted", "allCustom"].contains(where: form.flag)
+        if form["csv"] != nil {
+            guard !isForAll, form["number"] == nil else {
+                throw Explanation.field("csv", "must be either selected or pasted, but not both")
+            }
+            let texts = try request.numberTexts(limit: maximumListed)
+            guard let list = try? ListedNumbers(texts, request.site.configuration.api), !list.numbers.isEmpty else {
+                throw Explanation.field("csv", "must contain a telephone number")
+            }
+            (selection, unread) = (.numbers(list.numbers), list.unread.map(\.text))
+        } else if isForAll {
             selection = .holdings(try await HoldingsPages.filters(form, request, limit: 1))
         } else {
             let numbers = form.all("number").compactMap { TelephoneNumber(e164: $0) }
@@ -72,7 +83,7 @@ struct HoldingsActionPages: Sendable {
                 plan: selection.plan(under: request.country.policy)
             )
         }
-        return order
+        return (order, unread)
     }
 }
 

@@ -67,6 +67,7 @@ struct HoldingsPages: Sendable {
             let kinds = [NumberField.customer.name: "customers", NumberField.altSPID.name: "carriers"]
             return choice.merging(["pick": kinds[choice["value"] as? String ?? ""] ?? ""]) { $1 }
         }
+        model["listColumns"] = request.listColumns(after: problem)
         let ticked = Set(request.form.all("number"))
         if let ocn = request.caller?.ocn { model["carrier"] = request.site.carrierModel(ocn) }
         do {

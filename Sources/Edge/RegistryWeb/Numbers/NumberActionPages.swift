@@ -84,9 +84,7 @@ struct NumberActionPages: Sendable {
     private func allocate(_ request: PageRequest, _ number: TelephoneNumber) async throws -> Answer<
         Versioned<NumberRecord>
     > {
-        var values: [String: String] = [:]
-        for name in ["cnam", "type", "location_zip"] { values[name] = request.form[name] }
-        let changes = try NumberChanges.reading(values, plan: request.country.policy.plan(of: number))
+        let changes = try await request.allocationChanges(plan: request.country.policy.plan(of: number))
         return await numbers.allocate(number, to: try request.ocn("ocn"), changes: changes, try request.command())
     }
 

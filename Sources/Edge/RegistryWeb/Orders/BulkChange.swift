@@ -82,16 +82,30 @@ struct BulkChange {
         }
     }
 
-    /// The old and new values for one number.
-    func changes(of number: TelephoneNumber) -> [Model] {
-        (entries[number.description]?.changes ?? []).map { change in
-            let (old, new) = words.values(of: change)
-            return ["label": FieldWords.label(change.field), "old": old, "new": new]
+    /// Each number's outcome, with its old and new values.
+    func rows(_ results: [OrderReport.Result], isDryRun: Bool) -> [OutcomeRow] {
+        let isListed =
+            PageRoute.admits(request.caller, .operation(.listHoldings)) && !(isDryRun && order.operation == .allocate)
+        return results.map { result in
+            var row = OrderPages.row(result, isDryRun: isDryRun, request.site)
+            guard result.isDone else { return row }
+            row.isListed = isListed
+            row.changes = (entries[result.number.description]?.changes ?? []).map { change in
+                let (old, new) = words.values(of: change.whole)
+                return ["label": FieldWords.label(change.field), "old": old, "new": new]
+            }
+            return row
         }
     }
 }
 
 extension OrderPages {
+    /// Previews or runs an order, and shows its results on a page that leads `back`.
+    func page(for order: Order, unread: [String] = [], back: String, _ request: PageRequest) async throws -> Response {
+        let model: Model = ["results": try await results(of: order, unread: unread, request), "back": back]
+        return request.page("number-actions", title: order.operation.verb, model)
+    }
+
     /// Previews or runs an order, and returns the model of the `bulk-results` partial.
     ///
     /// A preview ends with a button that submits exactly the previewed form again, this time for real.
@@ -99,13 +113,23 @@ extension OrderPages {
         var change = BulkChange(order, request)
         let report = try await change.observing { try await run(order, request) }
         let done = report.results.filter(\.isDone).map(\.number)
-        var model = Self.model(report, order, unread: unread, request.site)
-        let rows = model["rows"] as? [Model] ?? []
-        model["rows"] = rows.indices.map { place -> Model in
-            let isDone = place < min(report.results.count, Self.shownResults) && report.results[place].isDone
-            return rows[place].merging(["changes": isDone ? change.changes(of: report.results[place].number) : []]) {
-                $1
-            }
+        let outcomes = change.rows(report.results, isDryRun: order.isDryRun)
+        let rows =
+            unread.prefix(50).map { OutcomeRow.invalid($0, "This is not a valid telephone number.") }
+            + request.site.folded(outcomes)
+        let counts = Dictionary(grouping: outcomes.map(\.outcome) + unread.map { _ in "invalid" }) { $0 }
+        var model: Model = [
+            "isDryRun": order.isDryRun, "rows": Array(rows.prefix(Self.shownResults)),
+            "isShortened": rows.count > Self.shownResults,
+            "isNotDone": report.state == .notDone && !order.isDryRun, "isUndone": report.state == .undone,
+            "counts": counts.sorted { $0.key < $1.key }.map {
+                ["name": $0.key, "count": "\($0.value.count)"] as Model
+            },
+        ]
+        if order.operation == .allocate, !order.isDryRun {
+            let owner = request.caller?.carrier == nil ? "allocated" : "yours"
+            model["allocated"] =
+                "\(CountWords.counted(done.count, "number")) \(done.count == 1 ? "is" : "are") \(owner)."
         }
         model["effects"] = change.effects
         model["label"] = change.label(done.count)

@@ -34,7 +34,9 @@ struct JobPages: Sendable {
         let (caller, site) = (try request.person(), request.site)
         let table = Self.table(now: site.records.now)
         let read: SortedList<JobSummary>.Reader = { cursor, limit, _ in
-            let page = try await orders.list(after: cursor, limit: limit, caller: caller).value(site)
+            let page = try await orders.list(after: cursor, limit: limit, withPreviews: false, caller: caller).value(
+                site
+            )
             return (page.items, page.next)
         }
         if table.isDownload(request) { return table.download(request, read: read) }
@@ -64,6 +66,9 @@ struct JobPages: Sendable {
         case nil:
             let operation = Order.Operation(rawValue: job.kind)
             guard operation == .update else { return operation?.verb ?? job.kind }
+            if job.fields.count == 1, let edit = TagEdit(rawValue: job.fields[0]) {
+                return edit == .add ? "Add tags" : "Remove tags"
+            }
             return "Update " + job.fields.map(FieldWords.label).joined(separator: ", ")
         }
     }

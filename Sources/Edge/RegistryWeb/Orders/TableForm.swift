@@ -19,10 +19,12 @@ enum TableForm {
     private static let reason = "reason"
 
     /// What the form's menus say, and the `guesses` about other columns.
-    static func mapping(_ request: PageRequest, guesses: [String] = []) throws(Explanation) -> ColumnMapping {
+    static func mapping(_ request: PageRequest, columns field: String = "column", guesses: [String] = [])
+        throws(Explanation) -> ColumnMapping
+    {
         let pairs = { (name: String) in request.form.all(name).filter { !$0.isEmpty } }
         do {
-            let columns = guesses + pairs("column")
+            let columns = guesses + pairs(field)
             var mapping = try ColumnMapping(columns: columns, states: pairs("status"), lineTypes: pairs("lineType"))
             (mapping.plan, mapping.otherPlans) = (request.country.plan, request.country.policy.plans)
             return mapping

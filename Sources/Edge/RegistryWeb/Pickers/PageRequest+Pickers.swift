@@ -49,6 +49,13 @@ extension PageRequest {
         )
     }
 
+    /// The fields that a form gives the numbers that it allocates.
+    func allocationChanges(plan: NumberingPlan?) async throws(Explanation) -> NumberChanges {
+        var values: [String: String] = [:]
+        for field in [NumberField.customer, .tags, .cnam, .type, .locationZIP] { values[field.name] = form[field.name] }
+        return try await numberChanges(values, plan: plan)
+    }
+
     /// Replaces the names of a customer and an alternative provider with their IDs.
     func resolvingNames(in values: [String: String]) async throws(Explanation) -> [String: String] {
         var values = values

@@ -46,11 +46,6 @@ enum Navigation {
             pages: [Page(text: "My numbers", address: "/my-numbers", isShown: may(.listOwnNumbers))]
         ),
         Entry(
-            text: "Find a number",
-            icon: "search",
-            pages: [Page(text: "Find a number", address: "/find", isShown: { $0.caller?.role.isServed == true })]
-        ),
-        Entry(
             text: "Ports",
             icon: "arrow-left-right",
             isShown: may(.listPorts),
@@ -74,10 +69,9 @@ enum Navigation {
                 Page(text: "Numbers", address: "/numbers", isShown: may(.listHoldings)),
                 Page(text: "Find a number", address: "/find", isShown: { _ in true }),
                 Page(text: "Look up", address: "/lookup", isShown: may(.listHoldings)),
-                Page(text: "Number orders", address: "/orders", isShown: may(.importNumbers)),
                 Page(text: "Import", address: "/import", isShown: may(.importNumbers)),
                 Page(text: "Migration", address: "/take-over", isShown: may(.takeOverNumber)),
-                Page(text: "Jobs", address: "/jobs", isShown: may(.importNumbers)),
+                Page(text: "Jobs", address: "/jobs", isShown: may(.importNumbers), details: "/orders"),
             ]
         ),
         Entry(

@@ -35,7 +35,7 @@ public enum RegistryWeb {
         )
         let profile = ProfilePages(sessions: registry.sessions, accounts: registry.accounts)
         let company = CompanyLogInPages(sessions: registry.sessions)
-        let orders = OrderPages(freeNumbers: registry.freeNumbers, numbers: registry.numbers, orders: registry.orders)
+        let orders = OrderPages(orders: registry.orders)
         let port = SinglePortPages(numbers: registry.numbers, queue: registry.portQueue)
         let search = SiteSearch(
             freeNumbers: registry.freeNumbers,

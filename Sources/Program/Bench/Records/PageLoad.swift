@@ -137,7 +137,7 @@ struct PageLoad: Sendable {
         page("blocks", .carrier) { _ in "/blocks" },
         page("block", .carrier) { "/blocks/\($0.block)" },
         page("ports", .carrier) { _ in "/ports" },
-        page("orders", .carrier) { _ in "/orders" },
+        page("jobs", .carrier) { _ in "/jobs" },
         page("jobs", .carrier) { _ in "/jobs" },
         page("utilization: area codes", .carrier) { _ in "/reports?by=areaCode" },
         page("utilization: blocks", .carrier) { "/reports?by=block&areaCode=\($0.areaCode)" },
