@@ -21,6 +21,9 @@ static const cconsole_file files[] = {
     {"assets/demo.css", (const unsigned char[]){
 #embed "../RegistryWeb/Files/assets/demo.css"
     , 0}},
+    {"assets/demo.js", (const unsigned char[]){
+#embed "../RegistryWeb/Files/assets/demo.js"
+    , 0}},
     {"assets/experiment.css", (const unsigned char[]){
 #embed "../RegistryWeb/Files/assets/experiment.css"
     , 0}},
@@ -132,9 +135,6 @@ static const cconsole_file files[] = {
     {"templates/customers.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/customers.mustache"
     , 0}},
-    {"templates/dashboard-subscriber.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/dashboard-subscriber.mustache"
-    , 0}},
     {"templates/dashboard.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/dashboard.mustache"
     , 0}},
@@ -152,6 +152,9 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/demo-number.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/demo-number.mustache"
+    , 0}},
+    {"templates/demo-persona.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/demo-persona.mustache"
     , 0}},
     {"templates/demo-route.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/demo-route.mustache"
@@ -269,6 +272,9 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/number-head.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/number-head.mustache"
+    , 0}},
+    {"templates/number-input.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/number-input.mustache"
     , 0}},
     {"templates/number.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/number.mustache"

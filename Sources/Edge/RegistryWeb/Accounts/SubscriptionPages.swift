@@ -45,7 +45,7 @@ struct SubscriptionPages: Sendable {
     ) -> Response {
         var model: Model = [
             "number": request.site.numberModel(subscription.number), "mail": subscription.contact.text,
-            "code": code ?? "", "cnam": request.form["cnam"] ?? "",
+            "code": code ?? "",
         ]
         if let problem { model["problem"] = AlertModel.make(problem) }
         return request.page("subscribe", title: "Get a number", model, status: problem?.status ?? .ok)
@@ -57,15 +57,11 @@ struct SubscriptionPages: Sendable {
         let password: String
         do {
             password = try PasswordPages.newPassword(request)
-            let changes = try NumberChanges.reading(
-                request.form["cnam"].map { ["cnam": $0] } ?? [:],
-                plan: request.country.plan
-            )
             entry = try await accounts.subscribe(
                 subscription,
                 code: request.form["code"] ?? "",
                 password: password,
-                changes: changes,
+                changes: .none,
                 id: request.form["request"].flatMap { Numbering.RequestID($0) }
                     ?? request.records.identifiers.requestID(),
                 from: request.origin

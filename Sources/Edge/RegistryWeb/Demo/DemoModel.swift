@@ -23,8 +23,9 @@ struct DemoModel {
         ["name": persona.name, "label": persona.label, "summary": summary(of: persona.role)]
     }
 
-    private var personas: [Model] {
-        story.demo.personas.map { persona in
+    /// The checklist's own roles are always in sight, and the others are in a menu.
+    private func personas(inMenu: Bool) -> [Model] {
+        story.demo.personas.filter { [.customer, .ocnManager, .auditor].contains($0.role) == inMenu }.map { persona in
             var model = Self.persona(persona)
             model["isCurrent"] = request.isLoggedIn(as: story.login(of: persona))
             return model
@@ -101,12 +102,13 @@ struct DemoModel {
 
     var bar: Model {
         var model: Model = [
-            "personas": personas, "token": request.formToken,
+            "personas": personas(inMenu: false), "others": personas(inMenu: true),
+            "page": request.http.method == .get ? request.ownAddress : "/", "token": request.formToken,
             // A number's page is worth comparing between roles. Most other pages belong to one role.
             "next": path.wholeMatch(of: /\/numbers\/\+[0-9]+/) == nil ? "" : path,
         ]
         // The first page has the whole checklist.
-        if path != "/", let guide { model["guide"] = guide }
+        if path != "/", !story.progress.isClosed, let guide { model["guide"] = guide }
         return model
     }
 
@@ -134,7 +136,7 @@ struct DemoModel {
     private func invitation(to step: DemoStory.Step) -> String {
         switch step {
         case .port where story.pendingPort != nil: instruction(for: step)
-        case .port: "Copy the \(pin), then hand it to \(gaining)."
+        case .port: "Hand the \(pin) to \(gaining)."
         case .route: "\(number) has a new carrier. Where do its calls go now?"
         case .number, .pin, .node, .race: summary(of: step)
         }
@@ -149,7 +151,7 @@ struct DemoModel {
             "This port has no \(pin), so it waits for \(losing) to approve it."
         case .port where story.pendingPort != nil:
             "This port has to wait for its due date. To see one complete at once, start over."
-        case .port: "You now work for \(gaining). Paste the \(pin) and submit the request. Lost the \(pin)? Start over."
+        case .port: "You now work for \(gaining). Submit the request with the subscriber's \(pin)."
         case .route: summary(of: step)
         case .node: "Disconnect node n\(story.nodes.last { $0 != request.records.node } ?? 0) from the others."
         case .race:

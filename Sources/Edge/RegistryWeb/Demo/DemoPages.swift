@@ -34,6 +34,7 @@ struct DemoPages: Sendable {
                 request.save(DemoProgress(), in: &response)
                 return response
             },
+            route(.post, "/demo/close") { request, _ in request.redirect(request.form["next"] ?? "/") },
             route(.get, "/demo/number") { request, story in try await offerNumbers(request, story) },
             route(.post, "/demo/number", signUp),
             route(.get, "/demo/route", showRoute),

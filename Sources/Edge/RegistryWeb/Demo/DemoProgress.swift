@@ -10,6 +10,9 @@ struct DemoProgress: Equatable, Sendable {
     /// The steps that the node saw the visitor take.
     var seen: Set<DemoStory.Step> = []
 
+    /// Whether the visitor has closed the bar that leads through the steps.
+    var isClosed = false
+
     static let cookie = "e164_demo"
     /// The cookie's lifetime in seconds.
     static let lifetime = 30 * 86_400
@@ -25,6 +28,7 @@ struct DemoProgress: Equatable, Sendable {
         guard values["cluster"] ?? "" == request.site.configuration.api.cluster else { return }
         number = values["number"].flatMap { TelephoneNumber(e164: $0) }
         firstLRN = values["lrn"].flatMap { TelephoneNumber(e164: $0) }
+        isClosed = values.flag("closed")
         seen = Set(values.all("seen").compactMap { DemoStory.Step(rawValue: $0) })
     }
 
@@ -32,7 +36,8 @@ struct DemoProgress: Equatable, Sendable {
     func text(_ site: Site) -> String {
         let pairs: [(String, String?)] =
             [("cluster", site.configuration.api.cluster), ("number", number?.description)]
-            + [("lrn", firstLRN?.description)] + seen.map(\.rawValue).sorted().map { ("seen", $0) }
+            + [("lrn", firstLRN?.description), ("closed", isClosed ? "1" : nil)]
+            + seen.map(\.rawValue).sorted().map { ("seen", $0) }
         return pairs.compactMap { name, value in value.map { name + "=" + $0.percentEncoded } }.joined(separator: "&")
     }
 }

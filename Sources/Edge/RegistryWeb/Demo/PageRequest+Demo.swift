@@ -34,13 +34,15 @@ extension PageRequest {
         var response = response
         let before = story.progress
         if let step = step(endingIn: response.status, story) { story.progress.seen.insert(step) }
+        if response.status == .seeOther { note(in: &story) }
         // A visitor can also stop a node by ending its process.
         if isPage, story.next == .node, !story.stopped.isEmpty { story.progress.seen.insert(.node) }
         if story.progress != before { save(story.progress, in: &response) }
         guard isPage else { return response }
         let model = Blank.replacing(DemoModel(story: story, request: self).bar)
         let bar = site.templates.render(model, withTemplate: "demo-bar") ?? ""
-        let styles = "<link rel=\"stylesheet\" href=\"\(site.assets.base)/demo.css\">\n"
+        let styles =
+            "<link rel=\"stylesheet\" href=\"\(site.assets.base)/demo.css\">\n<script src=\"\(site.assets.base)/demo.js\" defer></script>\n"
         response.body = response.body.map { page in
             ByteBuffer(
                 string: String(buffer: page).replacing("</head>", with: styles + "</head>", maxReplacements: 1)
@@ -59,6 +61,16 @@ extension PageRequest {
 
     func save(_ progress: DemoProgress, in response: inout Response) {
         set(&response, DemoProgress.cookie, progress.text(site), seconds: DemoProgress.lifetime)
+    }
+
+    /// Notes a form that opens or closes the bar, or that signs up without it.
+    private func note(in story: inout DemoStory) {
+        let path = http.uri.path
+        if ["/demo/step", "/demo/close"].contains(path) { story.progress.isClosed = path == "/demo/close" }
+        guard path.hasSuffix("/subscribe"), story.record == nil, let registrar = site.configuration.registrar,
+            registrar == story.demo.cast?.registrar, let number = try? number()
+        else { return }
+        (story.progress.number, story.progress.firstLRN) = (number, site.routes.route(of: number).lrn)
     }
 
     private func step(endingIn status: HTTPResponse.Status, _ story: DemoStory) -> DemoStory.Step? {

@@ -106,7 +106,8 @@ struct MergerPages: Sendable {
         let conflicts = merger.conflicts.map { conflict -> Model in
             let examples: [String] =
                 conflict.kind == .blockNotHeld
-                ? conflict.examples.compactMap { BlockPrefix($0)?.written } : conflict.examples
+                ? conflict.examples.compactMap { BlockPrefix($0)?.written }
+                : conflict.examples.map { TelephoneNumber(e164: $0).map(site.configuration.national) ?? $0 }
             return [
                 "text": conflict.kind.explanation, "isBlocking": conflict.kind.isBlocking,
                 "count": CountWords.grouped(conflict.count),

@@ -130,6 +130,7 @@ struct NumberModel {
             [
                 "verb": action.verb, "text": action.text, "icon": action.icon,
                 "question": request.country.reworded(action.question),
+                "isRare": action.offer == .markIntermediate,
                 "isDangerous": action.offer == .release || action.offer == .quarantine,
                 "path": "/numbers/\(record.number)/\(action.verb)", "version": "\(entry.version)",
                 "token": request.formToken, "request": request.records.identifiers.requestID().text,
@@ -209,12 +210,16 @@ struct NumberModel {
             fields.map { ($0.name, text(of: $0)) }
                 + custom.map { ($0.key, record.text(of: $0, shownTo: request.caller)) }
         )
+        let isRare = { (input: Model) in
+            !role.isServed && (input["name"] as? String).flatMap(NumberField.init(rawValue:))?.plain?.group == .billing
+        }
         let inputs =
             fields.map { input($0.name, $0.plain?.type, help: FieldWords.help($0.name), edit) }
             + custom.map { input($0.key, $0.type, help: $0.help, edit) }
         return [
             "path": "/numbers/\(record.number)/update", "version": "\(entry.version)",
-            "fields": inputs, "edit": edit.model, "isCarrier": !role.isServed,
+            "fields": inputs.filter { !isRare($0) }, "rareFields": inputs.filter(isRare),
+            "hasRareFields": inputs.contains(where: isRare), "edit": edit.model, "isCarrier": !role.isServed,
             "isOpen": edit.wasSubmitted || request.query.flag("edit"), "token": request.formToken,
             "request": request.records.identifiers.requestID().text,
         ]

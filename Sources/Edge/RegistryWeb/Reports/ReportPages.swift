@@ -43,7 +43,7 @@ struct ReportPages: Sendable {
         writer.beginArray()
         for row in rows.prefix(40) {
             writer.beginObject()
-            writer.member("key", Self.label(row, grouping))
+            writer.member("key", Self.caption(row, grouping, request.site))
             writer.member("assigned", row.utilization.assigned)
             writer.member("reserved", row.utilization.reserved)
             writer.member("aging", row.utilization.aging)
@@ -57,7 +57,7 @@ struct ReportPages: Sendable {
         counts.beginObject()
         if grouping == .areaCode { for row in rows { counts.name(row.key); counts.number(row.utilization.assigned) } }
         counts.endObject()
-        let exhaust = Self.exhaust(rows, grouping)
+        let exhaust = Self.exhaust(rows, grouping, request.site)
         var model: Model = [
             "hasExhaust": exhaust != nil, "exhaustChart": exhaust ?? "",
             "chart": String(buffer: writer.buffer), "counts": String(buffer: counts.buffer),
@@ -106,8 +106,8 @@ struct ReportPages: Sendable {
 
     /// Returns the data for the exhaust chart: the rows that will run out of numbers within ten years, soonest first.
     /// Returns `nil` if no row will run out within ten years.
-    private static func exhaust(_ rows: [UtilizationRow], _ grouping: ReportGrouping) -> String? {
-        let ends = rows.compactMap { row in row.monthsToExhaust.map { (label(row, grouping), $0) } }
+    private static func exhaust(_ rows: [UtilizationRow], _ grouping: ReportGrouping, _ site: Site) -> String? {
+        let ends = rows.compactMap { row in row.monthsToExhaust.map { (caption(row, grouping, site), $0) } }
             .filter { $0.1 < 120 }
             .sorted { $0.1 < $1.1 }
         guard !ends.isEmpty else { return nil }
@@ -198,6 +198,12 @@ struct ReportPages: Sendable {
     /// A row's key as pages show it.
     private static func label(_ row: UtilizationRow, _ grouping: ReportGrouping) -> String {
         grouping == .block ? BlockPrefix(row.key)?.written ?? row.key : row.key
+    }
+
+    /// A row's name in a chart.
+    private static func caption(_ row: UtilizationRow, _ grouping: ReportGrouping, _ site: Site) -> String {
+        guard grouping == .ocn, let ocn = row.ocn else { return label(row, grouping) }
+        return String(site.company(ocn).prefix(24))
     }
 
     /// The place of a row's area code, or the name of its carrier.

@@ -17,17 +17,11 @@ struct DashboardPages: Sendable {
         [
             PageRoute(.get, "/home", .person) { request in
                 let caller = try request.person()
-                switch caller.role {
-                // A customer's pending ports lead the list of its numbers.
-                case .customer: return request.redirect(caller.role.home)
-                case .subscriber: return try await subscriber(caller, request)
-                case .carrier, .ocnManager, .systemAdministrator, .auditor: return try await staff(caller, request)
-                }
+                // Their pending ports are on the page of their numbers.
+                return caller.role.isServed ? request.redirect(caller.role.home) : try await staff(caller, request)
             }
         ]
     }
-
-    // MARK: - Staff
 
     private func staff(_ caller: Caller, _ request: PageRequest) async throws -> Response {
         var request = request
@@ -126,20 +120,5 @@ struct DashboardPages: Sendable {
             }
         }
         return alerts.map { ["text": $0.text, "href": $0.href, "action": $0.action] }
-    }
-
-    // MARK: - Subscribers
-
-    /// Shows a pending port or wrong PINs. A subscriber who has neither goes straight to the number.
-    private func subscriber(_ caller: Caller, _ request: PageRequest) async throws -> Response {
-        guard let number = caller.number,
-            case .done(.held(let entry), _) = await numbers.show(number, caller: caller)
-        else { return request.redirect("/my-number") }
-        let port = PortModel(request, entry).flatMap { $0.port.isOpen ? $0 : nil }
-        let wrongPINs = request.site.ports.pinStatus(in: entry.record, caller: caller)?.failedAttempts ?? 0
-        guard port != nil || wrongPINs > 0 else { return request.redirect("/numbers/\(number)") }
-        var model: Model = ["number": request.site.numberModel(number), "hasWrongPINs": wrongPINs > 0]
-        if let port { model["port"] = port.model }
-        return request.page("dashboard-subscriber", title: "Home", model)
     }
 }

@@ -129,7 +129,8 @@ extension Role {
     var home: String {
         switch self {
         case .customer: "/my-numbers"
-        case .subscriber, .carrier, .ocnManager, .systemAdministrator, .auditor: "/home"
+        case .subscriber: "/my-number"
+        case .carrier, .ocnManager, .systemAdministrator, .auditor: "/home"
         }
     }
 }

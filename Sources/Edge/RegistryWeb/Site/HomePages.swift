@@ -14,7 +14,7 @@ struct HomePages: Sendable {
         [
             PageRoute(.get, "/", .anybody) { request in
                 let pulse = await changes.pulse(limit: 8)
-                var model: Model = ["pulse": Self.model(pulse, request.site)]
+                var model: Model = ["pulse": Self.model(pulse, request.site), "isHome": true]
                 if let story = await DemoStory(request) {
                     model["checklist"] = DemoModel(story: story, request: request).checklist
                 }
@@ -44,7 +44,6 @@ struct HomePages: Sendable {
                     "time": site.timeModel(decision.time), "node": "n\(decision.node)",
                 ]
             },
-            "isEmpty": pulse.latest.isEmpty,
             "decided": "\(pulse.decided)",
         ]
     }

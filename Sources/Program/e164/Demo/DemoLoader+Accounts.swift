@@ -19,8 +19,7 @@ extension DemoLoader {
         }
         let name =
             switch role {
-            case .ocnManager: "Manager of \(persona.ocn ?? "")"
-            case .carrier: "Number administrator of \(persona.ocn ?? "")"
+            case .carrier: "\(persona.label) number administrator"
             case .customer: "Office manager"
             default: persona.label
             }
