@@ -48,6 +48,7 @@ struct WebFixture: Sendable {
         var configuration = WebConfiguration(api: api, isSecure: isSecure)
         configuration.assetFolders = []
         configuration.hasOutbox = true
+        configuration.templates = try TemplateKeys.checked.get()
         configuration.registrar = RegistryFixture.verizon
         let responder = try RegistryWeb.responder(
             api: RegistryAPI.router(registry: core.registry, configuration: api).buildResponder(),
@@ -167,6 +168,7 @@ struct WebFixture: Sendable {
         return try await app.test(.router) { client in
             let buffer = body.map { ByteBuffer(string: $0) }
             let response = try await client.executeRequest(uri: path, method: method, headers: sent, body: buffer)
+            TemplateKeys.check(response.body)
             return Reply(
                 status: response.status.code,
                 headers: response.headers,

@@ -1,6 +1,5 @@
 import HTTPTypes
 import Hummingbird
-import Mustache
 import NIOCore
 import Numbering
 import Registry
@@ -39,8 +38,7 @@ extension PageRequest {
         if isPage, story.next == .node, !story.stopped.isEmpty { story.progress.seen.insert(.node) }
         if story.progress != before { save(story.progress, in: &response) }
         guard isPage else { return response }
-        let model = Blank.replacing(DemoModel(story: story, request: self).bar)
-        let bar = site.templates.render(model, withTemplate: "demo-bar") ?? ""
+        let bar = site.templates.render("demo-bar", DemoModel(story: story, request: self).bar)
         let styles =
             "<link rel=\"stylesheet\" href=\"\(site.assets.base)/demo.css\">\n<script src=\"\(site.assets.base)/demo.js\" defer></script>\n"
         response.body = response.body.map { page in

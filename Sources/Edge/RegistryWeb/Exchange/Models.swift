@@ -84,7 +84,8 @@ enum Choices {
 /// A replacement for the empty string. Templates treat this value as false.
 struct Blank: MustacheCustomRenderable {
     var renderText: String { "" }
-    var isNull: Bool { true }
+    /// It is stored, so that a template can tell this value from a missing one.
+    let isNull = true
 
     /// Replaces every empty string in the model, because Mustache treats an empty string as true.
     static func replacing(_ model: Model) -> Model {

@@ -2,7 +2,6 @@ import Formats
 import HTTPTypes
 import Hummingbird
 import Logging
-import Mustache
 import NIOCore
 import Numbering
 import Registry
@@ -175,8 +174,7 @@ package struct PageRequest: Sendable {
     func html(_ template: String, title: String, _ model: Model) -> String {
         var model = model.merging(FrameModel.make(self, title: title)) { own, _ in own }
         model["page"] = title
-        let templates = country.plan.has(.americanTerms) ? site.templates : TemplateLibrary.neutral ?? site.templates
-        return templates.render(Blank.replacing(model), withTemplate: template) ?? ""
+        return site.templates.render(template, model, isAmerican: country.plan.has(.americanTerms))
     }
 
     func respond(_ text: String, status: HTTPResponse.Status) -> Response {

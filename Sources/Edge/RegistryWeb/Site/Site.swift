@@ -1,6 +1,5 @@
 import Hummingbird
 import Logging
-import Mustache
 import Registry
 import RegistryHTTP
 
@@ -30,7 +29,7 @@ package final class Site: Sendable {
     /// Tells the demo's checklist which nodes are reachable.
     let changes: Changes
     let configuration: WebConfiguration
-    let templates: MustacheLibrary
+    let templates: TemplateLibrary
     let assets: AssetStore
     let streams: StreamGuard
     let largeForms = LargeForms()
@@ -51,7 +50,7 @@ package final class Site: Sendable {
         orders = registry.orders
         changes = registry.changes
         self.configuration = configuration
-        templates = try TemplateLibrary.parsed.get()
+        templates = try configuration.templates ?? TemplateLibrary.standard.get()
         assets = AssetStore(folders: configuration.assetFolders)
         streams = StreamGuard(sessions: registry.sessions, configuration: configuration.api)
         for missing in assets.missing {

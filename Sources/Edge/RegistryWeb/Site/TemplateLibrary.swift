@@ -1,11 +1,31 @@
 import Mustache
+import Synchronization
 
 /// The templates, parsed once at startup.
-enum TemplateLibrary {
-    /// Every template, keyed by its file name without the extension. Tests share it among hundreds of sites.
-    static let parsed = Result { try library { $0 } }
+package final class TemplateLibrary: Sendable {
+    static let standard = Result { try TemplateLibrary { $0 } }
+
+    private let american: MustacheLibrary
     /// The same without American terms, parsed when the first page about another country needs it.
-    static let neutral = try? library(NeutralTerms.applied)
+    private let neutral = Mutex<MustacheLibrary?>(nil)
+    private let prepared: @Sendable (String) -> String
+
+    /// Tests use `prepared` to add checks to each template.
+    package init(_ prepared: @escaping @Sendable (String) -> String) throws {
+        (self.prepared, american) = (prepared, try Self.library(prepared))
+    }
+
+    /// `name` is the template's file name without the extension.
+    func render(_ name: String, _ model: Model, isAmerican: Bool = true) -> String {
+        let library =
+            isAmerican
+            ? american
+            : neutral.withLock { known in
+                known = known ?? (try? Self.library { prepared(NeutralTerms.applied(to: $0)) })
+                return known ?? american
+            }
+        return library.render(Blank.replacing(model), withTemplate: name) ?? ""
+    }
 
     private static func library(_ reworded: (String) -> String) throws -> MustacheLibrary {
         MustacheContentTypes.register(PageText(), named: PageText.name)

@@ -30,6 +30,8 @@ public struct WebConfiguration: Sendable {
     public var experiment: (any Experiment)?
     /// The one-click logins and the checklist. The value is `nil` unless `e164 demo` started the node.
     public var demo: DemoConfiguration?
+    /// Replaces the standard templates.
+    package var templates: TemplateLibrary?
 
     /// - Parameters:
     ///   - api: The API's own configuration.
