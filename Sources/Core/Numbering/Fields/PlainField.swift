@@ -100,16 +100,22 @@ package final class PlainField: Hashable, Sendable {
     }
 
     static func of(property: NumberProperty) -> PlainField {
-        guard let row = all.first(where: { $0.property == property }) else {
+        guard let row = byProperty[position(of: property)] else {
             preconditionFailure("\(property) needs a row or a case of its own")
         }
         return row
     }
+
+    // Every change looks up many rows, and comparing or hashing these cases would go through their names.
+    fileprivate static let byField = NumberField.allCases.map { field in all.first { $0.field == field } }
+    private static let byProperty = NumberProperty.allCases.map { property in all.first { $0.property == property } }
+
+    fileprivate static func position(of value: some CaseIterable) -> Int { Int(unsafeBitCast(value, to: UInt8.self)) }
 
     package static func == (one: PlainField, other: PlainField) -> Bool { one === other }
     package func hash(into hasher: inout Hasher) { hasher.combine(name) }
 }
 
 extension NumberField {
-    package var plain: PlainField? { PlainField.all.first { $0.field == self } }
+    package var plain: PlainField? { PlainField.byField[PlainField.position(of: self)] }
 }

@@ -94,7 +94,8 @@ struct NumberExport: AsyncParsableCommand {
 
     private func selected(_ columns: [String], of item: JSONValue) -> JSONValue {
         guard fields != nil else { return item }
-        return .object(columns.map { JSONValue.Member($0, NumberTable.flattened(item)[$0] ?? .null) })
+        let flat = NumberTable.flattened(item)
+        return .object(columns.map { JSONValue.Member($0, flat[$0] ?? .null) })
     }
 
     private static func create(_ path: String) throws -> FileHandle {
