@@ -38,7 +38,7 @@ extension Routes {
             if defaults?.routingNumber(for: number) != nil, records.tables.policy.planWithKinds(of: number) == nil {
                 return false
             }
-            return record(of: number, portedTo: gaining, with: routing).map(lacksRoute) ?? false
+            return record(of: number, portedTo: gaining, with: routing).map { lacksRoute($0) } ?? false
         }
     }
 

@@ -8,7 +8,7 @@ enum PageHints {
         return [
             "number": number, "typedNumber": number, "numberList": number, "lrn": number, "areaCode": "\(code)-…",
             "block": "+\(code) …xxx", "blockForm": "Block", "areaRouting": "\(code)-… +\(code)…",
-            "postalLabel": plan.postalCodeWord.capitalizedFirst, "search": "A number, a block or a carrier",
+            "postalLabel": plan.postalCodeWord.capitalizedFirst,
             "searchAdvice": "Try a number, a block or a carrier.", "blockList": "list its blocks.",
             "state": "", "importRows": "number,type,tags", "routingRow": "", "migrationRow": "",
         ]
@@ -18,7 +18,6 @@ enum PageHints {
         "number": "+12125550123", "typedNumber": "(212) 555-0123",
         "numberList": "212-555-0123\n212-555-0130 to 212-555-0139", "lrn": "+12125550000", "areaCode": "212",
         "block": "212-555-1", "blockForm": "NPA-NXX-X", "areaRouting": "917 +19175550000", "postalLabel": "ZIP",
-        "search": "(212) 555-0123, or a word such as PIZZA",
         "searchAdvice": "Try a number such as (212) 555-0123, a carrier, a city, a ZIP code or an area code.",
         "blockList": "list CO codes such as 212-736 and thousands-blocks such as 212-736-1.", "state": "NY",
         "importRows": "number,cnam,type,location_zip\n+12125550123,JANE DOE,mobile,10025",

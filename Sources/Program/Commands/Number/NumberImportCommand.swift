@@ -1,4 +1,5 @@
 import ArgumentParser
+import NumberingLists
 import RegistryClient
 
 /// `e164 number import`.
