@@ -108,7 +108,7 @@ public struct ColumnPlaces: Hashable, Sendable {
         return places.contains(where: mapped.contains) ? places.filter(mapped.contains) : places
     }
 
-    private mutating func use(_ place: Int) -> Int {
+    mutating func use(_ place: Int) -> Int {
         used.insert(place)
         last = max(last, place)
         return place

@@ -11,8 +11,7 @@ struct CustomerIntake {
     private let request: RegistryRequest
     private let ocn: OCN
     private let secret: SymmetricKey
-    private var found: [String: CustomerID] = [:]
-    private var missingByName: [String: [CustomerID]] = [:]
+    private var found: [ListedCustomer: CustomerID] = [:]
     /// The customers that have an ID but no record yet.
     private(set) var missing: [CustomerID: ListedCustomer] = [:]
 
@@ -20,6 +19,8 @@ struct CustomerIntake {
         let (records, caller) = (customers.records, request.caller)
         let denial = records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: caller.carrier))
         guard denial == nil, let ocn = caller.carrier else { throw .rejected(denial ?? .field(.missingOCN)) }
+        // A customer that was added by hand is found only in the local index.
+        do { try await records.catchUp() } catch { throw .unavailable(.overloaded) }
         (self.customers, self.request, self.ocn) = (customers, request, ocn)
         secret = SymmetricKey(
             data: try await SecretSeal(records: records).bytes(for: "IDs of the customers of \(ocn)").value()
@@ -28,10 +29,10 @@ struct CustomerIntake {
 
     /// Returns the ID that a customer has, or that `add` will give it.
     mutating func id(of customer: ListedCustomer) async -> Result<CustomerID, FieldError> {
-        if let known = found[customer.key] { return .success(known) }
+        if let known = found[customer] { return .success(known) }
         do throws(FieldError) {
             let id = if let id = try await existing(customer) { id } else { try reserve(for: customer) }
-            found[customer.key] = id
+            found[customer] = id
             return .success(id)
         } catch {
             return .failure(error)
@@ -39,26 +40,42 @@ struct CustomerIntake {
     }
 
     private func existing(_ customer: ListedCustomer) async throws(FieldError) -> CustomerID? {
-        let problem = { (rule: String) in
-            FieldError(field: NumberField.customer.name, value: customer.label, rule: rule)
+        let name = CustomerName(customer.reference ?? customer.name)
+        var ids =
+            if case .id = name { [try await customers.id(of: name, at: ocn)] } else {
+                await customers.ids(by: name.text, ocn)
+            }
+        if ids.count == 1, customer.reference != nil,
+            let known = customers.local(ids[0]).map({ ListedCustomer($0.record) }), !customer.isNamed(like: known)
+        {
+            throw Self.clash(customer)
         }
-        var ids = await customers.ids(by: customer.reference ?? customer.name, ocn)
         if ids.isEmpty {
             let namesakes = await customers.ids(named: customer.name, ocn).compactMap { customers.local($0)?.record }
-            ids = namesakes.filter(customer.describes).map(\.id)
-            if customer.reference == nil {
-                ids += missingByName[customer.name.uppercased(), default: []].filter { !ids.contains($0) }
-            }
+            ids = namesakes.filter { customer.describes(ListedCustomer($0)) }.map(\.id)
             if ids.isEmpty, namesakes.contains(where: { $0.reference == nil }) {
-                throw problem(
+                throw Self.problem(
+                    customer,
                     "has the name of a customer without a reference; give that customer its account number first"
                 )
             }
         }
+        // A column that is headed `Customer` can have references, next to some other account.
+        if ids.isEmpty, customer.reference != nil, !customer.name.contains(" ") {
+            ids = await customers.ids(by: customer.name, ocn)
+        }
         guard ids.count <= 1 else {
-            throw problem("fits several customers; use a unique reference or the customer's ID")
+            throw Self.problem(customer, "fits several customers; use a unique reference or the customer's ID")
         }
         return ids.first
+    }
+
+    private static func problem(_ customer: ListedCustomer, _ rule: String) -> FieldError {
+        FieldError(field: NumberField.customer.name, value: customer.label, rule: rule)
+    }
+
+    private static func clash(_ customer: ListedCustomer) -> FieldError {
+        problem(customer, "has the account number or ID of a customer with another name; correct one of them")
     }
 
     private mutating func reserve(for customer: ListedCustomer) throws(FieldError) -> CustomerID {
@@ -69,14 +86,19 @@ struct CustomerIntake {
         // An ID stays taken after its customer is removed or gets another reference.
         var attempt = 0
         while true {
-            let code = HMAC<SHA256>.authenticationCode(for: Array("\(attempt) \(customer.key)".utf8), using: secret)
+            let code = HMAC<SHA256>.authenticationCode(
+                for: Array("\(attempt) \(customer.looseKey)".utf8),
+                using: secret
+            )
             let id = CustomerID(ocn: ocn, bits: code.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
-            if let known = customers.local(id)?.record {
-                if customer.describes(known) { return id }
-            } else if missing[id] == nil {
+            let stored = customers.local(id)?.record
+            guard let known = stored.map(ListedCustomer.init) ?? missing[id] else {
                 missing[id] = customer
-                missingByName[customer.name.uppercased(), default: []].append(id)
                 return id
+            }
+            if stored?.isRemoved != true {
+                if customer.describes(known) { return id }
+                if customer.key == known.key { throw Self.clash(customer) }
             }
             attempt += 1
         }
@@ -92,7 +114,8 @@ struct CustomerIntake {
             let put = PutCustomer(context: context, id: id, draft: customer.draft, mustExist: false)
             return Command<CustomerRecord>(key: RegisterKeys.key(id)) { current, version in
                 guard let current else { return put.decide(current: nil, version: version) }
-                return customer.describes(current) ? .repeated(current) : .refuse(.exists)
+                return !current.isRemoved && customer.describes(ListedCustomer(current))
+                    ? .repeated(current) : .refuse(.exists)
             }
         }
         var (added, failed): ([ListedCustomer], Set<CustomerID>) = ([], [])

@@ -48,7 +48,9 @@ extension Customers {
     {
         let names = asked.numbers.compactMapValues(\.changes.customer)
         // Ignoring a mistyped exception would give its number to the order's customer.
-        let areExceptions = asked.common.changes.customer != nil && names.count * 2 <= count ?? .max
+        let areExceptions =
+            (asked.common.changes.customer != nil || asked.common.ignores(.customer))
+            && names.count * 2 <= count ?? .max
         guard caller.mayRoutePort(to: gaining), !areExceptions else { return asked }
         for (index, text) in Set(names.values.map(\.text)).enumerated() {
             guard CustomerID(text) == nil,

@@ -18,8 +18,7 @@ struct ImportedCustomers {
         let listed = rows.compactMap { row in row.customer.map { (line: row.line, customer: $0) } }
         guard !listed.isEmpty else { return }
         var intake = try await CustomerIntake(customers, request)
-        // A row with only a name can mean a customer that a later row describes in full.
-        for row in listed.filter({ $0.customer.reference != nil }) + listed.filter({ $0.customer.reference == nil }) {
+        for row in listed {
             described[row.line] = await intake.id(of: row.customer)
         }
         self.intake = intake

@@ -10,6 +10,8 @@ package struct PortIn: Sendable {
     package var accounts: [OCN: String?] = [:]
     /// The customer that the routing names, if it is to be added.
     package var newCustomer: ListedCustomer?
+    /// The due date as it was typed, if each group is to read it in its own time zone.
+    package var localDue: String?
     /// Whether a number that is ported on its own is a simple port.
     package var isSimple = true
 

@@ -66,11 +66,26 @@ extension PortIns {
         for first in listed {
             guard let key = keys[first], let numbers = members.removeValue(forKey: key)?.sorted() else { continue }
             var group = PortInPlan.Group(losing: held[first]?.ocn, numbers: numbers, draft: portIn.draft(for: numbers))
+            if let due = portIn.localDue.flatMap({ Timestamp(typed: $0, in: orders.calendar(of: numbers).zone) }) {
+                group.draft.dueAt = due
+            }
             switch key {
             case .placed(let slot):
                 group.orderRequest = slots[slot]
                 if let order = placed[slot] { group.note(order, isReplay: true) }
+            case .single where group.draft.needsOrder:
+                throw FieldError(
+                    field: "dueAt",
+                    value: "",
+                    rule:
+                        "needs a port order, as do a reference, remarks and routing by number, and only a carrier can place one"
+                )
             case .single: if let port = requested[first] { group.note(port, isReplay: true) }
+            case .shared(let losing, let country, nil)
+            where placed.values.contains(where: {
+                $0.losing == losing && $0.pin == nil && $0.numbers.first?.callingCode == country
+            }):
+                throw RequestFailure.rejected(.requestIDReused(.requestPort))
             case .shared: if group.draft.needsOrder { group.orderRequest = free.popFirst().map { slots[$0] } }
             }
             plan.groups.append(group)

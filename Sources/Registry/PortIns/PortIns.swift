@@ -34,10 +34,18 @@ package struct PortIns: Sendable {
             }
             let held = try await divide(portIn, into: &plan, request)
             await eachGroup(of: &plan) { group, plan in
-                guard !group.isPlaced else { return }
                 var draft = group.draft
                 if plan.newCustomer != nil { draft.routing.common.ignore(.customer) }
-                if let own = group.orderRequest {
+                if case .order(let order)? = group.stage {
+                    (group.routing, group.unrouted, group.idle) = (
+                        order.routing, ports.routes.unrouted(in: order), ports.routes.idle(in: order)
+                    )
+                } else if case .port(let port)? = group.stage {
+                    group.routing.common = port.routing(for: caller)
+                    if held[group.numbers[0]].map({ ports.lacksRoute(afterPortOf: $0) }) == true {
+                        group.unrouted = group.numbers
+                    }
+                } else if let own = group.orderRequest {
                     try await check(order: draft, of: &group, in: &plan, own)
                 } else if let record = held[group.numbers[0]] {
                     try await check(portOf: record, draft, of: &group, in: &plan, request)
@@ -113,15 +121,6 @@ package struct PortIns: Sendable {
     {
         var intake = try await CustomerIntake(ports.numbers.customers, request)
         let id = try await intake.id(of: customer).get()
-        if let known = ports.numbers.customers.local(id)?.record, let reference = customer.reference,
-            known.name.uppercased() != customer.name.uppercased()
-        {
-            throw FieldError(
-                field: "customerReference",
-                value: reference,
-                rule: "belongs to another customer, \(known.name)"
-            )
-        }
         (plan.intake, plan.newCustomer) = (intake, intake.missing[id])
         return id
     }
@@ -163,6 +162,8 @@ package struct PortIns: Sendable {
         )
         switch port.decide(current: record, version: 0) {
         case .refuse(let refusal): (plan.obstacles[number], group.numbers) = ([refusal], [])
+        case .write where draft.pin != nil && record.isIdle:
+            (plan.obstacles[number], group.numbers) = ([.notAssigned], [])
         case .write(let next), .repeated(let next, _):
             if let refusal = await ports.refusal(ofRouting: port.routing, of: number, to: gaining) {
                 throw .rejected(refusal)

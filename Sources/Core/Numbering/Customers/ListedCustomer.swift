@@ -8,8 +8,13 @@ package struct ListedCustomer: Hashable, Codable, Sendable {
         (self.name, self.reference, self.mail) = (name, reference, mail)
     }
 
-    /// A text that is equal for two descriptions of one customer.
+    package init(_ record: CustomerRecord) { self.init(name: record.name, reference: record.reference) }
+
+    /// A text by which to count each customer once.
     package var key: String { reference.map { "reference " + $0 } ?? "name " + name.uppercased() }
+
+    /// Like `key`, without what people and spreadsheets alter in an account number.
+    package var looseKey: String { reference.map { "reference " + PortVerdict.account($0) } ?? key }
 
     package var label: String { name + (reference.map { " (\($0))" } ?? "") }
 
@@ -17,13 +22,15 @@ package struct ListedCustomer: Hashable, Codable, Sendable {
         CustomerDraft(name: name, reference: reference, contact: mail.map { .init(name: name, mail: $0) })
     }
 
-    /// Whether a record is this customer's. People and spreadsheets alter account numbers, so a similar one counts if the name
-    /// is the same.
-    package func describes(_ record: CustomerRecord) -> Bool {
-        guard !record.isRemoved else { return false }
-        let hasName = record.name.uppercased() == name.uppercased()
-        guard let reference else { return hasName }
-        return record.reference == reference
-            || hasName && record.reference.map(PortVerdict.account) == PortVerdict.account(reference)
+    /// Whether this describes another customer: by the same account number and a similar name, or the other way around.
+    package func describes(_ other: ListedCustomer) -> Bool {
+        if reference != nil, reference == other.reference { return isNamed(like: other) }
+        return name.uppercased() == other.name.uppercased() && (reference == nil || looseKey == other.looseKey)
+    }
+
+    /// A customer that is known only by its account number has that as its name.
+    package func isNamed(like other: ListedCustomer) -> Bool {
+        name == other.name || name == reference || other.name == other.reference
+            || !Set(PortVerdict.words(name)).isDisjoint(with: PortVerdict.words(other.name))
     }
 }

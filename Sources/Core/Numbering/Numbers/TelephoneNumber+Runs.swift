@@ -9,3 +9,8 @@ extension Sequence<TelephoneNumber> {
         }
     }
 }
+
+extension ClosedRange<TelephoneNumber> {
+    /// The run as lists and searches take it in any country.
+    package var typed: String { "\(lowerBound)" + (lowerBound == upperBound ? "" : " to \(upperBound)") }
+}

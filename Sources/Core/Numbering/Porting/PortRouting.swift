@@ -108,7 +108,7 @@ extension PortRouting {
             for edit in kept?.changes.edits ?? [] { changes = changes.adding(edit) }
         }
 
-        func ignores(_ field: NumberField) -> Bool {
+        package func ignores(_ field: NumberField) -> Bool {
             (asked ?? changes).edits.first { $0.field == field }?.text
                 != changes.edits.first { $0.field == field }?.text
         }

@@ -109,7 +109,7 @@ package struct PortVerdict: Sendable {
 
     private static func name(_ text: String) -> String? { words(text).isEmpty ? nil : words(text).joined() }
 
-    private static func words(_ name: String) -> [String] {
+    static func words(_ name: String) -> [String] {
         let forms: Set<String> = ["", "the", "and", "inc", "llc", "ltd", "limited", "corp", "co", "plc", "gmbh"]
         return name.split(separator: " ").map { String($0).listKey }.filter { !forms.contains($0) }
     }

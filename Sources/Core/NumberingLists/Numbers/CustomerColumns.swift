@@ -27,8 +27,10 @@ package struct CustomerColumns: Hashable, Sendable {
 
     package static func isName(_ heading: String) -> Bool { Column.name.headings.contains(heading.listKey) }
 
-    init(_ places: inout ColumnPlaces, _ mapping: ColumnMapping, hasCustomer: Bool) throws(FieldError) {
+    init(_ places: ColumnPlaces, _ mapping: ColumnMapping) throws(FieldError) {
         guard mapping.addsCustomers else { return }
+        var places = places
+        let hasCustomer = !places.find(NumberList.names(.customer)).isEmpty
         for column in Column.allCases {
             // Where nothing names a customer, an account can as well be a trunk's.
             let isExpected = column == .name || hasCustomer || !columns.isEmpty
@@ -46,23 +48,32 @@ package struct CustomerColumns: Hashable, Sendable {
         for (column, place) in columns {
             // This refuses a cell that a spreadsheet has damaged.
             _ = try places.text(of: .reference, place, record)
-            texts[column] = InventoryList.said(places.text(place, record)) ?? ""
+            texts[column] = places.text(place, record)
         }
         return texts
     }
 }
 
 extension NumberList.Entry {
-    /// The text for the number's `customer` field, and the customer to add if there is none like it. Returns `nil` if the list says
+    /// The text for the number's `customer` field, and the customer to add if there is none like it. Returns `nil` if the row says
     /// nothing about customers.
     package var describedCustomer: (text: String, customer: ListedCustomer?)? {
-        let own = values.first { $0.field == .customer }?.text.split(separator: " ").joined(separator: " ")
-        guard own != nil || !customer.isEmpty else { return nil }
-        let filled = { (text: String?) in text == "" ? nil : text }
+        func filled(_ cell: String?) -> String? {
+            let text = InventoryList.said((cell ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " "))
+            return ["n/a", "-", "none"].contains(text?.lowercased()) ? nil : text
+        }
+        let own = values.first { $0.field == .customer }?.text
+        let isID = own.flatMap { CustomerID($0) } != nil
         // Next to one of the other two, a column that is headed `Customer` has what that one lacks.
-        let reference = filled(customer[.reference] ?? (customer[.name] == nil || customer[.name] == own ? nil : own))
-        if let id = [own, reference].compactMap(\.self).first(where: { CustomerID($0) != nil }) { return (id, nil) }
-        guard let name = filled(customer[.name]) ?? filled(own) ?? reference else { return ("", nil) }
-        return (reference ?? name, ListedCustomer(name: name, reference: reference, mail: filled(customer[.mail])))
+        let account =
+            isID ? own : customer[.reference] ?? (customer[.name] == nil || customer[.name] == own ? nil : own)
+        let reference = filled(account)
+        guard let name = filled(customer[.name]) ?? filled(own) ?? reference else {
+            return own == nil ? nil : ("", nil)
+        }
+        // Without its account number, a customer can't be told from one that another row adds.
+        guard account == nil || reference != nil else { return (name, nil) }
+        let mail = filled(customer[.mail])?.split { ",; ".contains($0) }.first.map(String.init)
+        return (reference ?? name, ListedCustomer(name: name, reference: reference, mail: mail))
     }
 }

@@ -16,9 +16,8 @@ package struct ListedPINs {
 
     package static let maskSign: Character = "•"
     private static let separators = ",;\t|"
-    private static let headings: Set = [
-        "pin", "pins", "portingpin", "portpin", "portoutpin", "transferpin", "pac", "paccode", "portingpac", "rio",
-        "nip",
+    private static let words: Set = [
+        "pin", "pins", "portingpin", "portpin", "transferpin", "passcode", "pac", "rio", "nip",
     ]
 
     /// `kept` are the `pins` of the list that had these masks.
@@ -30,10 +29,18 @@ package struct ListedPINs {
             let cells = Self.cells(line, separator)
             hasRows = hasRows || cells.contains { Self.isNumber(Self.bare($0)) }
             if !hasRows, column == nil, cells.count > 1 {
-                hasHeader = true
-                column = cells.firstIndex { Self.headings.contains(String($0).listKey) }
-                if column != nil {
-                    separator = line[cells[0].endIndex]
+                hasHeader =
+                    hasHeader
+                    || cells.contains {
+                        NumberColumns.columnNames.contains(String($0).listKey)
+                            || NumberHeading.isLikely(String($0).listKey)
+                    }
+                if let place = cells.firstIndex(where: {
+                    hasHeader ? Self.isHeading($0) : Self.words.contains(String($0).listKey)
+                }) {
+                    // Another heading can have a comma.
+                    (hasHeader, separator) = (true, line[cells[max(place - 1, 0)].endIndex])
+                    column = Self.cells(line, separator).firstIndex(where: Self.isHeading)
                     append(line, masked: line)
                     continue
                 }
@@ -43,10 +50,8 @@ package struct ListedPINs {
                 ? Self.obviousPINs(in: line) : []
             if found.isEmpty, let column, column < cells.count, !Self.bare(cells[column]).isEmpty {
                 found = [cells[column]]
-            } else if found.isEmpty, !hasHeader, cells.count > 1, Self.isNumber(Self.bare(cells[0])),
-                Self.isLikelyPIN(Self.bare(cells[1]))
-            {
-                found = [cells[1]]
+            } else if found.isEmpty, !hasHeader, cells.count > 1, Self.isNumber(Self.bare(cells[0])) {
+                found = cells.dropFirst().filter { Self.isLikelyPIN(Self.bare($0), after: cells[0]) }
             }
             // A line break in a cell shifts the columns.
             if found.count > 1 || column != nil && !line.count(where: { $0 == "\"" }).isMultiple(of: 2) {
@@ -99,6 +104,12 @@ package struct ListedPINs {
         }
     }
 
+    private static func isHeading(_ cell: Substring) -> Bool {
+        words.contains(String(cell).listKey)
+            || !String(cell).listKey.contains("voicemail")
+                && cell.lowercased().split { !$0.isLetter }.contains { words.contains(String($0)) }
+    }
+
     private static func bare(_ cell: Substring) -> String {
         cell.filter { $0 != "\"" }.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }
@@ -117,14 +128,15 @@ package struct ListedPINs {
     }
 
     /// Whether the cell after a number is a PIN, perhaps a mistyped one, as opposed to another number or a name.
-    private static func isLikelyPIN(_ cell: String) -> Bool {
+    private static func isLikelyPIN(_ cell: String, after number: Substring) -> Bool {
         let signs = cell.filter { $0 != "-" && $0 != " " }
         guard (6...16).contains(signs.count), signs.allSatisfy({ $0.isLetter || $0.isNumber }), WrittenDay(cell) == nil
         else { return false }
-        guard signs.contains(where: \.isLetter) else { return signs == cell && !isNumber(cell) }
-        guard signs.contains(where: \.isNumber) else {
-            return cell.split(separator: "-").count == 3 && signs.count == 12
+        guard signs.contains(where: \.isLetter) else {
+            return signs == cell && signs.count < min(10, number.count(where: \.isNumber))
         }
-        return (try? PINText(cell)) != nil || !cell.contains(" ") && !isNumber(cell)
+        let isGrouped = cell.split { $0 == "-" || $0 == " " }.prefix(3).map(\.count) == [4, 4, 4]
+        guard signs.contains(where: \.isNumber) else { return isGrouped && cell.contains("-") }
+        return isGrouped || signs.count > 10 && !cell.contains(" ") && ((try? PINText(cell)) != nil || !isNumber(cell))
     }
 }

@@ -71,6 +71,8 @@ public struct NumberList: MappableList {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         guard let numbers = try NumberColumns(&places) else { throw NumberColumnList.noColumn }
         self.numbers = numbers
+        // A custom field can have the same column.
+        customer = try CustomerColumns(places, mapping)
         custom = try CustomColumns(&places, mapping)
         var found: [(field: NumberField, column: Int)] = [(.number, numbers.first)]
         status = try StatusColumn(&places, otherNames: [], mapping: mapping)
@@ -80,7 +82,7 @@ public struct NumberList: MappableList {
             guard let column = try places.take(Self.names(field)) else { continue }
             if field.access == .secret { secrets.append(places.name(column)) } else { found.append((field, column)) }
         }
-        customer = try CustomerColumns(&places, mapping, hasCustomer: found.contains { $0.field == .customer })
+        for place in customer.targets.keys { _ = places.use(place) }
         found.sort { $0.column < $1.column }
         fields = found.map(\.field)
         columns = found.map(\.column)

@@ -35,7 +35,6 @@ struct PortBatch: Sendable {
         _ items: [Item],
         to ocn: OCN?,
         isSimple: Bool,
-
         _ request: RegistryRequest
     ) async -> [Result] {
         await withTaskGroup(of: (Int, Result).self) { group in
@@ -66,7 +65,6 @@ struct PortBatch: Sendable {
                         to: ocn,
                         pin: pin,
                         isSimple: isSimple,
-
                         routing: item.routing,
                         request
                     )

@@ -171,14 +171,14 @@ struct FindPages: Sendable {
         if let first = form["runStart"].flatMap({ TelephoneNumber(e164: $0) }), let count = try Self.runLength(form) {
             return Order(operation: .allocate, selection: .range(first: first, count: count), isAllOrNothing: true)
         }
-        if form["run"] != nil || form["count"] != nil && form["number"] == nil {
+        if form["run"] == "dry" || form["count"] != nil {
             guard let count = form["count"].flatMap({ Int($0) }), (1...limit).contains(count) else {
                 throw Explanation.field("count", "must be 1 to \(limit)")
             }
             return Order(
                 operation: .allocate,
                 selection: .matching(try search(request).0, count: count),
-                isDryRun: form["run"] != "real"
+                isDryRun: true
             )
         }
         let numbers = Set(form.all("number").compactMap { TelephoneNumber(e164: $0) }).sorted()

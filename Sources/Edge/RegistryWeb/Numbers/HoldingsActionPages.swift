@@ -77,6 +77,8 @@ struct HoldingsActionPages: Sendable {
         }
         var order = Order(operation: operation, selection: selection)
         order.isDryRun = form["run"] != "real"
+        // An administrator who is looking at one carrier means no other's numbers.
+        if form["csv"] != nil { order.ocn = try request.ocn("ocn") }
         if operation == .update {
             order.changes = try await request.numberChanges(
                 [form["field"] ?? "": form["value"] ?? ""],

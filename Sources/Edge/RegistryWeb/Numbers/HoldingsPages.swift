@@ -68,6 +68,7 @@ struct HoldingsPages: Sendable {
             return choice.merging(["pick": kinds[choice["value"] as? String ?? ""] ?? ""]) { $1 }
         }
         model["listColumns"] = request.listColumns(after: problem)
+        model["pasted"] = request.form["csv"] ?? query["paste"] ?? ""
         let ticked = Set(request.form.all("number"))
         if let ocn = request.caller?.ocn { model["carrier"] = request.site.carrierModel(ocn) }
         do {

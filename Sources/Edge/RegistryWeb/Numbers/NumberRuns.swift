@@ -1,4 +1,5 @@
 import Numbering
+import RegistryHTTP
 
 /// Folds consecutive numbers into ranges.
 extension Site {
@@ -28,7 +29,7 @@ extension Site {
         }
         return folded.map { run, row in
             let count = Int(run.upperBound.value - run.lowerBound.value) + 1
-            let list = row.isListed ? "/numbers?q=%2B\(run.lowerBound.digits)%20to%20%2B\(run.upperBound.digits)" : ""
+            let list = row.isListed ? "/numbers?q=" + run.typed.percentEncoded : ""
             return [
                 "text": words(run), "href": count == 1 ? "/numbers/\(row.number)" : list,
                 "size": count == 1 ? "" : CountWords.counted(count, "number"),

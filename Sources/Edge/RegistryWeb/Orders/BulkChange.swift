@@ -1,6 +1,7 @@
 import Hummingbird
 import Numbering
 import Registry
+import RegistryHTTP
 
 /// Says what a bulk action does: as a whole, and to each number, with old and new values.
 struct BulkChange {
@@ -131,15 +132,21 @@ extension OrderPages {
             model["allocated"] =
                 "\(CountWords.counted(done.count, "number")) \(done.count == 1 ? "is" : "are") \(owner)."
         }
+        if !order.isDryRun, outcomes.contains(where: \.isListed), (2...100).contains(done.runs.count) {
+            model["together"] = "/numbers?paste=" + done.runs.map(\.typed).joined(separator: "\n").percentEncoded
+        }
         model["effects"] = change.effects
         model["label"] = change.label(done.count)
         let losses = change.losses(among: done)
         model["losses"] = losses
         model["routes"] = change.routes.sentences.map { ["text": $0] as Model }
-        let isBlocked = order.isAllOrNothing && done.count < report.results.count
-        model["isBlocked"] = order.isDryRun && isBlocked
-        if order.isDryRun, !done.isEmpty, !isBlocked {
-            let fields = request.form.pairs.filter { !["token", "request", "run"].contains($0.name) }
+        if order.isDryRun, !done.isEmpty {
+            var fields = request.form.pairs.filter { !["token", "request", "run"].contains($0.name) }
+            // Another search could find other numbers.
+            if case .matching = order.selection {
+                fields =
+                    fields.filter { !["count", "number"].contains($0.name) } + done.map { ("number", $0.description) }
+            }
             model["apply"] =
                 [
                     "action": request.http.uri.path, "isDangerous": !losses.isEmpty,

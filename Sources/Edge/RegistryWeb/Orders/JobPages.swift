@@ -34,9 +34,12 @@ struct JobPages: Sendable {
         let (caller, site) = (try request.person(), request.site)
         let table = Self.table(now: site.records.now)
         let read: SortedList<JobSummary>.Reader = { cursor, limit, _ in
-            let page = try await orders.list(after: cursor, limit: limit, withPreviews: false, caller: caller).value(
+            var page = try await orders.list(after: cursor, limit: limit, withPreviews: false, caller: caller).value(
                 site
             )
+            while page.items.isEmpty, let next = page.next {
+                page = try await orders.list(after: next, limit: limit, withPreviews: false, caller: caller).value(site)
+            }
             return (page.items, page.next)
         }
         if table.isDownload(request) { return table.download(request, read: read) }

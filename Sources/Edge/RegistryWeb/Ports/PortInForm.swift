@@ -59,7 +59,7 @@ struct PortInForm {
         portIn.accounts = Self.accounts(form)
         guard form["due"] != nil else { return }
         zone = try await orders.zone(of: portIn.draft, request.command()).value(request.site)
-        portIn.draft.dueAt = try request.dueAt(in: zone)
+        (portIn.draft.dueAt, portIn.localDue) = (try request.dueAt(in: zone), form["due"])
     }
 
     static func accounts(_ form: FormValues) -> [OCN: String?] {

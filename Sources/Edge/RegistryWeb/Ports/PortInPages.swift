@@ -34,7 +34,8 @@ struct PortInPages: Sendable {
             let confirms = ["checked", "rest"].contains(request.form["run"])
             let wasEdited = confirms && request.form["draft.checked"] != fingerprint
             let isWhole = form.list.unread.isEmpty && plan.obstacles.isEmpty
-            let isWanted = confirms ? !wasEdited : request.form["run"] != "dry" && !Self.needsPreview(plan, request)
+            let isWanted =
+                confirms ? !wasEdited : request.form["run"] != "dry" && !Self.needsPreview(plan, form, request)
             let isSubmitted = isWanted && plan.canBePlaced && (isWhole || form.portIn.draft.leavesOut)
             if isSubmitted {
                 plan = try await portOrders.portIns.place(plan, command).value(request.site)
@@ -52,10 +53,12 @@ struct PortInPages: Sendable {
     }
 
     /// Only a carrier's one port or order that holds no surprise can do without.
-    private static func needsPreview(_ plan: PortInPlan, _ request: PageRequest) -> Bool {
+    private static func needsPreview(_ plan: PortInPlan, _ form: PortInForm, _ request: PageRequest) -> Bool {
         guard plan.groups.count == 1, let group = plan.groups.first, request.caller?.role.isServed == false else {
             return true
         }
+        guard form.portIn.pins.isEmpty, form.unusedColumns.isEmpty, !form.list.numbers.isEmpty, plan.newCustomer == nil
+        else { return true }
         return !PortWarning.all(of: group, at: "").isEmpty || request.country.reading?.isDoubtful == true
             || group.isOrder && group.draft.dueAt == nil
     }
@@ -92,7 +95,12 @@ struct PortInPages: Sendable {
         let asked = (plan?.groups ?? []).filter { $0.draft.pin == nil }.compactMap { group in
             group.losing.map { ($0, group.draft.details.accountNumber) }
         }
-        if Set(asked.map(\.0)).count > 1 || !accounts.isEmpty && !asked.isEmpty { accounts = Dictionary(asked) { $1 } }
+        if Set(asked.map(\.0)).count > 1
+            || asked.contains(where: { $0.1 == nil && request.form["accountNumber"] != nil })
+            || !accounts.isEmpty && !asked.isEmpty
+        {
+            accounts = Dictionary(asked) { $1 }
+        }
         let fields = accounts.sorted { $0.key < $1.key }.map { ocn, text -> Model in
             [
                 "name": PortInForm.accountPrefix + ocn.description, "company": request.site.company(ocn),

@@ -138,7 +138,6 @@ struct PageLoad: Sendable {
         page("block", .carrier) { "/blocks/\($0.block)" },
         page("ports", .carrier) { _ in "/ports" },
         page("jobs", .carrier) { _ in "/jobs" },
-        page("jobs", .carrier) { _ in "/jobs" },
         page("utilization: area codes", .carrier) { _ in "/reports?by=areaCode" },
         page("utilization: blocks", .carrier) { "/reports?by=block&areaCode=\($0.areaCode)" },
         page("all numbers", .administrator) { _ in "/numbers" },

@@ -56,9 +56,9 @@ struct PortInCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard draft.hasNumbers else { throw PortDraftOptions.noNumbers }
-        guard ListedPINs(draft.numbers.joined(separator: "\n")).pins.isEmpty else {
+        guard ListedPINs(draft.numbers.joined(separator: ",")).pins.isEmpty else {
             throw ValidationError(
-                "Other users of this machine can see arguments, so give a PIN with --with-pin or in a file."
+                "Other users of this machine can see arguments, and one of these is a PIN or too short for a number. Give a PIN with --with-pin or in a file."
             )
         }
         _ = try accounts()
@@ -90,7 +90,7 @@ struct PortInCommand: AsyncParsableCommand {
             }
             let report = try await send(isDryRun: draft.dryRun)
             printer.show(report, isDryRun: draft.dryRun)
-            if isRefused(report) { throw ExitStatus.refused.code }
+            if isRefused(report) || draft.dryRun && !report.notPortable.isEmpty { throw ExitStatus.refused.code }
         }
     }
 

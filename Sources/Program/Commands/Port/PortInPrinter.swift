@@ -56,9 +56,7 @@ struct PortInPrinter {
 
     private static func lines(of group: Model<API.PortInGroup>) -> [String] {
         let (runs, count) = (group.numbers.runs, group.numbers.count)
-        let ranges = runs.prefix(sampleSize).map {
-            "\($0.lowerBound)" + ($0.lowerBound == $0.upperBound ? "" : " to \($0.upperBound)")
-        }
+        let ranges = runs.prefix(sampleSize).map(\.typed)
         var facts: [(String, String?)] = [
             ("numbers", ranges.joined(separator: ", ") + (runs.count > sampleSize ? ", ..." : ""))
         ]

@@ -75,7 +75,7 @@ const stateElement = name =>
 
 // The port-in form shows this in place of a PIN. Only the node can tell a list's PINs from its other cells.
 const pinMask = "••••";
-const mayHavePINs = field => "pins" in field.dataset && /[^\d \r\n+().\\-]/.test(field.value.replace(/ to /g, ""));
+const mayHavePINs = field => "pins" in field.dataset && /[^\d \r\n+().\\-]|(^|\d{4}\s+)\d{6,9}\s*$/m.test(field.value.replace(/ to /g, ""));
 
 // Copy buttons.
 const prepareCopies = root => {

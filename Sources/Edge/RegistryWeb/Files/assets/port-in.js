@@ -32,7 +32,7 @@ document.addEventListener("DOMContentLoaded", async () => {
   fill(draft.values);
   for (const field of fields.filter(value)) field.closest("details")?.setAttribute("open", "");
   const discard = element("button", { type: "button", class: "btn btn-outline btn-sm" }, "Discard draft");
-  const text = "Restored your draft from " + ago(Date.now() - draft.at) + "." + (draft.values.pin ? ` Enter the ${form.elements.pin.dataset.word} again.` : "");
+  const text = "Restored your draft from " + ago(Date.now() - draft.at) + (draft.values.csv ? "." : ", without its list.") + (draft.values.pin ? ` Enter the ${form.elements.pin.dataset.word} again.` : "");
   const note = element("div", { class: "banner banner-warn rounded-banner port-banner", role: "status" }, element("p", {}, text), discard);
   form.before(note);
   discard.addEventListener("click", () => { fill({}); save(); note.remove(); });
