@@ -200,6 +200,11 @@ class Page:
             "document.querySelector(`main [name=${arguments[0]}]`).value = arguments[1]", name, "\n".join(lines))
         return self
 
+    def unfold(self):
+        """Opens the folded parts of the page's forms."""
+        self.driver.execute_script("for (const part of document.querySelectorAll('main form details')) part.open = true")
+        return self
+
     def tick(self, value):
         """Ticks the box of a row, wherever it is on the page."""
         box = self.find(f"main input[value='{value}']")

@@ -97,10 +97,10 @@ def carrier_tests(demo, person, pages):
         page.find("details.edit summary").click()
         page.fill(cnam="A NAME FAR TOO LONG FOR THIS")
         page.shows("at most 15 characters, not 28").shows('try "A NAME FAR TOO"')
-        page.open("/ports/request").fill(number="2125550163")
-        assert page.find("#number").get_attribute("value") == "(212) 555-0163"
-        page.fill(number="+44 20 7946 0958")
-        assert page.find("#number").get_attribute("value") == "+44 20 7946 0958"
+        page = person().open("/login?as=subscriber").fill(name="2125550163")
+        assert page.find("#name").get_attribute("value") == "(212) 555-0163"
+        page.fill(name="+44 20 7946 0958")
+        assert page.find("#name").get_attribute("value") == "+44 20 7946 0958"
 
     @test("A carrier invites its subscriber, who sets a password with the access code and logs in")
     def _():

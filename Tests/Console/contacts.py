@@ -17,7 +17,7 @@ def contact_tests(demo, person, pages):
         number = "+12125550168"
         page = person()
         page.open("/numbers/" + number).fill(mail="eve@home.example").press("Get this number")
-        page.fill(code=page.find("#trial-code").text, cnam="EVE", password="plain words here", again="plain words here")
+        page.fill(code=page.find("#trial-code").text, password="plain words here", again="plain words here")
         page.press("Claim number").shows("The number is yours").shows("Contact")
         page.find("#contact details summary").click()
         page.fill(mail="eve@work.example").press("Email a code").shows("awaiting verification")

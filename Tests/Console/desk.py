@@ -61,7 +61,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
                           .find_element("css selector", "a"))
 
     def order_from_workbook(gaining):
-        gaining.open("/home").press("New port order")
+        gaining.open("/home").press("Port in").unfold()
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder, "numbers.xlsx")
             write_workbook(path, [["From", "To"], ["212-558-0000", "212-558-0005"], ["212-558-0006", "212-558-0009"]])
@@ -69,11 +69,11 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
             gaining.wait(lambda: gaining.find("#list").get_attribute("value"), "the workbook is not read")
         gaining.fill(due=due, reference="PO-58", name="Cobalt Clinic", accountNumber="4711",
                      documentsURL="https://files.example/loa")
-        gaining.open("/ports").open("/port-orders/new").shows("Restored your draft")
-        gaining.press("Check portability").shows("10 numbers can be ported").shows("No PIN")
+        gaining.open("/ports").open("/ports/new").shows("Restored your draft")
+        gaining.press("Preview port").shows("10 numbers can be ported").shows("The losing carrier reviews it")
         look(gaining, "checked")
-        path = gaining.press("Submit port order").shows("Port order submitted for 10 numbers").path
-        assert not gaining.open("/port-orders/new").find("#list").get_attribute("value"), "the draft outlives its order"
+        path = gaining.press("Port 10 numbers").shows("Port order submitted for 10 numbers").path
+        assert not gaining.open("/ports/new").find("#list").get_attribute("value"), "the draft outlives its order"
         return path
 
     def reject_and_correct(gaining, losing, path):
@@ -89,18 +89,18 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         inspect(gaining, "correction")
         gaining.fill(accountNumber="4712").press("Resubmit numbers").shows("have no route")
         look(gaining, "no-route")
-        correction = gaining.press("Submit port order").shows("corrects an earlier order").path
+        correction = gaining.press("Port 1 number").shows("corrects an earlier order").path
         gaining.open(path).shows("Resubmitted in an order for 1 number")
         assert "1 number to correct" not in gaining.open("/home").text
         losing.open(correction).shows("4712").press("Approve all numbers").shows("The order was approved")
 
     def order_with_pin(gaining, customer):
         pin = demo.call("POST", f"/v1/customers/{customer}/pin", key, {"numbers": NUMBERS[10:13]})["pin"]
-        gaining.open("/port-orders/new").fill(due=due, pin=pin).press("Check portability").shows("PIN verified")
+        gaining.open("/ports/new").fill(due=due, pin=pin).press("Preview port").shows("PIN verified")
         assert pin not in gaining.driver.page_source + gaining.driver.current_url
         assert pin not in gaining.driver.execute_script("return JSON.stringify([localStorage, sessionStorage])")
         look(gaining, "checked-pin")
-        gaining.press("Submit port order").shows("submitted for 3 numbers").shows("without the losing carrier's approval")
+        gaining.press("Port 3 numbers").shows("submitted for 3 numbers").shows("without the losing carrier's approval")
 
     @test("The desk orders from a workbook and with a PIN, corrects a rejection, and each role has a home page")
     def _():
@@ -110,7 +110,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         administrator, losing = pages["systemAdministrator"], pages["carrier"]
         gaining = invited(administrator.open("/people"), "dana@telnyx.example", ocn="073H")
         assert gaining.path == "/home"
-        gaining.open("/ports/request").fill(number=NUMBERS[13]).press("Submit request").shows("awaiting response")
+        gaining.open("/ports/new").fill(csv=NUMBERS[13]).press("Preview port").press("Port 1 number").shows("awaiting response")
         reject_and_correct(gaining, losing, order_from_workbook(gaining))
         order_with_pin(gaining, customer)
         follow(losing.open("/home"), "558-0013").fill(cause="not-authorised").press("Reject port")
@@ -125,7 +125,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         pages["ocnManager"].open("/home").shows("Ports that need attention")
         auditor = invited(administrator.open("/people"), "dana@audit.example", role="auditor")
         auditor.shows("Scheduled ports").open("/ports?q=5580003").shows("2 ports")
-        assert not any(text in auditor.text for text in ["PO-58", "Cobalt", "New port order"])
+        assert not any(text in auditor.text for text in ["PO-58", "Cobalt", "Port in"])
         user = invited(losing.open("/customers/" + customer), "dana@cobalt.example")
         user.shows("9 of your numbers will be ported to Telnyx LLC")
         number = demo.account("subscriber")["number"]

@@ -28,10 +28,10 @@ def follow(page: Page, address: str) -> None:
 def draft_tests(demo: Demo, person: Callable[..., Page]) -> None:
     @test("Drafts: a form comes along to another node without its PIN, across a login, and only for its user")
     def _() -> None:
-        order = ready(person("carrier", node=3).open("/port-orders/new"))
-        order.fill(csv="646-555-0123", reference="PON-7", pin=PIN)
-        port = ready(person("carrier", node=3).open("/ports/request")).fill(number="+16465550124", pin=PIN)
-        long = ready(person("carrier", node=3).open("/orders")).fill(cnam="LONG")
+        order = ready(person("carrier", node=3).open("/ports/new"))
+        order.unfold().fill(csv="646-555-0123", reference="PON-7", pin=PIN)
+        port = ready(person("carrier", node=3).open("/ports/new")).fill(csv="+16465550124", pin=PIN)
+        long = ready(person("carrier", node=3).open("/ports/new")).fill(name="LONG")
         long.paste("csv", [f"+1212562{n:04}" for n in range(5_000)])
         bulk = person("carrier", node=3).open("/numbers?areaCode=212")
         bulk.driver.execute_script("document.querySelector('#actions [name=all]').click()")
@@ -48,13 +48,13 @@ def draft_tests(demo: Demo, person: Callable[..., Page]) -> None:
         finally:
             demo.revive(3)
 
-        ready(order).shows("fill in “Porting PIN” again")
+        ready(order).shows("fill in “Porting PIN (optional)” again")
         look(order, "draft")
-        assert [value(order, name) for name in ("csv", "reference", "pin")] == ["646-555-0123", "PON-7", ""]
-        assert order.find("[name=usesPIN]").is_selected() and order.path == "/port-orders/new"
+        assert [value(order, name) for name in ("csv", "reference", "pin")] == ["646-555-0123", "PON-7", "••••"]
+        assert order.path == "/ports/new"
 
-        ready(long).shows("fill in “Numbers, one per line” again")
-        assert [value(long, name) for name in ("cnam", "csv")] == ["LONG", ""]
+        ready(long).shows("fill in “Numbers or ranges” again")
+        assert [value(long, name) for name in ("name", "csv")] == ["LONG", ""]
 
         # The filter stays behind, so "All matching" would now mean every number.
         assert bulk.driver.execute_script("return sessionStorage.getItem('draft')") is None
@@ -63,8 +63,8 @@ def draft_tests(demo: Demo, person: Callable[..., Page]) -> None:
         draft = port.driver.execute_script("return sessionStorage.getItem('draft')")
         account = demo.account("carrier")
         ready(port.fill(name=account["mail"], password=account["password"]).press("Log in")).shows("back in this form")
-        assert value(port, "number") == "+16465550124"
+        assert value(port, "csv") == "+16465550124"
         port.press("Submit request").shows("must be entered again")
 
-        other = ready(person("ocnManager").open("/ports/request#draft=" + draft))
-        assert not value(other, "number") and not other.all("#draft-note")
+        other = ready(person("ocnManager").open("/ports/new#draft=" + draft))
+        assert not value(other, "csv") and not other.all("#draft-note")

@@ -59,12 +59,12 @@ def form_tests(demo, person):
     @test("Forms: after its session has ended, a form comes back filled in")
     def _():
         account = demo.account("carrier")
-        page = person("carrier").open("/orders").fill(areaCode="212", count="7", cnam="KEPT", type="voip")
+        page = person("carrier").open("/find?areaCode=212").fill(count="7", tags="kept")
         end_session(page)
         page.press("Preview changes").shows("Your session has ended")
         page.fill(name=account["mail"], password=account["password"]).press("Log in").shows("back in the form")
         look(page, "restored")
-        page.press("Preview changes").shows("Set Caller name to “KEPT”").shows("voip").shows("Allocate 7 numbers")
+        page.press("Preview changes").shows("Set Tags to “kept”").shows("Allocate 7 numbers")
         look(page.open("/numbers/" + NUMBERS[0]), "number")
 
     @test("Forms: an import says how far it got when its node dies, and continues when the node is back")

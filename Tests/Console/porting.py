@@ -24,7 +24,7 @@ def porting_tests(demo, person, pages):
         """Somebody gets a number from the carrier of the first node, and stays logged in."""
         page = person(**options)
         page.open("/numbers/" + number).fill(mail=f"ann{number[-4:]}@home.example").press("Get this number")
-        page.fill(code=page.find("#trial-code").text, cnam="ANN", password="plain words here", again="plain words here")
+        page.fill(code=page.find("#trial-code").text, password="plain words here", again="plain words here")
         return page.press("Claim number").shows("The number is yours")
 
     def get_pin(page):
@@ -37,11 +37,14 @@ def porting_tests(demo, person, pages):
         return pin
 
     def ask(page, number, pin=None):
-        page.open("/ports/request?number=" + number)
+        page.open("/ports/new?number=" + number)
         if pin:
             page.wait(lambda: page.driver.switch_to.active_element.get_attribute("name") == "pin", "the PIN has no focus")
             page.fill(pin=pin)
-        page.press("Submit request")
+        page.press("Preview port")
+        assert not pin or pin not in page.driver.page_source
+        if page.all("#port-results"):
+            page.press("Port 1 number")
         assert not pin or pin not in page.driver.page_source
         return page
 
@@ -92,10 +95,9 @@ def porting_tests(demo, person, pages):
     def _():
         for number in ["+12125550163", "+12125550164"]:
             pages["carrier"].open("/numbers/" + number).press("Allocate number").shows("The number is yours")
-        other = gaining().open("/ports/request")
-        other.find("#port-form details summary").click()
-        other.fill(list="(212) 555-0163\n2125550164, 0000-0000-0000-0\nnonsense 1\n").press("Submit request")
-        other.shows("awaiting response").shows("Incorrect PIN").shows("nonsense 1")
+        other = gaining().open("/ports/new")
+        other.fill(csv="(212) 555-0163\n2125550164, 0000-0000-0000-0\nnonsense 1\n").press("Submit request")
+        other.press("Port 2 numbers").shows("awaiting a response").shows("Incorrect PIN").shows("nonsense 1")
 
     @test("Without JavaScript: get a PIN, port, stop a port, reject one, lock")
     def _():
@@ -104,11 +106,11 @@ def porting_tests(demo, person, pages):
         page.press("Generate PIN").shows("shown only once")
         other = gaining(script=False)
         pin = page.find("#secret").text
-        ask(other, number, pin).shows("have no route").fill(pin=pin).press("Port numbers").shows("ported")
+        ask(other, number, pin).shows("have no route").shows("ported")
         page.open("/my-number").shows("Telnyx").press("Turn on port lock").press("Turn off port lock")
         page.shows("Turn off port lock?").press("Turn off port lock")
-        back = pages["carrier"].open("/ports/request")
-        back.fill(number=number).press("Submit request").shows("awaiting response")
+        back = pages["carrier"]
+        ask(back, number).shows("awaiting response")
         page.open("/my-number").press("Stop port").shows("Stop port?").press("Stop port").shows("Canceled by the subscriber")
         page.press("Undo cancellation").shows("Awaiting response")
         other.open("/ports").fill(q="555-0165").press("Search").click(other.find(".port-table tbody a"))

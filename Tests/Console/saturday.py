@@ -62,11 +62,11 @@ def take_over(losing, invited, look):
 
 def order(gaining, look):
     """Another carrier orders them, after a check that finds one that nobody has; the address of the order."""
-    gaining.open("/ports").press("New port order").paste("csv", NUMBERS + ["+12125569999"])
+    gaining.open("/ports").press("Port in").unfold().paste("csv", NUMBERS + ["+12125569999"])
     gaining.fill(due="2027-01-16T22:00", reference="PO-7", name="Acme Corp", accountNumber="4711")
-    gaining.press("Check portability").shows("The number is not assigned").shows("Sat, Jan 16, 10:00 PM ET")
+    gaining.press("Preview port").shows("The number is not assigned").shows("Sat, Jan 16, 10:00 PM ET")
     look(gaining, "order-checked")
-    gaining.press("Submit order for 300 numbers").shows("Port order submitted for 300 numbers").shows("Waiting for Verizon New York")
+    gaining.press("Port 300 numbers").shows("Port order submitted for 300 numbers").shows("Waiting for Verizon New York")
     look(gaining, "ordered")
     return gaining.path
 

@@ -17,20 +17,20 @@ PAGES = [
     (None, "held", NUMBER), (None, "not-assignable", "/numbers/+12125551234"), (None, "public-block", "/blocks/1212555-0"),
     (None, "subscribe", "/numbers/+12125550178"), (None, "code", "/forgot?as=subscriber"),
     (None, "public-blocks", "/blocks?all=1"), (None, "help", "/help"), (None, "error", "/no-such-page"),
-    ("subscriber", "subscriber", "/my-number"), ("subscriber", "me", "/me"), ("subscriber", "move", "/ports/request"),
+    ("subscriber", "subscriber", "/my-number"), ("subscriber", "me", "/me"), ("subscriber", "move", "/ports/new"),
     ("subscriber", "contact", "/my-number"),
     ("carrier", "holdings", "/numbers"), ("carrier", "no-holdings", "/numbers?q=nothing"), ("carrier", "number", NUMBER),
     ("carrier", "history", NUMBER + "/history"), ("carrier", "take", "/numbers/+12125550177"),
     ("carrier", "asked", "/numbers/+12125550101"), ("carrier", "conflict", "/numbers/+12125550103"),
     ("carrier", "dashboard", "/home"), ("carrier", "run", "/find?areaCode=212&consecutive=10"),
     ("carrier", "columns", "/numbers?block=212-555-0&column=state&column=cnam&column=tags"), ("carrier", "menu", "/import"),
-    ("carrier", "ports", "/ports"), ("carrier", "ended-ports", "/ports?ended=1"), ("carrier", "port-request", "/ports/request"),
-    ("carrier", "port-results", "/ports/request"), ("carrier", "pin", "/numbers/+12125550108"),
-    ("carrier", "order-results", "/orders"), ("carrier", "import-results", "/import"),
-    ("carrier", "block", "/blocks/1212555-0"), ("carrier", "own-blocks", "/blocks"), ("carrier", "orders", "/orders"),
+    ("carrier", "ports", "/ports"), ("carrier", "ended-ports", "/ports?ended=1"), ("carrier", "port-request", "/ports/new"),
+    ("carrier", "port-results", "/ports/new"), ("carrier", "pin", "/numbers/+12125550108"),
+    ("carrier", "order-results", "/find?areaCode=212"), ("carrier", "import-results", "/import"),
+    ("carrier", "block", "/blocks/1212555-0"), ("carrier", "own-blocks", "/blocks"),
     ("carrier", "import", "/import"), ("carrier", "reports", "/reports"), ("carrier", "reports-by-block", "/reports?by=block"),
     ("carrier", "keys", "/keys"), ("carrier", "hooks", "/hooks"), ("carrier", "customers", "/customers"),
-    ("carrier", "port-order", "/port-orders/new"), ("carrier", "block-requests", "/block-requests"),
+    ("carrier", "block-requests", "/block-requests"),
     ("ocnManager", "people", "/people"), ("ocnManager", "passkeys", "/me"), ("systemAdministrator", "messages", "/messages"),
     ("systemAdministrator", "cluster", "/cluster"), ("systemAdministrator", "all-numbers", "/numbers"),
     ("systemAdministrator", "all-ports", "/ports"), ("systemAdministrator", "all-people", "/people"),
@@ -48,10 +48,9 @@ STEPS = {
     "code": lambda page: page.fill(name="+12125550199").press("Send code").shows("a code is on its way"),
     "contact": lambda page: page.driver.execute_script("document.querySelector('#contact details').open = true")
     or page.fill(mail="jane@home.example").press("Email a code").shows("awaiting verification"),
-    "port-results": lambda page: page.driver.execute_script("document.querySelector('#port-form details').open = true")
-    or page.fill(list="(646) 555-0123\n2125550110, 0000-0000-0000-0\nnonsense 1\n").press("Submit request").shows("Results"),
+    "port-results": lambda page: page.fill(csv="(646) 555-0123\n2125550110, 0000-0000-0000-0\nnonsense 1\n").press("Preview port"),
     "pin": lambda page: page.press("Generate PIN").shows("shown only once"),
-    "order-results": lambda page: page.fill(areaCode="212", count="12").press("Preview changes").shows("Preview of changes"),
+    "order-results": lambda page: page.fill(count="12").press("Preview changes").shows("Preview of changes"),
     "import-results": lambda page: page.fill(csv="number,cnam\n+12125550120,ONE\nnonsense,TWO\n+12125550121,A NAME FAR TOO LONG\n")
     .press("Preview changes").shows("Preview of changes"),
 }
@@ -149,7 +148,7 @@ def fill(demo):
         for block in ["1212555-0", "1212556-1", "1646301-2", "1315220-4"]:
             admin.open("/blocks").fill(block=block, ocn="9104").press("Grant block")
         page = Page(driver, demo.address()).log_in(demo.account("carrier"))
-        page.open("/orders").fill(areaCode="646", count="700").press("Preview changes").press("Allocate 700 numbers")
+        page.open("/find?areaCode=646").fill(count="700").press("Preview changes").press("Allocate 700 numbers")
     finally:
         driver.quit()
 

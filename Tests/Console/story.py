@@ -10,10 +10,10 @@ from urllib.parse import urlsplit
 
 from browser import PATIENCE, Demo, Page, browser
 from harness import WORDS, check_page, test
-from selenium.webdriver.common.keys import Keys
+from moving_in import MOVING_IN, move_in
 
 # The most clicks that a port may take from the first page. Focusing a field counts as one.
-CLICKS = 12
+CLICKS = 5
 STORY = "The demo's checklist leads to a port in at most twelve clicks, and on to its end"
 NORMAL = "A normal node has no one-click login, even with the configuration of the demo's checklist"
 COUNT_CLICKS = "addEventListener('click', () => localStorage.clicks = Number(localStorage.clicks ?? 0) + 1, true)"
@@ -45,11 +45,8 @@ def port_a_number(page: Page, look: Callable[[str], None], cast: Cast) -> None:
     look("number")
     page.press(f"Generate {cast.pin}").shows("Step 3 of 6")
     look("pin")
-    page.find("#secret + [data-copy]").click()
     follow(page, f"Continue as {cast.gaining}").shows(f"You now work for {cast.gaining}")
     look("request")
-    page.find("#pin").click()
-    page.driver.switch_to.active_element.send_keys(Keys.CONTROL, "v")
     page.click(page.find("#port-form .btn-accent")).shows("Step 4 of 6")
     look("ported")
 
@@ -102,6 +99,7 @@ def tell_story(demo: Demo, page: Page, cast: Cast) -> None:
     for path in ["/", "/login", "/demo/number", "/demo/route", f"/countries/{cast.country}", "/ocns", "/ports"]:
         check_page(page, path)
     for persona in [button.get_attribute("value") for button in page.all(".demo-personas button")]:
+        page.find(".demo-personas summary").click()
         page.click(page.find(f".demo-personas [value='{persona}']"))
         assert page.find(".demo-personas [aria-current]").get_attribute("value") == persona, page.text
     for persona in [name.split()[0].lower() for name in (cast.losing, cast.gaining)]:
@@ -130,8 +128,8 @@ def visit_normal_node(demo: Demo, page: Page) -> None:
 
 
 def story_tests() -> None:
-    """Runs both tests in a demo of their own, because the other tests' demo has no sample data."""
-    if WORDS and not any(word in STORY + NORMAL for word in WORDS):
+    """Runs these tests in a demo of their own, because the other tests' demo has no sample data."""
+    if WORDS and not any(word in STORY + NORMAL + MOVING_IN for word in WORDS):
         return
     for cast in CASTS:
         run_story(cast)
@@ -142,6 +140,7 @@ def run_story(cast: Cast) -> None:
     try:
         with browser() as driver:
             test(f"{STORY} ({cast.country})")(lambda: tell_story(demo, Page(driver, demo.address()), cast))
+            test(f"{MOVING_IN} ({cast.country})")(lambda: move_in(demo, Page(driver, demo.address()), cast.country))
             if cast is CASTS[0]:
                 test(NORMAL)(lambda: visit_normal_node(demo, Page(driver, demo.address())))
     finally:

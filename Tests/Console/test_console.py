@@ -47,11 +47,11 @@ PUBLIC = ["/", "/find?areaCode=212&contains=PIZ", "/login", "/login?as=subscribe
           "/numbers/+12125550199", "/numbers/+12125550177", "/blocks?all=1", "/blocks/1212555-0",
           "/blocks/1646201-0", "/ocns", "/ocns/9104", "/area-codes", "/area-codes/1-212", "/no-such-page"]
 PRIVATE = {
-    "subscriber": ["/numbers/+12125550199", "/me", "/ports/request"],
+    "subscriber": ["/numbers/+12125550199", "/me", "/ports/new"],
     "carrier": ["/numbers", "/numbers/+12125550199", "/numbers/+12125550177", "/blocks", "/blocks/1212555-0", "/blocks/1646201-0",
-                "/lookup", "/orders", "/jobs", "/ports", "/ports?ended=1", "/ports/request", "/import", "/reports", "/reports?by=block", "/reports/disconnected", "/activity", "/lookup?q=new", "/keys", "/cluster", "/me", "/numbers/+12125550199/history"],
+                "/lookup", "/jobs", "/ports", "/ports?ended=1", "/ports/new", "/import", "/reports", "/reports?by=block", "/reports/disconnected", "/activity", "/lookup?q=new", "/keys", "/cluster", "/me", "/numbers/+12125550199/history"],
     "ocnManager": ["/people", "/numbers"],
-    "systemAdministrator": ["/numbers", "/ports", "/ports/request", "/people", "/ocns", "/ocns/9104", "/area-codes", "/area-codes/1-212", "/blocks", "/blocks/1646201-0",
+    "systemAdministrator": ["/numbers", "/ports", "/ports/new", "/people", "/ocns", "/ocns/9104", "/area-codes", "/area-codes/1-212", "/blocks", "/blocks/1646201-0",
                             "/cluster", "/numbers/+12125550199",
                             "/messages", "/policy", "/outbox", "/experiment", "/reports?by=ocn", "/keys", "/take-over", "/fields"],
 }
@@ -142,7 +142,7 @@ def tests(demo, person):
         page.open("/find?areaCode=646").find(".chip").click()
         page.fill(mail="ann@home.example").press("Get this number")
         code = page.find("#trial-code").text
-        page.fill(code=code, cnam="ANN", password="plain words here", again="plain words here").press("Claim number")
+        page.fill(code=code, password="plain words here", again="plain words here").press("Claim number")
         page.shows("The number is yours").shows("Turn on port lock")
 
     @test("The map shows area codes, and a click on one asks for its numbers")
@@ -184,8 +184,8 @@ def tests(demo, person):
 
     @test("An order is tried first, then carried out in the background with progress")
     def _():
-        page = pages["carrier"].open("/orders")
-        page.fill(areaCode="212", count="1500").press("Preview changes").shows("Preview of changes")
+        page = pages["carrier"].open("/find?areaCode=212")
+        page.fill(count="1500").press("Preview changes").shows("Preview of changes")
         page.shows("Allocate 1,500 numbers").press("Allocate 1,500 numbers")
         page.wait(lambda: "1500 of 1500" in page.text and page.all(".tag-ok"), "the order does not end")
 
@@ -296,7 +296,7 @@ def tests(demo, person):
         page.open("/numbers").fill(q="PLAIN").press("Filter").shows("(212) 555-0150")
         page.open("/numbers/+12125550150").press("Release number").shows("Release number?")
         page.press("Release number").shows("Number released")
-        page.open("/orders").fill(areaCode="212", count="2").press("Preview changes").shows("Preview of changes")
+        page.open("/find?areaCode=212").fill(count="2").press("Preview changes").shows("Preview of changes")
 
     @test("A session goes on at another node after its own was killed, and the administrator sees it go and come back")
     def _():

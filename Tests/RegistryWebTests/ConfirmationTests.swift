@@ -10,9 +10,9 @@ import Testing
     /// Routes that are the last step of a task whose earlier step showed the node's dry run, or that ask a question
     /// of their own.
     private static let reviewed: Set<String> = [
-        "/numbers/actions", "/my-numbers/actions", "/orders", "/orders/{id}/carry-out", "/orders/{id}/cancel",
-        "/import", "/take-over", "/erase", "/mergers", "/policy", "/keys/{id}/revoke", "/ports/request",
-        "/port-orders/new", "/port-orders/{id}/approve", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
+        "/numbers/actions", "/my-numbers/actions", "/orders/{id}/carry-out", "/orders/{id}/cancel",
+        "/import", "/take-over", "/erase", "/mergers", "/policy", "/keys/{id}/revoke", "/ports/new",
+        "/port-orders/{id}/approve", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
     ]
 
     /// Routes that only read, add, restore, or answer a request, and routes that take a password or a code.
@@ -97,8 +97,8 @@ import Testing
 
     @Test("The preview of a background job lists the losses of its numbers", .timeLimit(.minutes(Hang.minutes)))
     func job() async throws {
-        let fields = ["how": "range", "first": "2122200123", "count": "1001", "operation": "release"]
-        let path = try #require(try await web.post("/orders", as: .carrier, fields).location)
+        let fields = ["all": "1", "operation": "release"]
+        let path = try #require(try await web.post("/numbers/actions", as: .carrier, fields).location)
         let page = try await web.endedJob(at: path)
         #expect(page.contains("<del>Acme Inc.</del>") && page.contains("Password: <del>hidden</del>"))
     }

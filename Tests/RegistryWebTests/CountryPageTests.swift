@@ -105,7 +105,7 @@ import Testing
 
     @Test("Previews say which country a national number was read in")
     func readings() async throws {
-        let order = try await web.post("/orders", as: .carrier, ["how": "list", "csv": "55 1234 5678"])
+        let order = try await web.post("/numbers/actions", as: .carrier, ["operation": "lock", "csv": "55 1234 5678"])
         #expect(order.text.contains("read as North America (+1): 55 1234 5678 is +15512345678"))
         for path in ["/import", "/take-over"] {
             let form = ["csv": "number,ocn\n020 7946 0012,9104", "country": "GB"]
@@ -123,7 +123,7 @@ import Testing
         for text in [national, number] {
             let lookUp = try await web.post("/lookup", as: .carrier, ["csv": text])
             #expect(lookUp.status == 200 && lookUp.text.contains("/numbers/" + number), "\(text)")
-            let order = try await web.post("/orders", as: .carrier, ["how": "list", "csv": text])
+            let order = try await web.post("/numbers/actions", as: .carrier, ["operation": "lock", "csv": text])
             #expect(order.status == 200 && !order.text.contains("Which column"), "\(text)")
         }
     }
@@ -143,7 +143,7 @@ import Testing
             await registry.ports.request(of: RegistryFixture.number("+442079460012"), to: nil, pin: nil, asked)
         )
         let paths = """
-            / /home /help /find /numbers /lookup /orders /import /take-over /ports /ports/request /port-orders/new /blocks /block-requests \
+            / /home /help /find /numbers /lookup /import /take-over /ports /ports/new /blocks /block-requests \
             /customers /ocns /ocns/9104 /people /keys /mergers /reports /reports/disconnected /policy /countries/GB /activity /me \
             \(block) \(number) \(number)/history \(number)/port
             """

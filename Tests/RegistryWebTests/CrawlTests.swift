@@ -17,11 +17,12 @@ struct CrawlTests {
     /// The forms that the crawl must reach, by the suffixes of their actions.
     private static let expected: [WebFixture.Visitor: [String]] = [
         .nobody: ["/login", "/forgot", "/register", "/find", "/lookup"],
-        .subscriber: ["/contact", "/contact/verify", "/update", "/me/password", "/pin", "/ports/request"],
-        .customer: ["/contact", "/update", "/me/password", "/pin", "/ports/request"],
+        .subscriber: ["/contact", "/contact/verify", "/update", "/me/password", "/pin", "/ports/new"],
+        .customer: ["/contact", "/update", "/me/password", "/pin", "/ports/new"],
         .carrier: [
-            "/customers", "/people", "/contact", "/import", "/orders", "/update", "/hand-over", "/take", "/keys",
-            "/ports/request",
+            "/customers", "/people", "/contact", "/import", "/numbers/actions", "/update", "/hand-over", "/take",
+            "/keys",
+            "/ports/new",
         ],
         .ocnManager: ["/people"],
         .systemAdministrator: ["/ocns", "/area-codes", "/blocks", "/change"],
@@ -142,7 +143,7 @@ struct CrawlTests {
     }
 
     /// These are never shown again, no matter who typed them.
-    private static let secrets: Set<String> = ["password", "present", "again", "code", "pin", "list", "clientSecret"]
+    private static let secrets: Set<String> = ["password", "present", "again", "code", "pin", "clientSecret"]
 
     @Test(
         "A rejected form keeps what was typed and marks the invalid field",

@@ -44,6 +44,9 @@ struct DemoTests {
             let api = APIConfiguration()
             var configuration = WebConfiguration(api: api, isSecure: false)
             configuration.assetFolders = []
+            (configuration.templates, configuration.registrar) = (
+                try TemplateKeys.checked.get(), RegistryFixture.verizon
+            )
             configuration.demo = DemoConfiguration(
                 personas: personas,
                 block: hasSamples ? BlockPrefix("1212220-5") : nil,
@@ -73,6 +76,7 @@ struct DemoTests {
                     headers: all,
                     body: form.map { ByteBuffer(string: $0) }
                 )
+                TemplateKeys.check(response.body)
                 return WebFixture.Reply(
                     status: response.status.code,
                     headers: response.headers,
@@ -133,6 +137,23 @@ struct DemoTests {
         #expect(visitor.cookies["e164_session"] == nil)
     }
 
+    @Test("An ordinary signup is the first step, and the steps can be closed and opened again")
+    func ownSignup() async throws {
+        let (visitor, path) = (try await Visitor(), "/numbers/+12127360005/subscribe")
+        let code = try #require(
+            try await visitor.post(path, "mail=a@home.example").text.firstMatch(of: /trial-code">([^<]+)/)
+        ).1
+        _ = try await visitor.post(
+            path,
+            "mail=a@home.example&code=\(code)&password=plain+words+here&again=plain+words+here"
+        )
+        #expect(try await visitor.ask("/help").text.contains("Step 2 of 6"))
+        _ = try await visitor.post("/demo/close")
+        #expect(try await !visitor.ask("/help").text.contains("demo-guide"))
+        _ = try await visitor.post("/demo/step", "step=pin")
+        #expect(try await visitor.ask("/help").text.contains("Step 2 of 6"))
+    }
+
     @Test("The checklist follows the number's record, also backward and into a port without a PIN")
     func detours() async throws {
         let visitor = try await Visitor()
@@ -142,7 +163,11 @@ struct DemoTests {
         #expect(try await visitor.post(path + "/pin").text.contains("Step 3 of 6"))
         _ = try await visitor.post(path + "/pin/clear")
         #expect(try await visitor.ask("/help").text.contains("Step 2 of 6"))
-        _ = try await visitor.post("/ports/request", "number=2122205001&ocn=073H")
+        let checked =
+            try WebFixture.portForm(in: try await visitor.post("/ports/new", "csv=2122205001&ocn=073H").text)[
+                "draft.checked"
+            ] ?? ""
+        _ = try await visitor.post("/ports/new", "csv=2122205001&ocn=073H&run=checked&draft.checked=" + checked)
         #expect(try await visitor.ask("/help").text.contains("it waits for carrier to approve it"))
         #expect(try await visitor.post("/demo/step", "step=port").status == 303)
         _ = try await visitor.post(path + "/port/approve", "when=now")

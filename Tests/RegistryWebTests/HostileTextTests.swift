@@ -75,7 +75,8 @@ struct HostileTextTests {
             ("/ocns/9104/identity-provider", ["issuer": text, "clientID": text, "mailDomains": text]),
             ("/login/company", ["mail": text, "next": text]),
             ("/area-codes", ["code": "315", "place": text]),
-            ("/orders", ["how": "list", "csv": text]), ("/lookup", ["csv": text + "\n1"]), ("/import", ["csv": text]),
+            ("/ports/new", ["csv": text]), ("/numbers/actions", ["operation": "lock", "csv": text]),
+            ("/lookup", ["csv": text + "\n1"]), ("/import", ["csv": text]),
             ("/import", ["csv": "number,cnam\n+12122200123,\(text)\n"]), ("/login", ["name": text, "password": text]),
         ]
         for (path, fields) in forms {

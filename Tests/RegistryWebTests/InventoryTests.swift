@@ -40,9 +40,9 @@ struct InventoryTests {
 
     @Test("An order for consecutive numbers passes over scattered ones")
     func order() async throws {
-        var fields = ["how": "matching", "areaCode": home.trunk + "212", "contains": "777777", "count": "11"]
-        #expect(try await web.post("/orders", as: .carrier, fields).text.contains("Allocate 11 numbers"))
+        var fields = ["areaCode": home.trunk + "212", "contains": "777777", "count": "11"]
+        #expect(try await web.post("/find", as: .carrier, fields).text.contains("Allocate 11 numbers"))
         fields["consecutive"] = "1"
-        #expect(try await web.post("/orders", as: .carrier, fields).text.contains("more numbers in a row"))
+        #expect(try await web.post("/find", as: .carrier, fields).text.contains("more numbers in a row"))
     }
 }

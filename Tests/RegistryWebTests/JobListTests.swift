@@ -16,8 +16,10 @@ struct JobListTests {
 
     private func order(_ count: Int, first: String, run: String = "real") async throws -> WebFixture.Reply {
         web.core.clock.advance(seconds: 1)
-        let fields = ["how": "range", "first": first, "count": "\(count)", "run": run, "request": "order-" + first]
-        return try await web.post("/orders", as: .carrier, fields)
+        let fields = ["request": "order-" + first].merging(
+            run == "dry" ? ["count": "\(count)"] : ["runStart": "\(home)" + first, "consecutive": "\(count)"]
+        ) { $1 }
+        return try await web.post("/find", as: .carrier, fields)
     }
 
     @Test("Small and large orders can be found again, newest first, and only by their carrier")
@@ -26,8 +28,9 @@ struct JobListTests {
         _ = try await order(25, first: "2122210000")
         _ = try await order(5, first: "2122220000", run: "dry")
         let large = try #require(try await order(1_001, first: "2122230000", run: "dry").location)
+        _ = try await web.endedJob(at: large)
         let page = try await web.ask(.get, "/jobs", as: .ocnManager).text
-        #expect(page.contains(">2 jobs<") && page.contains("25 of 25 changed") && page.contains("href=\"\(large)\""))
+        #expect(page.contains(">1 job<") && page.contains("25 of 25 changed") && !page.contains("href=\"\(large)\""))
         #expect(try await jobs(web.core.verizonCaller).map(\.total) == [1_001, 25])
         #expect(try await jobs(web.core.telnyxCaller).isEmpty)
         let key: HTTPFields = [.authorization: "Bearer " + web.core.verizonToken]

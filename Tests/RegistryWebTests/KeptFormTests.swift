@@ -61,14 +61,13 @@ struct KeptFormTests {
         #expect(keys[0] == keys[1] && Set(keys).count == 4 && keys.last == "{}")
     }
 
-    @Test("A long list is kept too, with its radio buttons and checkboxes")
+    @Test("A long list is kept too, with its checkboxes")
     func large() async throws {
         let list = (1_000..<2_000).map { "212220\($0)" }.joined(separator: "%0A")
-        let reply = try await submitLate("/orders", from: "/orders", "how=list&allOrNothing=1&run=dry&csv=" + list)
+        let reply = try await submitLate("/ports/new", from: "/ports/new", "complex=1&run=dry&csv=" + list)
         let page = try await logIn("carrier", after: reply).text
         #expect(page.contains("2122201998\n2122201999</textarea>"))
-        #expect(page.contains(#"value="list" checked"#) && !page.contains(#"value="matching" checked"#))
-        #expect(page.contains(#"name="allOrNothing" value="1" checked"#))
+        #expect(page.contains(#"name="complex" value="1" checked"#))
     }
 
     @Test("A later step of a task, which has no page to return to, is offered as a summary with every value")

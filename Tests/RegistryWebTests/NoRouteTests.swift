@@ -15,34 +15,34 @@ struct NoRouteTests {
         _ = await web.core.registry.numbers.allocate(RegistryFixture.number(number), to: nil, changes: .none, request)
     }
 
-    @Test("Both forms ask first, and the question has no PIN in it")
+    @Test("The form asks first, and the question has no PIN in it")
     func question() async throws {
         let asked = try await web.post(
-            "/ports/request",
+            "/ports/new",
             as: .carrier,
-            ["list": number + ",7Q4M-K2XD-9F3T-5", "confirm": ""]
+            ["csv": number + ",7Q4M-K2XD-9F3T-5"]
         )
         #expect(asked.text.contains("have no route after the port") && !asked.text.contains("7Q4M"))
         let order = try await web.post(
-            "/port-orders/new",
+            "/ports/new",
             as: .carrier,
             ["csv": number, "due": "2026-02-20T22:00", "run": "real"]
         )
         #expect(order.location == nil && order.text.contains("have no route after the port"))
         let own = try await web.post(
-            "/ports/request",
+            "/ports/new",
             as: .subscriber,
-            ["number": "\(WebFixture.number)", "ocn": "073H", "confirm": "Sure?"]
+            ["csv": "\(WebFixture.number)", "ocn": "073H"]
         )
         #expect(own.text.contains("The new carrier is Telnyx LLC") && own.text.contains("have no route"))
-        let routed = ["number": number, "routingNumber": "\(home)2129990000", "confirm": ""]
-        #expect(try await web.post("/ports/request", as: .carrier, routed).status == 303)
+        let routed = ["csv": number, "routingNumber": "\(home)2129990000", "confirm": ""]
+        #expect(try await web.post("/ports/new", as: .carrier, routed).status == 303)
     }
 
     @Test("Undoing a cancellation asks first, but only if the port has no route", arguments: [false, true])
     func restoring(hasRoute: Bool) async throws {
         if hasRoute { await web.core.setDefaultLRNs() }
-        _ = try await web.post("/ports/request", as: .carrier, ["number": number])
+        _ = try await web.portIn(as: .carrier, ["csv": number])
         _ = try await web.post("/numbers/\(number)/port/cancel", as: .carrier, [:])
         let reply = try await web.post("/numbers/\(number)/port/restore", as: .carrier, ["confirm": ""])
         #expect(hasRoute ? reply.status == 303 : reply.text.contains("will have no route"))

@@ -24,11 +24,7 @@ struct PortDeskTests {
     }
 
     private func form(_ action: String, in page: String) throws -> [String: String] {
-        var values = try #require(PageForm.all(in: page, at: "").first { $0.action == action }).values
-        for match in page.matches(of: /<textarea[^>]*id="list"[^>]*>([^<]*)</) { values["csv"] = String(match.1) }
-        for match in page.matches(of: /id="due"[^>]*value="([^"]*)"/) { values["due"] = String(match.1) }
-        if page.contains(#"name="usesPIN" value="1" checked"#) { values["usesPIN"] = "1" }
-        return values
+        try #require(PageForm.all(in: page, at: "").first { $0.action == action }).values
     }
 
     /// Gives numbers to a customer of Telnyx.
@@ -87,32 +83,32 @@ struct PortDeskTests {
         let pin = try #require(issued.pin).text
         // It is 7:00 AM in New York, and this time has already passed in UTC.
         let typed = ["pin": pin, "due": home.choose(us: "2026-01-31T07:05", gb: "2026-01-31T12:05"), "run": "dry"]
-        let check = try await web.post("/port-orders/new", as: .carrier, typed).text
+        let check = try await web.post("/ports/new", as: .carrier, typed).text
         #expect(check.contains("4 numbers can be ported") && check.contains("PIN verified") && !check.contains(pin))
-        #expect(check.contains("<li>\(home)2127360000 to \(home)2127360003 (4 numbers)</li>"))
-        var fields = try form("/port-orders/new", in: check)
+        #expect(check.contains(">\(home)2127360000 to \(home)2127360003<"))
+        var fields = try WebFixture.portForm(in: check)
         fields["run"] = "checked"
-        let lost = try await web.post("/port-orders/new", as: .carrier, fields.merging(["pin.kept": ""]) { $1 })
+        let lost = try await web.post("/ports/new", as: .carrier, fields.merging(["pin.kept": ""]) { $1 })
         #expect(lost.status == 422 && lost.text.contains("must be entered again"))
-        #expect(try await web.post("/port-orders/new", as: .ocnManager, fields).status == 422)
+        #expect(try await web.post("/ports/new", as: .ocnManager, fields).status == 422)
         let edited = try await web.post(
-            "/port-orders/new",
+            "/ports/new",
             as: .carrier,
             fields.merging(["csv": "\(numbers[0])"]) { $1 }
         )
         #expect(edited.location == nil && edited.text.contains("You changed the form"))
-        let placed = try await web.post("/port-orders/new", as: .carrier, fields)
+        let placed = try await web.post("/ports/new", as: .carrier, fields)
         let order = try await order(at: placed.location)
         #expect(order.pin != nil && order.state == .approved && order.numbers == numbers)
-        #expect(try await web.post("/port-orders/new", as: .carrier, fields).location == placed.location)
+        #expect(try await web.post("/ports/new", as: .carrier, fields).location == placed.location)
     }
 
-    @Test("A single request that is refused for another field asks for its PIN again")
+    @Test("A single request that is refused for another field keeps its PIN out of sight")
     func refusedRequest() async throws {
-        let typed = ["number": "\(WebFixture.number)", "pin": "480215", "ocn": "No Such Carrier"]
-        let refused = try await web.post("/ports/request", as: .subscriber, typed)
+        let typed = ["csv": "\(WebFixture.number)", "pin": "480215", "ocn": "No Such Carrier"]
+        let refused = try await web.post("/ports/new", as: .subscriber, typed)
         #expect(
-            refused.status == 422 && refused.text.contains("Enter the PIN again") && !refused.text.contains("480215")
+            refused.status == 422 && refused.text.contains(#"value="••••""#) && !refused.text.contains("480215")
         )
     }
 
@@ -123,7 +119,7 @@ struct PortDeskTests {
             "csv": "212-736-0000 to 212-736-0003", "due": "2026-02-20T22:00", "run": "real", "name": "Zenith",
             "accountNumber": "4711", "documentsURL": "https://files.example/loa",
         ]
-        let path = try #require(try await web.post("/port-orders/new", as: .carrier, typed).location)
+        let path = try #require(try await web.post("/ports/new", as: .carrier, typed).location)
         let id = try await order(at: path).id
         func reject(_ number: TelephoneNumber) async throws {
             let step = ChangePortOrder.Step.reject(.accountNumberMismatch)
@@ -138,8 +134,8 @@ struct PortDeskTests {
         #expect(try await page("/ports").contains("Order for 3 of 4 numbers"))
         let export = try await page("/ports/export")
         #expect(export.contains("1 of 4 numbers rejected: the account") && export.contains(",4,1"), "\(export)")
-        let fields = try form("/port-orders/new", in: rejected).merging(["accountNumber": "4712", "run": "real"]) { $1 }
-        let new = try #require(try await web.post("/port-orders/new", as: .carrier, fields).location)
+        let fields = try WebFixture.portForm(in: rejected).merging(["accountNumber": "4712", "run": "real"]) { $1 }
+        let new = try #require(try await web.post("/ports/new", as: .carrier, fields).location)
         let correction = try await order(at: new)
         #expect(correction.numbers == [numbers[1]] && correction.details.name == "Zenith")
         #expect(correction.details.accountNumber == "4712")
@@ -158,15 +154,15 @@ struct PortDeskTests {
     func merged() async throws {
         let numbers = try await telnyxNumbers(4).numbers
         let typed = ["csv": "212-736-0000 to 212-736-0002", "due": "2026-02-20T22:00", "run": "real"]
-        let path = try #require(try await web.post("/port-orders/new", as: .carrier, typed).location)
+        let path = try #require(try await web.post("/ports/new", as: .carrier, typed).location)
         let (id, cause) = (try await order(at: path).id, PortCause.numberNotServed)
         let rejected = Array(numbers[..<2])
         _ = try world.value(
             await registry.portOrders.change(id, .reject(cause), numbers: rejected, world.request(telnyx))
         )
         let again = typed.merging(["csv": "\(numbers[0])", "corrects": id.uuid]) { $1 }
-        let correction = try #require(try await web.post("/port-orders/new", as: .carrier, again).location)
-        _ = try await web.post("/ports/request", as: .carrier, ["number": "\(numbers[3])"])
+        let correction = try #require(try await web.post("/ports/new", as: .carrier, again).location)
+        _ = try await web.post("/ports/new", as: .carrier, ["csv": "\(numbers[3])"])
         _ = try world.value(await registry.ports.move(of: numbers[3], .reject(cause), world.request(telnyx)))
         #expect(try await attention("/home") == ["2", "2"])
 
@@ -186,7 +182,7 @@ struct PortDeskTests {
     func correctedPort() async throws {
         let number = try await telnyxNumbers(1).numbers[0]
         let path = "/numbers/\(number)/port"
-        _ = try await web.post("/ports/request", as: .carrier, ["number": "\(number)", "accountNumber": "4711"])
+        _ = try await web.post("/ports/new", as: .carrier, ["csv": "\(number)", "accountNumber": "4711"])
         _ = try world.value(
             await registry.ports.move(of: number, .reject(.accountNumberMismatch), world.request(telnyx))
         )
@@ -205,13 +201,13 @@ struct PortDeskTests {
 
     @Test("Each role's home page shows what that role has to do")
     func homes() async throws {
-        #expect(try await web.ask(.get, "/home", as: .subscriber).location == "/numbers/\(WebFixture.number)")
+        #expect(try await web.ask(.get, "/home", as: .subscriber).location == "/my-number")
         #expect(try await web.ask(.get, "/home", as: .customer).location == "/my-numbers")
         #expect(
-            try await web.post("/ports/request", as: .subscriber, ["number": "\(WebFixture.number)", "ocn": "Telnyx"])
+            try await web.portIn(as: .subscriber, ["csv": "\(WebFixture.number)", "ocn": "Telnyx"])
                 .status == 303
         )
-        let subscribers = try await page("/home", as: .subscriber)
+        let subscribers = try await page("/numbers/\(WebFixture.number)", as: .subscriber)
         #expect(subscribers.contains("The subscriber asked to port this number") && subscribers.contains("Stop port"))
         #expect(
             try await page("/my-numbers/export", as: .customer).contains("assigned,JANE DOE,,off,Telnyx LLC (073H)")

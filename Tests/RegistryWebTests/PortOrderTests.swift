@@ -19,12 +19,12 @@ struct PortOrderTests {
             "csv": "\(WebFixture.number)\n\(second)\n", "due": "2026-02-07T22:00", "ocn": "073H", "run": "dry",
             "reference": "<b>PO-7</b>",
         ]
-        let check = try await web.post("/port-orders/new", as: .systemAdministrator, fields)
+        let check = try await web.post("/ports/new", as: .systemAdministrator, fields)
         #expect(check.status == 200 && check.text.contains("2 numbers can be ported"), "\(check.text)")
         // By the clocks where the numbers are.
         #expect(check.text.contains(home.choose(us: "Sat, Feb 7, 10:00 PM ET", gb: "Sat 7 Feb, 22:00 London time")))
         fields["run"] = "real"
-        let placed = try await web.post("/port-orders/new", as: .systemAdministrator, fields)
+        let placed = try await web.post("/ports/new", as: .systemAdministrator, fields)
         let path = try #require(placed.location)
         let desk = try await web.ask(.get, "/ports", as: .carrier)
         #expect(desk.text.contains(path) && desk.text.contains("Approve or reject") && !desk.text.contains("<b>PO-7"))

@@ -54,8 +54,8 @@ struct PortRoutingPageTests {
 
     /// Requests the first number with every routing field, and returns the path of the port's page.
     private func requestPort() async throws -> String {
-        let fields = Self.typed.merging(["number": "\(numbers[0])"]) { $1 }
-        let reply = try await submit("/ports/request", on: try await page("/ports/request"), fields)
+        let fields = Self.typed.merging(["csv": "\(numbers[0])"]) { $1 }
+        let reply = try await submit("/ports/new", on: try await page("/ports/new"), fields)
         try #require(reply.status == 303)
         return "/numbers/\(numbers[0])/port"
     }
@@ -80,13 +80,13 @@ struct PortRoutingPageTests {
 
     @Test("An error names its field, and the form keeps what was typed", arguments: ["routingNumber", "customer"])
     func refused(field: String) async throws {
-        let list = ["number": "\(numbers[0])", "csv": "\(numbers[0])", "due": "2026-02-20T22:00", "run": "real"]
+        let list = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "run": "real"]
         let fields = Self.typed.merging(list) { $1 }.merging([field: "wrong"]) { $1 }
-        for path in ["/ports/request", "/port-orders/new"] {
-            let reply = try await web.post(path, as: .carrier, fields)
+        for due in ["", "2026-02-20T22:00"] {
+            let reply = try await web.post("/ports/new", as: .carrier, fields.merging(["due": due]) { $1 })
             #expect(reply.status == 422 && reply.text.contains("data-problem=\"\(field)\""))
             for part in [#"id="port-routing" open"#, #"value="wrong""#, #"value="NEW NAME""#] {
-                #expect(reply.text.contains(part), "\(part) on \(path)")
+                #expect(reply.text.contains(part), "\(part)")
             }
         }
     }
@@ -94,7 +94,7 @@ struct PortRoutingPageTests {
     @Test("Subscribers and customers are offered no routing")
     func served() async throws {
         for visitor in [WebFixture.Visitor.subscriber, .customer] {
-            let text = try await page("/ports/request", as: visitor)
+            let text = try await page("/ports/new", as: visitor)
             #expect(text.contains("port-form") && !text.contains("port-routing"))
         }
     }
@@ -147,7 +147,7 @@ struct PortRoutingPageTests {
 
     @Test("An order's routing survives the check, can be changed, and can be corrected")
     func changedOrder() async throws {
-        let new = "/port-orders/new"
+        let new = "/ports/new"
         let list = ["csv": "212-736-0000 to 212-736-0002", "due": "2026-02-20T22:00", "run": "checked"]
         let typed = Self.typed.merging(list) { $1 }.merging(["run": "dry"]) { $1 }
         let check = try await web.post(new, as: .carrier, typed).text
@@ -173,7 +173,7 @@ struct PortRoutingPageTests {
 
     @Test("The rows of an order's file give numbers their own routing, and can change it later")
     func file() async throws {
-        let new = "/port-orders/new"
+        let new = "/ports/new"
         let table =
             "Number,LRN,Floor\n212-736-0000,\(home.trunk)212-555-0001,A\n212-736-0001,,B\n212-736-0002,\(home.trunk)212-555-0001,C"
         let list = ["csv": table, "due": "2026-02-20T22:00", "routingNumber": "\(home)2125550000", "run": "checked"]

@@ -63,12 +63,13 @@ struct PortTests {
     )
     func hostilePIN(text: String) async throws {
         let web = try await WebFixture()
+        await web.core.setDefaultLRNs()
         let set = try await web.post(path + "/pin", as: .subscriber, ["mode": "set", "pin": text])
         #expect(set.status == 422, "\(set.status)")
         let asked = try await web.post(
-            "/ports/request",
+            "/ports/new",
             as: .systemAdministrator,
-            ["number": WebFixture.number.description, "pin": text, "ocn": "073H"]
+            ["csv": WebFixture.number.description, "pin": text, "ocn": "073H"]
         )
         // An empty field is a request without a PIN.
         #expect(asked.status == (text.isEmpty ? 303 : 422))
@@ -85,14 +86,11 @@ struct PortTests {
         let other = RegistryFixture.number("\(home)2122200124")
         _ = try WebFixture.value(await web.core.registry.numbers.allocate(other, to: nil, changes: .none, request))
         let list = "2122200123, \(pin)\n(212) 220-0124\nnonsense 1\n2122200999\n"
-        let reply = try await web.post("/ports/request", as: .systemAdministrator, ["list": list, "ocn": "073H"])
+        let reply = try await web.portIn(as: .systemAdministrator, ["csv": list, "ocn": "073H"])
         #expect(reply.status == 200, "\(reply.text)")
-        for (text, count) in [("ported", 1), ("awaiting response", 1), ("not submitted", 2)] {
-            #expect(
-                reply.text.matches(of: try Regex("class=\"tag[^>]*>\(text)<")).count == count,
-                "\(text): \(reply.text)"
-            )
-        }
+        for text in [
+            "2 numbers submitted", "0123 is now with Telnyx", "0124 is awaiting a response", "left out: 2 numbers",
+        ] { #expect(reply.text.contains(text), "\(text)") }
         #expect(!reply.text.contains(pin))
         #expect(try await web.ask(.get, path).text.contains("Telnyx LLC"))
         // The carrier that lost it sees how it went.

@@ -8,7 +8,7 @@ import Testing
 struct PortWordingTests {
     private let web: WebFixture
     private let path = "/numbers/\(WebFixture.number)"
-    private let typed = ["number": "\(WebFixture.number)"]
+    private let typed = ["csv": "\(WebFixture.number)"]
 
     private var registry: Registry { web.core.registry }
 
@@ -40,10 +40,10 @@ struct PortWordingTests {
 
     @Test("A port to the number's own carrier says so")
     func alreadyYours() async throws {
-        let own = try await web.post("/ports/request", as: .carrier, typed).text
+        let own = try await web.post("/ports/new", as: .carrier, typed).text
         #expect(own.contains("<strong>This number is already yours.</strong>") && !own.contains("invalid value"))
         let fields = typed.merging(["ocn": "9104"]) { $1 }
-        let subscribers = try await web.post("/ports/request", as: .subscriber, fields).text
+        let subscribers = try await web.post("/ports/new", as: .subscriber, fields).text
         #expect(subscribers.contains("This number is already with Verizon New York"))
     }
 
@@ -65,12 +65,12 @@ struct PortWordingTests {
         let made = try await web.post(path + "/pin", as: .subscriber, ["mode": "generate"]).text
         let pin = String(try #require(made.firstMatch(of: /id="secret">([^<]+)</)).1)
         #expect(
-            try await page("/ports/request", as: .subscriber).contains(#"name="confirmTitle" value="Port my number""#)
+            try await web.post("/ports/new", as: .subscriber, typed.merging(["ocn": "073H", "pin": pin]) { $1 }).text
+                .contains("Your service with the current one ends")
         )
-        let carriers = try await page("/ports/request?number=2122200123")
-        #expect(carriers.contains(#"data-confirm="""#) && carriers.contains(/name="pin"[^>]*autofocus/))
-        let reply = try await web.post(
-            "/ports/request",
+        let carriers = try await page("/ports/new?number=2122200123")
+        #expect(carriers.contains(/name="pin"[^>]*autofocus/))
+        let reply = try await web.portIn(
             as: .subscriber,
             typed.merging(["ocn": "073H", "pin": pin]) { $1 }
         )

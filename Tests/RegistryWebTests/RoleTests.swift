@@ -78,9 +78,9 @@ struct RoleTests {
             (.subscriber, ["/my-number"], ["/numbers\"", "/keys", "/people", "/cluster"]),
             (
                 .customer, ["/my-numbers"],
-                ["/my-number\"", "/numbers\"", "/customers", "/orders", "/blocks", "/cluster"]
+                ["/my-number\"", "/numbers\"", "/customers", "/jobs", "/blocks", "/cluster"]
             ),
-            (.carrier, ["/numbers\"", "/customers", "/orders", "/cluster"], ["/people", "/outbox", "/my-number"]),
+            (.carrier, ["/numbers\"", "/customers", "/jobs", "/cluster"], ["/people", "/outbox", "/my-number"]),
             (.ocnManager, ["/numbers\"", "/people"], ["/outbox", "/area-codes"]),
             (.systemAdministrator, ["/people", "/area-codes", "/outbox", "/cluster"], ["/my-number"]),
         ]

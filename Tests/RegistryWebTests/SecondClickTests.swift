@@ -7,7 +7,7 @@ import Testing
 /// Forms that are shown again must not do something else when they are submitted again.
 @Suite(.inEachCountry)
 struct SecondClickTests {
-    private static let path = "/ports/request"
+    private static let path = "/ports/new"
 
     private func port(_ web: WebFixture) async throws -> Bool {
         try await web.ask(.get, "/ports", as: .carrier).text.contains("\(WebFixture.number)")
@@ -16,13 +16,13 @@ struct SecondClickTests {
     @Test("After a wrong or mistyped PIN, the form files no port without one", arguments: ["480215", "AB12-CD34"])
     func wrongPIN(pin: String) async throws {
         let web = try await WebFixture()
-        let typed = ["number": "\(WebFixture.number)", "pin": pin, "ocn": "073H"]
+        await web.core.setDefaultLRNs()
+        let typed = ["csv": "\(WebFixture.number)", "pin": pin, "ocn": "073H"]
         var page = try await web.post(Self.path, as: .systemAdministrator, typed)
         for _ in 0..<2 {
             #expect(page.text.contains("Enter the PIN again") && !page.text.contains(pin))
             #expect(page.text.firstMatch(of: /placeholder="[^"]*\w{4}-\w{4}-\w{4}/) == nil)
-            let form = try #require(PageForm.all(in: page.text, at: Self.path).first { $0.action == Self.path })
-            page = try await web.post(Self.path, as: .systemAdministrator, form.values)
+            page = try await web.post(Self.path, as: .systemAdministrator, WebFixture.portForm(in: page.text))
             #expect(page.status == 422 && page.text.contains("must be entered again"))
         }
         #expect(try await !port(web))
@@ -36,20 +36,12 @@ struct SecondClickTests {
         let web = try await WebFixture()
         await web.core.setDefaultLRNs()
         let typed = ["csv": "\(WebFixture.number)", "due": "2026-02-07T22:00", "ocn": "073H", "run": "real"]
-        let order = try #require(try await web.post("/port-orders/new", as: .systemAdministrator, typed).location)
+        let order = try #require(try await web.post("/ports/new", as: .systemAdministrator, typed).location)
         for (form, isRepeated) in [(["csv": "\(WebFixture.number)"], false), (["all": "1"], true)] {
             web.core.registers.prepare(.unknown(isWritten: false))
             let page = try await web.post(order + "/approve", as: .carrier, form).text
             #expect(page.contains("confirm yet") && page.contains("data-resubmit") == isRepeated)
         }
-    }
-
-    @Test("A PIN next to a list is not dropped")
-    func pinWithList() async throws {
-        let web = try await WebFixture()
-        let typed = ["list": "\(WebFixture.number)", "pin": "480215", "ocn": "073H"]
-        #expect(try await web.post(Self.path, as: .systemAdministrator, typed).status == 422)
-        #expect(try await !port(web))
     }
 
     @Test("After an invalid setting, the identity provider's form is not saved without its client secret")

@@ -165,11 +165,13 @@ struct TaskTests {
     @Test("Orders and imports say what would happen before it does")
     func bulk() async throws {
         let web = try await WebFixture()
-        let order = ["how": "list", "csv": "+12122200901\n+12122200123", "run": "dry"]
-        let trial = try await web.post("/orders", as: .carrier, order)
+        let order = ["areaCode": "212", "startsWith": "2200901", "count": "1", "run": "dry"]
+        let trial = try await web.post("/find", as: .carrier, order)
         #expect(trial.text.contains("Preview of changes") && trial.text.contains(">1</span><span>will change<"))
         #expect(try await web.ask(.get, "/numbers/+12122200901").text.contains("state-available"))
-        let real = try await web.post("/orders", as: .carrier, order.merging(["run": "real"]) { $1 })
+        let previewed = try #require(PageForm.all(in: trial.text, at: "").first { $0.action == "/find" }).values
+        #expect(try await web.post("/find", as: .carrier, previewed).text.contains("1 number is yours"))
+        let real = try await web.post("/find", as: .carrier, ["number": "+12122200123"])
         #expect(real.text.contains("Taken by Verizon New York, Inc. (9104)"))
         #expect(try await web.ask(.get, "/numbers/+12122200901").text.contains("state-assigned"))
         let table = "number,cnam\n+12122200902,ONE\n+12122200901,TWO\nnonsense,THREE\n"

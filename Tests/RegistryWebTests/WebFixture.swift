@@ -203,6 +203,28 @@ struct WebFixture: Sendable {
         return try await ask(.post, path, as: visitor, body: body, headers: headers)
     }
 
+    /// Previews a port-in, and presses the preview's button.
+    func portIn(as visitor: Visitor, _ fields: [String: String]) async throws -> Reply {
+        let preview = try await post("/ports/new", as: visitor, fields.merging(["run": "dry"]) { $1 }).text
+        let run = try #require(preview.firstMatch(of: /form="port-form" name="run" value="(\w+)"/), "\(preview)").1
+        return try await post(
+            "/ports/new",
+            as: visitor,
+            fields.merging(Self.portForm(in: preview)) { $1 }.merging(["run": String(run)]) { $1 }
+        )
+    }
+
+    static func portForm(in page: String) throws -> [String: String] {
+        var values = try #require(PageForm.all(in: page, at: "").first { $0.action == "/ports/new" }).values
+        for match in page.matches(of: /<textarea[^>]*id="list"[^>]*>([^<]*)</) {
+            values["csv"] = PageForm.unescaped(String(match.1))
+        }
+        for match in page.matches(of: /id="(due|account\.\w+)"[^>]*value="([^"]*)"/) {
+            values[String(match.1)] = String(match.2)
+        }
+        return values
+    }
+
     /// The token of a page's forms.
     static func token(_ reply: Reply) throws -> String {
         String(try #require(reply.text.firstMatch(of: /name="token" value="([0-9a-f]{40})"/)).1)

@@ -1,5 +1,6 @@
 import Crypto
 import Numbering
+import Replication
 import Wire
 
 /// Finds the customers that a request describes, and adds those that the carrier lacks.

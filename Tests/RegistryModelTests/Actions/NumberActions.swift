@@ -100,7 +100,13 @@ extension World {
     private func importNumbers() async throws {
         let number = number()
         let carrier = oracle.carrier(of: number)
-        if chance(70) {
+        if chance(30) {
+            let csv = "number,Account Name,Account No\n\(number),\(mark(.customer)),\(mark(.customer))\n"
+            try await send(
+                Request("POST /v1/numbers/import", query: ["addCustomers=true"], csv: csv),
+                as: staff(of: carrier)
+            )
+        } else if chance(70) {
             let (name, note) = (mark(.callerName), mark(.note))
             let row = [number, name, note, note, customer(of: carrier)].joined(separator: ",")
             let request = Request("POST /v1/numbers/import", csv: "number,cnam,notes,twin_notes,customer\n\(row)\n")

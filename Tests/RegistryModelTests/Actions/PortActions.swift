@@ -16,7 +16,10 @@ extension World {
 
     /// Ports of many numbers at one instant.
     static var portOrderActions: [Action] {
-        [Action(9) { try await $0.placePortOrder() }, Action(16) { try await $0.answerPortOrder() }]
+        [
+            Action(9) { try await $0.placePortOrder() }, Action(6) { try await $0.portIn() },
+            Action(16) { try await $0.answerPortOrder() },
+        ]
     }
 
     // MARK: - PINs
@@ -148,6 +151,21 @@ extension World {
         if chance(45) { body["pin"] = pin(for: chosen[0]) }
         if body["pin"] == nil || chance(50) { body["numbers"] = chosen }
         try await send(Request("POST /v1/port-orders", body: body), as: staff(of: gaining))
+    }
+
+    private func portIn() async throws {
+        let chosen = someNumbers() + [number()]
+        let gaining = rival(for: chosen[0])
+        var body: Fields = ["ocn": gaining, "numbers": chosen, "leaveOut": chance(85)]
+        if chance(30) { body["dueAt"] = dueTime() }
+        if chance(50), let pin = pin(for: chosen[0]) {
+            body["pins"] = [["numbers": [chosen[0]], "pin": pin] as Fields]
+        }
+        if chance(40) { body["routing"] = ["customer": customer(of: gaining)] }
+        try await send(
+            Request("POST /v1/port-ins", body: body),
+            as: chance(10) ? owner(of: chosen[0]) : staff(of: gaining)
+        )
     }
 
     private func answerPortOrder() async throws {

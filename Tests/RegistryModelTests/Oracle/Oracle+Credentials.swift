@@ -98,6 +98,7 @@ extension Oracle {
     func learnDirectory(_ exchange: Exchange) {
         let (route, reply) = (exchange.request.route, exchange.reply)
         guard !route.hasSuffix("/erase") else { return }
+        for (id, carrier) in exchange.importedCustomers { customerCarriers[id] = carrier }
         if route.contains(" /v1/accounts"), let mail = reply["mail"], let party = Self.party(in: reply) {
             let isDisabled = reply.json?["disabled"]?.bool ?? false
             let isManager = reply["role"] == "ocnManager"

@@ -73,6 +73,8 @@ extension Oracle {
             for number in numbers.keys where protects(exchange.party, number) && !failures.contains(number) {
                 stop(number, by: exchange.party)
             }
+        case "POST /v1/port-ins":
+            portIn(exchange)
         case "POST /v1/port-orders":
             placeOrder(exchange)
         case let route where route.hasPrefix("POST /v1/port-orders/{id}/"):
@@ -146,6 +148,20 @@ extension Oracle {
         for number in ordered {
             requestPort(of: number, to: gaining, pin: exchange.request["pin"], order: id)
             if exchange.request["pin"] != nil { numbers[number]?.pin = nil }
+        }
+    }
+
+    private func portIn(_ exchange: Exchange) {
+        let gaining = exchange.request["ocn"] ?? ""
+        for group in exchange.reply.groups where portOrders[group.order ?? ""] == nil {
+            let pin = group.hasPIN ? exchange.request.body?["pins"]?.elements?.first?["pin"]?.string : nil
+            if let id = group.order {
+                portOrders[id] = PortOrderModel(gaining: gaining, losing: group.losing, numbers: group.numbers)
+            }
+            for number in group.numbers where exchange.changed(number) {
+                requestPort(of: number, to: gaining, pin: pin, order: group.order)
+                if group.hasPIN, group.order != nil { numbers[number]?.pin = nil }
+            }
         }
     }
 

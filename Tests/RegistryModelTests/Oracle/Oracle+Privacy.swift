@@ -56,7 +56,8 @@ extension Oracle {
                 places = exchange.effects.numbers.map {
                     .number($0.number, period: numbers[$0.number]?.past.count ?? 0)
                 }
-            case .customer: places = reply["id"].map { [.customer($0)] } ?? []
+            case .customer:
+                places = reply["id"].map { [.customer($0)] } ?? exchange.importedCustomers.map { .customer($0.id) }
             case .account: places = reply["mail"].map { [.account($0)] } ?? []
             case .carrierContact, .integration, .blockPurpose: places = reply["ocn"].map { [.carrier($0)] } ?? []
             case .password, .secret: places = []
@@ -238,10 +239,10 @@ extension Oracle {
         // The dry run of a port order counts a wrong PIN, which is the one way in which it can affect the real call.
         // The dry run of a bulk job stores the job, but no number.
         let isJob = route == "POST /v1/orders" && dryRun.reply.status == 202
-        if dryRun.effects.wrote, dryRun.request["pin"] == nil, !isJob {
+        if dryRun.effects.wrote, !dryRun.request.hasPIN, !isJob {
             report(.dryRun("of \(route) changed a record"), "")
         }
-        if !dryRun.effects.messages.isEmpty, dryRun.request["pin"] == nil {
+        if !dryRun.effects.messages.isEmpty, !dryRun.request.hasPIN {
             report(.dryRun("of \(route) sent a message"), "")
         }
         if dryRun.reply.isSuccess, [401, 403, 404].contains(real.reply.status) {

@@ -24,6 +24,12 @@ extension Oracle {
         case root, root + "/hand-over", root + "/resubmit", root + "/restore":
             if request.route.hasPrefix(root + "/res") { numbers[subject]?.port?.routing.wasInterrupted = true }
             change(\.own, of: subject, by: request.body?["routing"], exchange)
+        case "POST /v1/port-ins":
+            for group in exchange.reply.groups {
+                for number in group.numbers where exchange.changed(number) {
+                    change(group.order == nil ? \.own : \.ofOrder, of: number, by: request.body?["routing"], exchange)
+                }
+            }
         case root + "/routing":
             change(\.own, of: subject, by: request.body, exchange)
         case "POST /v1/port-orders", "POST /v1/port-orders/{id}/routing":

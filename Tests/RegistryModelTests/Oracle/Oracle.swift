@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 
 /// One request with everything that came of it.
@@ -18,6 +19,11 @@ struct Exchange {
 
     /// The number, email address or id in the path.
     var subject: String { request.arguments.first ?? "" }
+
+    var importedCustomers: [(id: String, carrier: String)] {
+        guard reply.json?["newCustomers"] != nil else { return [] }
+        return effects.numbers.compactMap(\.customer).map { ($0, String($0.prefix(4))) }
+    }
 
     func changed(_ number: String) -> Bool { effects.numbers.contains { $0.number == number } }
 }

@@ -42,6 +42,8 @@ struct Request {
 
     var isDryRun: Bool { query.contains("dryRun=true") || body?["dryRun"]?.bool == true }
 
+    var hasPIN: Bool { body?["pin"] ?? body?["pins"] != nil }
+
     var isPreview: Bool { query.contains("preview=true") }
 
     /// The request for what this one would remove or replace.
@@ -54,7 +56,7 @@ struct Request {
     /// The same request as a dry run. Orders take the flag in the body, all other routes in the query.
     var asDryRun: Request {
         var request = self
-        if route == "POST /v1/orders" || route == "POST /v1/port-orders" {
+        if ["POST /v1/orders", "POST /v1/port-orders", "POST /v1/port-ins"].contains(route) {
             request.body = body?.setting("dryRun", true)
             // Such a dry run is a request of its own.
             request.idempotencyKey = nil
@@ -88,6 +90,16 @@ final class Reply {
         self.status = status
         self.headers = headers
         self.bytes = bytes
+    }
+
+    /// The ports and orders that a port-in placed.
+    var groups: [(order: String?, losing: String, numbers: [String], hasPIN: Bool)] {
+        (json?["groups"]?.elements ?? []).filter { !["not-placed", "refused"].contains($0["state"]?.string) }.map {
+            (
+                $0["order"]?.string, $0["losing"]?.string ?? "", $0["numbers"]?.elements?.compactMap(\.string) ?? [],
+                $0["hasPIN"]?.bool == true
+            )
+        }
     }
 
     var isSuccess: Bool { (200..<300).contains(status) }

@@ -29,6 +29,12 @@ extension World {
             memory.portOrders.append((id, gaining, losing, exchange.effects.numbers.map(\.number)))
         }
 
+        if request.route == "POST /v1/port-ins", let gaining = reply["gaining"] {
+            for case (let id?, let losing, let numbers, _) in reply.groups {
+                memory.portOrders.append((id, gaining, losing, numbers))
+            }
+        }
+        memory.customers += exchange.importedCustomers
         guard reply.status == 201, let carrier = reply["ocn"] else { return }
         switch (request.route, reply["id"] ?? reply["mail"]) {
         case ("POST /v1/customers", let id?): memory.customers.append((id, carrier))

@@ -115,7 +115,9 @@ package struct ListedPINs {
     }
 
     private static func isNumber(_ cell: String) -> Bool {
-        NumberTexts.isNumber(cell) || NumberTexts.hasTrunkPrefix(cell)
+        NumberTexts.rows(of: cell).flatMap(\.cells).contains {
+            NumberTexts.isNumber($0) || NumberTexts.hasTrunkPrefix($0)
+        }
     }
 
     /// The masks, and the words that are grouped like `7Q4M-K2XD-9F3T-5`, also with a character too many or too few.

@@ -1,0 +1,54 @@
+"""A new carrier imports its billing file, and then loses a customer whose list runs into the next customer's numbers."""
+
+import pathlib
+import tempfile
+
+from harness import check_page
+
+MOVING_IN = "A billing file fills an empty carrier, one form ports from two carriers, and the wrong numbers are caught"
+# The start of the numbers as people and programs write it, the second losing carrier, and the gaining one with its route.
+COUNTRIES = {
+    "US": ("(716) 587-00", "+171658700", "9104", "telnyx", "LRN"),
+    "GB": ("020 7946 05", "+4420794605", "EXMP", "sample", "routing prefix 7612"),
+}
+
+
+def act_as(page, persona):
+    return page.open("/help").click(page.find(f".demo-personas [value='{persona}']"))
+
+
+def move_in(demo, page, country):
+    local, e164, other, gaining, route = COUNTRIES[country]
+    clerk = {"role": "staff", "mail": "clerk@newco.example", "password": "words of the desk"}
+    demo.call("POST", "/v1/ocns", demo.file["apiKeys"]["systemAdministrator"], {"ocn": "NEWC", "company": "Newco"})
+    demo.call("POST", "/v1/orders", demo.carrier(other), {"operation": "allocate", "numbers": [e164 + "50", e164 + "51"]})
+    act_as(page, "administrator").open("/people").fill(mail=clerk["mail"], name="Clerk", ocn="NEWC").press("Invite user")
+    code = page.find("#secret").text
+    page.driver.delete_all_cookies()
+    page.open("/register").fill(name=clerk["mail"], code=code, password=clerk["password"], again=clerk["password"])
+    page.press("Set password").log_in(clerk).open("/numbers").press("Import a billing file")
+
+    rows = [f"{local}{line:02};" + ("Café Dental;0471" if line < 11 else "Town Library;0512") for line in range(20)]
+    with tempfile.TemporaryDirectory() as folder:
+        path = pathlib.Path(folder, "billing.csv")
+        path.write_bytes("\r\n".join(["December", "Phone Number;Account Name;Account No", *rows]).encode("cp1252"))
+        page.find("input[type=file]").send_keys(str(path))
+        page.wait(lambda: page.find("#csv").get_attribute("value"), "the file is not read")
+    page.press("Preview changes").shows("Customers to add: 2").press("Import numbers").shows("Customers added: 2")
+    page.press("Preview changes").shows("0 new, 0 overwritten")
+    assert "Customers to add" not in page.text
+
+    check_page(act_as(page, gaining), "/ports/new")
+    page.find("#port-routing summary").click()
+    page.fill(csv=f"{local}00 to {local}13\n{e164}50 {e164}51", name="Café Dental", accountNumber="471", customer="Café Dental")
+    page.find("[name=addCustomer]").send_keys(" ")
+    page.press("Submit request").shows("14 numbers from Newco").shows("through " + route).shows("will be added")
+    page.fill(**{"account." + other: "B-20"}).press("Port 16 numbers").shows("16 numbers submitted")
+    first, second = [link.get_attribute("pathname") for link in page.all(".port-group a")]
+    assert demo.call("GET", "/v1" + second, demo.carrier(other))["accountNumber"] == "B-20"
+    assert "another customer" not in page.open(first).shows("New customer").text
+
+    page.driver.delete_all_cookies()
+    page.log_in(clerk).open(first).shows("11 numbers belong to Café Dental and match. 3 numbers belong to another customer.")
+    page.press("Approve the 11").press("Reject the 3").shows("Port order for 11 of 14 numbers")
+    page.driver.delete_all_cookies()

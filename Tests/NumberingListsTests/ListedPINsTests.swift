@@ -1,0 +1,47 @@
+import Numbering
+import NumberingLists
+import Testing
+
+struct ListedPINsTests {
+    private static let generated = PINText(bits: 37 * 0x12_3456_789A_BCDE)?.text ?? ""
+
+    private func pins(_ listed: ListedPINs) throws -> [String?] {
+        try listed.pins(of: RoutedNumbers(listed.text, limit: 100)).map { $0?.text }
+    }
+
+    @Test(
+        arguments: [
+            "2125550100-0101, @\n2125550102", "2125550100 2125550101\t@\r\n\r\n2125550102",
+            "020 7946 0000;\"@\"\n020 7946 0001;@\n020 7946 0002",
+            "Dental, Inc.\nNumber,Account PIN\n2125550100-0101,@\n2125550102,",
+            "PAC|Number\n@|2125550100-0101\n|2125550102",
+            "Number;Name, first;PIN\n2125550100-0101;A, B;@\n2125550102;C;",
+            "2125550100,Al,@\n2125550101,Bo,@\n2125550102,Cy,",
+        ],
+        [generated, generated.replacing("-", with: ""), "48203917"]
+    )
+    func found(list: String, pin: String) throws {
+        let (listed, expected) = (ListedPINs(list.replacing("@", with: pin)), try PINText(pin).text)
+        #expect(!(listed.text + listed.masked).contains(pin))
+        #expect(try pins(listed) == [expected, expected, nil])
+        #expect(try pins(ListedPINs(listed.masked, kept: listed.pins)) == [expected, expected, nil])
+        #expect(throws: NumberTexts.Problem.self) { try pins(ListedPINs(listed.masked)) }
+    }
+
+    @Test(arguments: [
+        "2125550100,2125550101", "1-212-555-0100", "2125550100,Reception 101", "2125550100,Room101",
+        "Number,Account\n2125550100,482039", "2125550100,2026-12-24",
+    ])
+    func none(list: String) {
+        #expect(ListedPINs(list).masked == list)
+    }
+
+    @Test(arguments: [
+        "2125550100,7Q4M-K2X-9F3T-5", "2125550100\n7Q4M-K2XD-9F3T-5", "2125550100,482039,482040",
+        "Number,PIN\n2125550100,7Q4M",
+    ])
+    func refused(list: String) {
+        let problem = #expect(throws: NumberTexts.Problem.self) { try pins(ListedPINs(list)) }
+        #expect(problem?.description.hasPrefix("line ") == true && !ListedPINs(list).masked.contains("7Q4M"))
+    }
+}

@@ -1,0 +1,94 @@
+import Formats
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+@Suite("An import adds a billing file's customers", .inEachCountry)
+struct BillingImportTests {
+    private let api: APIFixture
+
+    init() async throws { api = try await APIFixture() }
+
+    /// Row `n` is about the `n`th number from `first`.
+    private func load(
+        _ rows: [String],
+        head: String = "Account Name,Account No",
+        first: Int = 10,
+        query: String = "",
+        at node: APIFixture? = nil,
+        as token: String? = nil
+    ) async throws -> Reply {
+        let csv = "Phone Number,\(head)\n" + rows.enumerated().map { "\(home)21273600\(first + $0),\($1)\n" }.joined()
+        return try await (node ?? api).ask(
+            .post,
+            "/v1/numbers/import?addCustomers=true" + query,
+            as: token ?? api.core.verizonToken,
+            csv,
+            headers: [.contentType: "text/csv"]
+        )
+    }
+
+    private func customers(_ member: String = "name") async throws -> [String] {
+        (try await api.must(.get, "/v1/customers", as: api.core.verizonToken)["items"]?.elements ?? []).compactMap {
+            $0[member]?.string
+        }
+    }
+
+    @Test(arguments: ["Account Name,Account No", "Customer,Billing Account", "customer_name,customer"])
+    func twice(head: String) async throws {
+        let rows = ["Acme,0012", "ACME Inc,0012", "Acme,12", "Smith,7", "Smith,8", "NULL,n/a"]
+        #expect(try await load(rows, head: head, query: "&dryRun=true")["newCustomers"]?.elements?.count == 3)
+        #expect(try await customers().isEmpty)
+        #expect(try await load(rows, head: head)["changed"] == 6)
+        let second = try await load(rows, head: head)
+        #expect(second["unchanged"] == 6 && second["newCustomers"] == nil, "\(second.text)")
+        #expect(try await customers() == ["Acme", "Smith", "Smith"])
+        #expect(
+            try await api.must(.get, "/v1/numbers?customer=0012", as: api.core.verizonToken)["items"]?.elements?.count
+                == 3
+        )
+    }
+
+    @Test("A node that has not heard of a customer doesn't add it again")
+    func lagging() async throws {
+        let other = await api.lagging()
+        _ = try await load(["Acme,12"])
+        #expect(try await load(["Acme,12"], first: 20, at: other)["changed"] == 1)
+        #expect(try await customers() == ["Acme"])
+    }
+
+    @Test("A row that could give a number to the wrong customer is rejected, and a rejected row adds none")
+    func rejected() async throws {
+        try await api.must(.post, "/v1/numbers/\(home)2127360010/allocate", as: api.core.telnyxToken)
+        try await api.must(.post, "/v1/customers", as: api.core.verizonToken, #"{"name": "Bolt"}"#)
+        for _ in 0..<2 {
+            let reply = try await load(["Taken,1", "Acme,12", "Zenith,12", "Bolt,3", "Nobody,", "Rounded,1.2E+11"])
+            #expect(reply["problems"]?.elements?.map { $0["line"] } == [2, 4, 5, 6, 7], "\(reply.text)")
+        }
+        #expect(try await customers() == ["Acme", "Bolt"])
+    }
+
+    @Test("A download keeps its customers, and only a blank customer column takes one away")
+    func download() async throws {
+        _ = try await load(["Acme,12"])
+        let (id, head) = (try #require(try await customers("id").first), "customer_name,customer")
+        #expect(try await load(["Acme,\(id)"], head: head)["unchanged"] == 1)
+        #expect(try await load(["Zenith,\(id)"], head: head)["rejected"] == 1)
+        #expect(try await load([","])["unchanged"] == 1)
+        #expect(try await load([","], head: head)["changed"] == 1)
+        try await api.must(.delete, "/v1/customers/" + id, as: api.core.verizonToken)
+        #expect(try await load(["Acme,12"])["changed"] == 1)
+        #expect(try await customers("id").map { $0 == id } == [false])
+    }
+
+    @Test("It needs the right to manage customers")
+    func scope() async throws {
+        let key = try await api.makeKey(
+            #""ocn": "9104", "role": "carrier", "scopes": ["importNumbers", "allocateNumber"],"#,
+            as: api.core.administratorToken
+        ).token
+        #expect(try await load(["Acme,12"], as: key).status == 403)
+    }
+}
