@@ -9,7 +9,7 @@ MOVING_IN = "A billing file fills an empty carrier, one form ports from two carr
 # The start of the numbers as people and programs write it, the second losing carrier, and the gaining one with its route.
 COUNTRIES = {
     "US": ("(716) 587-00", "+171658700", "9104", "telnyx", "LRN"),
-    "GB": ("020 7946 05", "+4420794605", "EXMP", "sample", "routing prefix 7612"),
+    "GB": ("07700 9005", "+4477009005", "EXMP", "sample", "routing prefix 7612"),
 }
 
 

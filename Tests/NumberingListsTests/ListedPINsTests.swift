@@ -37,7 +37,7 @@ struct ListedPINsTests {
     }
 
     @Test(arguments: [
-        "2125550100,7Q4M-K2X-9F3T-5", "2125550100\n7Q4M-K2XD-9F3T-5", "2125550100,482039,482040",
+        "2125550100,7Q4M-K2XDD-9F3T-5", "2125550100\n7Q4M-K2XD-9F3T-5", "2125550100,482039,482040",
         "Number,PIN\n2125550100,7Q4M",
     ])
     func refused(list: String) {

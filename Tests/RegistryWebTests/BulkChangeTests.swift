@@ -78,7 +78,7 @@ struct BulkChangeTests {
         ]
         #expect(
             try await web.post("/numbers/actions", as: .carrier, tagging).text.contains(
-                "<del>dec, vip</del> → <strong>dec, vip, jan</strong>"
+                "<del>dec, vip</del> → <strong>dec, jan, vip</strong>"
             )
         )
     }

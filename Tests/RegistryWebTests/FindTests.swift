@@ -29,7 +29,11 @@ struct FindTests {
         let numbers = ["0", "1", "1", "2"].map { "&number=%2B1212200000" + $0 }.joined()
         let body = "areaCode=212&token=" + (try WebFixture.token(page))
         let done = try await web.ask(.post, "/find", as: .carrier, body: body + numbers).text
-        #expect(done.contains("2 numbers are yours. 1 could not be allocated.") && done.contains("Telnyx"), "\(done)")
+        #expect(
+            done.contains("2 numbers are yours.") && done.contains(">1</span><span>rejected<")
+                && done.contains("Telnyx"),
+            "\(done)"
+        )
         #expect(try await web.ask(.post, "/find", as: .carrier, body: body).status == 422)
     }
 

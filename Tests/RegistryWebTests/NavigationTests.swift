@@ -23,7 +23,7 @@ struct NavigationTests {
     func roles() async throws {
         let carrier = ["Home", "Ports", "Numbers", "Customers", "Blocks", "Reports", "Settings"]
         let expected: [WebFixture.Visitor: [String]] = [
-            .subscriber: ["Home", "My number", "Find a number"], .customer: ["My numbers", "Find a number"],
+            .subscriber: ["My number"], .customer: ["My numbers"],
             .carrier: carrier, .ocnManager: carrier,
             .systemAdministrator: ["Home", "Ports", "Numbers", "Carriers", "Blocks", "Reports", "Settings"],
         ]

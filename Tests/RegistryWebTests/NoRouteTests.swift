@@ -20,7 +20,7 @@ struct NoRouteTests {
         let asked = try await web.post(
             "/ports/new",
             as: .carrier,
-            ["csv": number + ",7Q4M-K2XD-9F3T-5"]
+            ["csv": number + ",7Q4M-K2XD-9F3T"]
         )
         #expect(asked.text.contains("have no route after the port") && !asked.text.contains("7Q4M"))
         let order = try await web.post(

@@ -119,7 +119,7 @@ struct PortDeskTests {
             "csv": "212-736-0000 to 212-736-0003", "due": "2026-02-20T22:00", "run": "real", "name": "Zenith",
             "accountNumber": "4711", "documentsURL": "https://files.example/loa",
         ]
-        let path = try #require(try await web.post("/ports/new", as: .carrier, typed).location)
+        let path = try #require(try await web.portIn(as: .carrier, typed).location)
         let id = try await order(at: path).id
         func reject(_ number: TelephoneNumber) async throws {
             let step = ChangePortOrder.Step.reject(.accountNumberMismatch)
@@ -154,7 +154,7 @@ struct PortDeskTests {
     func merged() async throws {
         let numbers = try await telnyxNumbers(4).numbers
         let typed = ["csv": "212-736-0000 to 212-736-0002", "due": "2026-02-20T22:00", "run": "real"]
-        let path = try #require(try await web.post("/ports/new", as: .carrier, typed).location)
+        let path = try #require(try await web.portIn(as: .carrier, typed).location)
         let (id, cause) = (try await order(at: path).id, PortCause.numberNotServed)
         let rejected = Array(numbers[..<2])
         _ = try world.value(

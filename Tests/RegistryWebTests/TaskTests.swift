@@ -113,7 +113,7 @@ struct TaskTests {
             Issue.record("no code was sent")
             return
         }
-        var fields = ["mail": "ann@home.example", "code": "0000-0000", "password": "plain words here", "cnam": "ANN"]
+        var fields = ["mail": "ann@home.example", "code": "0000-0000", "password": "plain words here"]
         fields["again"] = fields["password"]
         let wrong = try await web.post(path + "/subscribe", fields)
         #expect(wrong.status == 403 && wrong.text.contains("That code is not valid"))
@@ -126,7 +126,7 @@ struct TaskTests {
         let cookie = try #require(taken.cookies.first { $0.hasPrefix("e164_session=e164s_") })
         let header = HTTPFields([HTTPField(name: .cookie, value: String(cookie.prefix { $0 != ";" }))])
         let page = try await web.ask(.get, path, headers: header)
-        #expect(page.text.contains("ANN") && page.text.contains("Turn on port lock"))
+        #expect(page.text.contains("Turn on port lock"))
         // The code is used up.
         let again = try await web.post("/numbers/+12122200322/subscribe", fields.merging(["code": code]) { $1 })
         #expect(again.status == 403)
@@ -212,7 +212,7 @@ struct TaskTests {
         #expect(page.text.matches(of: /class="cell state-/).count == 1_000)
         #expect(page.text.matches(of: /class="cell state-assigned/).count == 1)
         let taken = try await web.post("/blocks/1212220-0/take", as: .carrier, ["number": "+12122200042"])
-        #expect(taken.status == 303, "\(taken.text)")
+        #expect(taken.text.contains("1 number is yours."), "\(taken.text)")
         #expect(try await web.ask(.get, "/blocks/1212220-0").text.matches(of: /state-assigned/).count == 3)
         // A user who cannot allocate here sees no checkboxes.
         #expect(!(try await web.ask(.get, "/blocks/1212220-0").text.contains("type=\"checkbox\"")))

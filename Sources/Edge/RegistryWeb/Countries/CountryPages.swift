@@ -35,7 +35,7 @@ struct CountryPages: Sendable {
         model["kinds"] = (kinds + (kinds.count < NumberingPlan.Kind.allCases.count ? [nil] : [])).map {
             porting(of: $0, plan, request)
         }
-        model["aging"] = plan.aging.map { "\($0.residentialDays) days, business \($0.businessDays) days" }
+        model["aging"] = plan.aging.map { "\($0.residentialDays) days, business \($0.businessDays) days" } ?? ""
         for key in ["numbers", "withheld"] {
             model[key] = items(plan.document[key]).map { entry -> Model in
                 [

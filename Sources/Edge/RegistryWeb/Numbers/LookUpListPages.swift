@@ -69,11 +69,13 @@ struct LookUpListPages: Sendable {
     private static func model(_ row: LookUp.Row, _ site: Site) -> Model {
         switch row.result {
         case .failure(let problem):
-            return ["text": FieldError(field: "", value: row.text, rule: "").value, "detail": reason(problem)]
+            return [
+                "text": FieldError(field: "", value: row.text, rule: "").value, "type": "", "detail": reason(problem),
+            ]
         case .success(let finding):
             var model: Model = [
                 "number": site.numberModel(finding.number), "type": finding.type?.rawValue ?? "",
-                "isDisconnected": finding.disconnected == .yes,
+                "detail": "", "isDisconnected": finding.disconnected == .yes,
                 "disconnected": finding.disconnected?.rawValue.replacing("-", with: " ") ?? "",
             ]
             if let state = finding.state { model["state"] = site.stateModel(state) }

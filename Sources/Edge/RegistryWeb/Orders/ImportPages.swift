@@ -86,7 +86,8 @@ struct ImportPages: Sendable {
     private static func model(_ customers: [ListedCustomer]) -> Model {
         let keys = customers.map { Data(SHA256.hash(data: Array($0.key.utf8)).prefix(9)).base64EncodedString() }
         return [
-            "isEmpty": customers.isEmpty, "keys": keys.joined(separator: " "),
+            "isEmpty": customers.isEmpty, "isShort": (1...20).contains(customers.count),
+            "keys": keys.joined(separator: " "),
             "figure": CountWords.grouped(customers.count),
             "names": zip(keys, customers).prefix(500).map { ["key": $0, "label": $1.label] as Model },
         ]

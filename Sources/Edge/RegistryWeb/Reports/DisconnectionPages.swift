@@ -29,7 +29,8 @@ struct DisconnectionPages: Sendable {
         let filters = values.query(without: ["cursor"])
         let model: Model = [
             "from": values["from"] ?? "", "through": values["through"] ?? "", "ocn": values["ocn"] ?? "",
-            "isAdministrator": caller.role.isForAllCarriers, "isDisconnected": true, "isEmpty": page.items.isEmpty,
+            "isAdministrator": caller.role.isForAllCarriers, "isDisconnected": true, "filters": "",
+            "isEmpty": page.items.isEmpty,
             "query": filters, "more": page.next.map { "/reports/disconnected?cursor=\($0)&" + filters } ?? "",
             "rows": page.items.map { row -> Model in
                 [
