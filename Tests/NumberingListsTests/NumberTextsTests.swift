@@ -15,6 +15,11 @@ struct NumberTextsTests {
 
     private static let hundred = (2_385_550_100...2_385_550_199).map { String($0) }
 
+    @Test("A British range can end with the six digits after its area code")
+    func localEnd() throws {
+        #expect(try NumberTexts.read("01632 960050 to 960051", limit: 9) == ["01632960050", "01632960051"])
+    }
+
     @Test(arguments: [
         "2385550100-0199", "2385550100-199", "2385550100-99", "2385550100-2385550199", "238-555-0100-0199",
         "238-555-0100 to 238-555-0199", "(238) 555-0100 - (238) 555-0199", "238-555-0100-238-555-0199",

@@ -64,10 +64,12 @@ struct BillingImportTests {
         try await api.must(.post, "/v1/numbers/\(home)2127360010/allocate", as: api.core.telnyxToken)
         try await api.must(.post, "/v1/customers", as: api.core.verizonToken, #"{"name": "Bolt"}"#)
         for _ in 0..<2 {
-            let reply = try await load(["Taken,1", "Acme,12", "Zenith,12", "Bolt,3", "Nobody,", "Rounded,1.2E+11"])
+            let reply = try await load([
+                "Taken,1", "Acme Dental,12", "Town Dental,12", "Bolt,3", "Nobody,", "Rounded,1.2E+11",
+            ])
             #expect(reply["problems"]?.elements?.map { $0["line"] } == [2, 4, 5, 6, 7], "\(reply.text)")
         }
-        #expect(try await customers() == ["Acme", "Bolt"])
+        #expect(try await customers() == ["Acme Dental", "Bolt"])
     }
 
     @Test("A download keeps its customers, and only a blank customer column takes one away")

@@ -92,6 +92,10 @@ struct PortInTests: MergerFixture {
 
     @Test("A number that is not portable stops everything unless it is left out", arguments: ["2127360099", "12 x"])
     func obstacle(extra: String) async throws {
+        #expect(
+            try await portIn(#""accounts": [{"losing": "6592", "accountNumber": "B"}],"#, numbers + [extra]).status
+                == 422
+        )
         let stopped = try await portIn("", numbers + [extra])
         #expect(
             column("state", stopped) == ["not-placed", "not-placed"] && stopped["notPortable"]?.elements?.count == 1

@@ -47,6 +47,18 @@ struct PortVerdictTests: MergerFixture {
         }
     }
 
+    @Test("A shared word and a neighbor's account number are no match")
+    func sharedWord() async throws {
+        let id = try #require(try await api.must(.get, OwnedNumber.path, as: owned.verizon)["customer"]?.string)
+        try await api.must(.patch, "/v1/customers/" + id, as: owned.verizon, #"{"name": "Acme Dental"}"#)
+        let path =
+            "/v1/port-orders/"
+            + (try await order(#""name": "Town Dental", "accountNumber": "acme","#)["id"]?.string ?? "")
+        #expect(
+            try await api.must(.get, path, as: owned.verizon)["numbers"]?.elements?.first?["verdict"] == "wrong-name"
+        )
+    }
+
     @Test("The rest of an order keeps its verdict after the matching part is approved")
     func rest() async throws {
         let path = "/v1/port-orders/" + (try await order(#""accountNumber": "acme","#)["id"]?.string ?? "")

@@ -41,11 +41,11 @@ struct ImportPageTests {
 
     @Test(
         "A form that takes a list asks which column of a table has the numbers",
-        arguments: ["/ports/new", "/lookup"]
+        arguments: ["/ports/new", "/numbers/actions", "/lookup"]
     )
     func listColumn(path: String) async throws {
         let web = try await WebFixture()
-        var form = ["due": "2026-02-07T22:00", "ocn": "073H", "run": "dry"]
+        var form = ["operation": "lock", "due": "2026-02-07T22:00", "ocn": "073H", "run": "dry"]
         for header in ["left,right", "number,extension", "number,wtn"] {
             (form["csv"], form["listColumn"]) = (header + "\n2122200777,2122200123", nil)
             let choice = header.split(separator: ",")[1] + "=number"
@@ -53,7 +53,10 @@ struct ImportPageTests {
             #expect(asked.status == 422 && asked.text.contains("<option value=\"\(choice)\">"), "\(header)")
             form["listColumn"] = String(choice)
             let answered = try await web.post(path, as: .systemAdministrator, form)
-            #expect(answered.status == 200 && answered.text.contains("<option value=\"\(choice)\" selected>"))
+            #expect(
+                answered.status == 200
+                    && answered.text.contains("value=\"\(choice)\"" + (path == "/numbers/actions" ? ">" : " selected>"))
+            )
             #expect(answered.text.contains("\(home)2122200123") && !answered.text.contains("\(home)2122200777"))
         }
     }

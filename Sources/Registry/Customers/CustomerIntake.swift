@@ -62,8 +62,13 @@ struct CustomerIntake {
             }
         }
         // A column that is headed `Customer` can have references, next to some other account.
-        if ids.isEmpty, customer.reference != nil, !customer.name.contains(" ") {
-            ids = await customers.ids(by: customer.name, ocn)
+        if ids.isEmpty, customer.reference != nil, !customer.name.contains(" "),
+            await !customers.ids(by: customer.name, ocn).isEmpty
+        {
+            throw Self.problem(
+                customer,
+                "is named like another customer's reference; check which column has the account numbers"
+            )
         }
         guard ids.count <= 1 else {
             throw Self.problem(customer, "fits several customers; use a unique reference or the customer's ID")

@@ -31,6 +31,6 @@ package struct ListedCustomer: Hashable, Codable, Sendable {
     /// A customer that is known only by its account number has that as its name.
     package func isNamed(like other: ListedCustomer) -> Bool {
         name == other.name || name == reference || other.name == other.reference
-            || !Set(PortVerdict.words(name)).isDisjoint(with: PortVerdict.words(other.name))
+            || PortVerdict.areAlike(name, other.name)
     }
 }

@@ -37,10 +37,8 @@ package struct PortVerdict: Sendable {
         if !named.isEmpty, !meant.keys.contains(where: named.keys.contains) { meant = named }
         // A migration keeps account numbers on the numbers themselves.
         let isAccountOnLines = lines.contains { fits($0.reference) }
-        // With the right account number, one shared word is enough for a name that is written differently.
-        let asked = Set(Self.words(details.name ?? ""))
         let strangers = customers.filter {
-            name != nil && named[$0.key] == nil && asked.isDisjoint(with: Self.words($0.value.name))
+            name != nil && named[$0.key] == nil && !Self.areAlike(details.name ?? "", $0.value.name)
         }
         let isStranger = { (customer: CustomerRecord?) in customer.flatMap { strangers[$0.id] } != nil }
         let results = customers.mapValues { customer -> PortMatch in
@@ -109,8 +107,14 @@ package struct PortVerdict: Sendable {
 
     private static func name(_ text: String) -> String? { words(text).isEmpty ? nil : words(text).joined() }
 
-    static func words(_ name: String) -> [String] {
+    private static func words(_ name: String) -> [String] {
         let forms: Set<String> = ["", "the", "and", "inc", "llc", "ltd", "limited", "corp", "co", "plc", "gmbh"]
         return name.split(separator: " ").map { String($0).listKey }.filter { !forms.contains($0) }
+    }
+
+    /// Whether one name has all words of the other. That is enough next to the right account number.
+    static func areAlike(_ one: String, _ other: String) -> Bool {
+        let (own, others) = (Set(words(one)), Set(words(other)))
+        return !own.isDisjoint(with: others) && (own.isSubset(of: others) || others.isSubset(of: own))
     }
 }

@@ -14,7 +14,8 @@ package struct CustomerColumns: Hashable, Sendable {
             case .name: ["customername", "accountname", "clientname", "custname", "client"]
             case .reference:
                 [
-                    "customerreference", "accountnumber", "accountno", "acctnumber", "acctno", "customernumber",
+                    "customerreference", "customerref", "accountreference", "accountref", "accountnumber", "accountno",
+                    "acctnumber", "acctno", "customernumber",
                     "customerno", "billingaccount", "billingaccountnumber", "ban", "accountid", "customerid", "account",
                     "acct",
                 ]

@@ -17,7 +17,8 @@ package struct ListedPINs {
     package static let maskSign: Character = "•"
     private static let separators = ",;\t|"
     private static let words: Set = [
-        "pin", "pins", "portingpin", "portpin", "transferpin", "passcode", "pac", "rio", "nip",
+        "pin", "pins", "portingpin", "portpin", "transferpin", "portoutpin", "portingpac", "paccode", "passcode", "pac",
+        "rio", "nip",
     ]
 
     /// `kept` are the `pins` of the list that had these masks.
@@ -40,7 +41,10 @@ package struct ListedPINs {
                 }) {
                     // Another heading can have a comma.
                     (hasHeader, separator) = (true, line[cells[max(place - 1, 0)].endIndex])
-                    column = Self.cells(line, separator).firstIndex(where: Self.isHeading)
+                    let headings = Self.cells(line, separator)
+                    column =
+                        headings.firstIndex { Self.words.contains(String($0).listKey) }
+                        ?? headings.firstIndex(where: Self.isHeading)
                     append(line, masked: line)
                     continue
                 }
@@ -87,6 +91,10 @@ package struct ListedPINs {
         return try list.lines.map { (line) throws(NumberTexts.Problem) in
             guard let place = places[line] else { return nil }
             guard !pins[place].isEmpty else { throw problem("must be entered again", line) }
+            // It would pass as a PIN without its check character.
+            guard pins[place].split(separator: "-").map(\.count).sorted() != [1, 3, 4, 4] else {
+                throw problem("lacks a character", line)
+            }
             do throws(FieldError) { return try PINText(pins[place]) } catch { throw problem(error.rule, line) }
         }
     }

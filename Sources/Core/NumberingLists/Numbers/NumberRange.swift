@@ -137,7 +137,9 @@ public struct NumberRange: RandomAccessCollection, Hashable, Sendable {
                 return (value - value % 10_000_000_000 + last.value % 10_000_000_000, true)
             }
             if last.count == count { return (last.value, true) }
-            guard !last.hasPlus, last.count <= 4 || last.count == 7, last.count < count else { return nil }
+            guard !last.hasPlus, last.count <= (isNorthAmerican ? 4 : 6) || last.count == 7, last.count < count else {
+                return nil
+            }
             let power = (0..<last.count).reduce(1) { power, _ in power * 10 }
             return (value - value % power + last.value, false)
         }

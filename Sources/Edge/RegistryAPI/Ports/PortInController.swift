@@ -17,6 +17,15 @@ struct PortInController: Controller {
         let (command, list) = (try call.command(), try configuration.list(body.numbers))
         var answer = await portOrders.portIns.check(try portIn(body, list), command)
         var plan = try answer.get(command.id)
+        for ocn in (body.accounts ?? []).map(\.losing) where !plan.groups.contains(where: { $0.losing == ocn }) {
+            guard !plan.obstacles.isEmpty, records.tables.ocn(ocn) != nil else {
+                throw .field(
+                    "accounts",
+                    "must name only carriers that have numbers in the list",
+                    value: ocn.description
+                )
+            }
+        }
         if !body.dryRun, plan.canBePlaced, body.leaveOut || list.unread.isEmpty && plan.obstacles.isEmpty {
             answer = await portOrders.portIns.place(plan, command)
             plan = try answer.get(command.id)

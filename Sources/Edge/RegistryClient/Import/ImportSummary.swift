@@ -107,6 +107,8 @@ package struct ImportSummary: Hashable, Codable, Sendable {
         }
         rejections[place].count += 1
         if rejections[place].reason != problem.reason { rejections[place].isMixed = true }
-        if rejections[place].lines.count < ImportSummary.maximumLines { rejections[place].lines.append(line) }
+        if rejections[place].lines.count < ImportSummary.maximumLines, rejections[place].lines.last != line {
+            rejections[place].lines.append(line)
+        }
     }
 }

@@ -81,7 +81,7 @@ package struct NumberImportParser {
         }
 
         let described = addsCustomers ? entry.describedCustomer : nil
-        if let text = described?.text, !keepsBlank || !text.isEmpty { changes[NumberField.customer.name] = text }
+        if let text = described?.text { changes[NumberField.customer.name] = keepsBlank && text.isEmpty ? nil : text }
         var retired: [(name: String, text: String, error: FieldError)] = []
         for field in fields where field.kind == .choice {
             guard let text = changes[field.key] else { continue }

@@ -186,6 +186,13 @@ struct ImportRun: Sendable {
             if format is NumberImport, !mapping.addsCustomers, namesCustomers {
                 Terminal.say("To add the file's customers too, pass --add-customers.")
             }
+            if mapping.addsCustomers, report.summary.customers == nil, report.summary.written > 0,
+                !report.unusedColumns.isEmpty
+            {
+                Terminal.say(
+                    "No customer is new. If an ignored column has their names, pass --column HEADING=customer_name."
+                )
+            }
             if let encoding = report.guessedEncoding {
                 Terminal.say(
                     """

@@ -12,7 +12,7 @@ struct PortInCommand: AsyncParsableCommand {
         discussion: """
             The command groups the numbers by losing carrier, says what will happen to each group and where its calls \
             will go, and places one port or order for each. If a number is not portable, it places nothing unless you \
-            pass --leave-out. The exit status is 1 unless every group was placed.
+            pass --leave-out. The exit status is 1 unless every group was placed, or a dry run found no problem.
 
             In a file, a PIN follows its number or range, or is in a column named PIN. Other columns can give each \
             number its own routing, as in `e164 port order place`.

@@ -34,6 +34,8 @@ struct PortOrderPrinter {
         // An order can have 20,000 numbers, so list only those whose state differs from the order's.
         let state = order.order.state
         let others = numbers.filter { $0.state != state && $0.state != "portable" }
+        let causes = Set(numbers.filter { $0.state == state }.compactMap { $0[text: \.cause] })
+        if !causes.isEmpty { Terminal.say("Cause: " + causes.sorted().joined(separator: ", ")) }
         if !others.isEmpty { list(others, Self.stateColumns) }
         let hasMatches = numbers.contains { $0.verdict == .match }
         let mismatches = numbers.filter { $0.verdict?.isMismatch == true || hasMatches && $0.verdict == .unchecked }
