@@ -26,7 +26,7 @@ def search_tests(pages):
         page.wait(lambda: page.find(".chip").text.startswith("(424)"), "the filters do not combine")
         page.tick(page.find(".result input").get_attribute("value"))
         page.press("Allocate 2 numbers").shows("2 numbers are yours").shows("(310)").shows("(424)")
-        assert not page.press("Find more numbers").all("#selection button")
+        assert not page.press("Back to the list").all("#selection button")
 
     @test("Search: a fast drag over a block's grid selects the whole range, and dragging back shortens it")
     def _():

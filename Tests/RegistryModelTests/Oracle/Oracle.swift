@@ -71,7 +71,7 @@ final class Oracle {
         let before = numbers
 
         if reply.status == 500 { report(.serverError(route: request.route), reply.text) }
-        if request.isDryRun, !effects.numbers.isEmpty, request["pin"] == nil {
+        if request.isDryRun, !effects.numbers.isEmpty, !request.hasPIN {
             report(.dryRun("changed a number"), "", about: effects.numbers[0].number)
         }
         checkToken(exchange)
