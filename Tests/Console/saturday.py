@@ -84,7 +84,7 @@ def answer(losing, gaining, firm, path, look):
     gaining.open(path).fill(accountNumber="4712")
     look(gaining, "corrected")
     gaining.press("Resubmit numbers").shows("have no route")
-    gaining.press("Submit port order").shows("Port order submitted for 1 number")
+    gaining.press("Port 1 number").shows("Port order submitted for 1 number")
     for address in [link.get_attribute("href") for link in losing.open("/ports").all(".port-table tbody a")]:
         losing.driver.get(address)
         losing.press("Approve all numbers").shows("The numbers port automatically")

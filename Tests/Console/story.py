@@ -14,7 +14,7 @@ from moving_in import MOVING_IN, move_in
 
 # The most clicks that a port may take from the first page. Focusing a field counts as one.
 CLICKS = 5
-STORY = "The demo's checklist leads to a port in at most twelve clicks, and on to its end"
+STORY = "The demo's checklist leads to a port in at most five clicks, and on to its end"
 NORMAL = "A normal node has no one-click login, even with the configuration of the demo's checklist"
 COUNT_CLICKS = "addEventListener('click', () => localStorage.clicks = Number(localStorage.clicks ?? 0) + 1, true)"
 

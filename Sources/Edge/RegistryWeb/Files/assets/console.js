@@ -75,7 +75,9 @@ const stateElement = name =>
 
 // The port-in form shows this in place of a PIN. Only the node can tell a list's PINs from its other cells.
 const pinMask = "••••";
-const mayHavePINs = field => "pins" in field.dataset && /[^\d \r\n+().\\-]|(^|\d{4}\s+)\d{6,9}\s*$/m.test(field.value.replace(/ to /g, ""));
+const mayHavePINs = field => "pins" in field.dataset && [
+  /pin|pac|passcode|rio|nip|•/i, /\w{3,5}-\w{3,5}-\w{3,5}-\w/, /(^|[,;\t|"]|\d{4} )\s*\d{6,9} *($|[,;\t|"])/m, /[a-z]-?\d|\d-?[a-z]/i,
+].some(sign => sign.test(field.value));
 
 // Copy buttons.
 const prepareCopies = root => {
