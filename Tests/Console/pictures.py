@@ -4,12 +4,12 @@ from browser import Demo, Page, browser
 from story import follow, port_a_number
 
 BILLING = [
-    "Billing TN,Caller Name,Service",
-    "716-240-1801,FRONT DESK,POTS",
-    "716-240-1802,SALES,SIP",
-    "716-240-1803,ON CALL,Wireless",
-    "716-240-18,WAREHOUSE,POTS",
-    "716-240-1,FAX,POTS",
+    "Billing TN,Account Name,Service",
+    "716-240-1801,Example Bakery,POTS",
+    "716-240-1802,Example Bakery,SIP",
+    "716-240-1803,Town Hall,Wireless",
+    "716-240-18,Town Hall,POTS",
+    "716-240-1,Town Hall,POTS",
 ]
 
 
