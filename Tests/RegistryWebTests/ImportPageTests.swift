@@ -46,6 +46,7 @@ struct ImportPageTests {
     func listColumn(path: String) async throws {
         let web = try await WebFixture()
         var form = ["operation": "lock", "due": "2026-02-07T22:00", "ocn": "073H", "run": "dry"]
+        if path == "/numbers/actions" { form["ocn"] = "9104" }
         for header in ["left,right", "number,extension", "number,wtn"] {
             (form["csv"], form["listColumn"]) = (header + "\n2122200777,2122200123", nil)
             let choice = header.split(separator: ",")[1] + "=number"
