@@ -130,5 +130,5 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         user.shows("9 of your numbers will be ported to Telnyx LLC")
         number = demo.account("subscriber")["number"]
         demo.call("POST", f"/v1/numbers/{number}/port", demo.carrier("073H"), {})
-        inspect(pages["subscriber"].open("/home").shows("Your number is being ported"), "subscriber-home")
+        inspect(pages["subscriber"].open("/home").shows("requested this number"), "subscriber-home")
         pages["subscriber"].press("Stop port").shows("was canceled")

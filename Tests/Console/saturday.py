@@ -89,7 +89,7 @@ def answer(losing, gaining, firm, path, look):
         losing.driver.get(address)
         losing.press("Approve all numbers").shows("The numbers port automatically")
     look(losing, "agreed")
-    gaining.open("/ports").shows("Order for 299 of 301 numbers")
+    gaining.open("/ports").shows("Order for 299 of 300 numbers")
     look(gaining, "gaining-desk")
 
 
