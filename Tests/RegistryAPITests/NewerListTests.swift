@@ -179,6 +179,21 @@ struct NewerListTests: CountryFixture {
         #expect(try await list("ocn", "/v1/blocks?country=US") == ["9104", "073H"])
     }
 
+    @Test("A block that grows doesn't replace the LRN that its holder has kept next to it")
+    func regained() async throws {
+        try await upload(
+            importing,
+            "block,ocn,routingNumber\n\(block(0...49)),9104,511111\n\(block(50...99)),9104,522222"
+        )
+        try await take(5, 55)
+        try await upload(importing + "&moveInService=true", "block,ocn\n\(block(50...99)),073H")
+        for _ in 0..<2 {
+            try await upload(importing, "block,ocn\n\(block(0...99)),9104")
+            #expect([5, 55].map { route($0).routingPrefix?.text } == ["511111", "522222"])
+        }
+        #expect(try await held() == [block(0...49) + " 9104", block(50...99) + " 9104"])
+    }
+
     @Test("Blocks with different LRNs are joined only once they have the same")
     func join() async throws {
         try await upload(

@@ -90,10 +90,12 @@ extension Blocks {
     private func parts(of row: ListedBlock, heldBy holder: OCN?) -> [BlockPrefix] {
         let own = records.tables.blocks.occupying(row.prefix.numbers).filter { $0.holder != nil && $0.holder == holder }
             .map(\.prefix)
-        guard own.count > 1, !own.contains(row.prefix), row.routingNumber == nil,
-            Set(own.map { show($0)?.record.routingNumber }).count > 1
-        else { return [row.prefix] }
-        return own.compactMap { $0.clamped(to: row.prefix.numbers) } + row.prefix.subtracting(own)
+        guard !own.isEmpty, !own.contains(row.prefix), row.routingNumber == nil else { return [row.prefix] }
+        let (rest, lrns) = (row.prefix.subtracting(own), Set(own.map { show($0)?.record.routingNumber }))
+        // The joined block's LRN would also replace one that the holder has kept in the rest.
+        let kept = rest.flatMap { records.tables.blocks.keptLRNs(in: $0.numbers) }.filter { $0.carrier == holder }
+        guard lrns != [nil], lrns.union(kept.map { Optional($0.lrn) }).count > 1 else { return [row.prefix] }
+        return own.compactMap { $0.clamped(to: row.prefix.numbers) } + rest
     }
 
     /// Checks what doesn't depend on a row's holder, so that no carrier is added for a row that will be rejected.
