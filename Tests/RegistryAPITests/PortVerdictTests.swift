@@ -97,20 +97,39 @@ struct PortVerdictTests: MergerFixture {
         #expect(try await api.must(.get, path, as: owned.verizon)["verdict"] == "wrong-account")
     }
 
+    private func advance(to hour: Int) {
+        let zone = api.core.registry.ports.calendar(of: RegistryFixture.number(numbers[2])).zone
+        let local = Int(zone.reading(api.core.clock.now).millisecondsSinceEpoch / 1_000 % 86_400)
+        api.core.clock.advance(seconds: .init(86_400 - local + hour * 3_600))
+    }
+
+    /// How many hours each call waits.
+    private func waits() async -> [Int] {
+        let notices = await api.core.registry.messages.notices(since: .epoch, seen: []).flatMap(\.notices)
+        let calls = notices.filter { if case .voice = $0.address { true } else { false } }
+        let now = api.core.clock.now.millisecondsSinceEpoch / 3_600_000
+        #expect(notices.filter { !calls.contains($0) }.allSatisfy { $0.notBefore == nil })
+        return calls.map { $0.notBefore.map { Int($0.millisecondsSinceEpoch / 3_600_000 - now) } ?? 0 }
+    }
+
     @Test(
         "A customer gets one call, which waits for the morning if the port does",
         arguments: [(22, 300, 10), (3, 300, 5), (14, 300, 0), (22, 12, 0)]
     )
     func calls(hour: Int, dueIn: Int, wait: Int) async throws {
-        let zone = api.core.registry.ports.calendar(of: RegistryFixture.number(numbers[2])).zone
-        let local = Int(zone.reading(api.core.clock.now).millisecondsSinceEpoch / 1_000 % 86_400)
-        api.core.clock.advance(seconds: .init(86_400 - local + hour * 3_600))
+        advance(to: hour)
         _ = try await order(dueIn: dueIn)
-        let notices = await api.core.registry.messages.notices(since: .epoch, seen: []).flatMap(\.notices)
-        let calls = notices.filter { if case .voice = $0.address { true } else { false } }
-        let now = api.core.clock.now.millisecondsSinceEpoch / 3_600_000
-        #expect(calls.map { $0.notBefore.map { Int($0.millisecondsSinceEpoch / 3_600_000 - now) } ?? 0 } == [wait])
-        #expect(notices.filter { !calls.contains($0) }.allSatisfy { $0.notBefore == nil })
+        #expect(await waits() == [wait])
+    }
+
+    @Test("Calls about a single port wait for the morning too, but a warning about a PIN does not")
+    func singleCalls() async throws {
+        advance(to: 22)
+        let path = "/v1/numbers/" + numbers[2]
+        try await api.must(.post, path + "/port", as: owned.telnyx, "{}")
+        try await api.must(.post, path + "/port/cancel", as: owned.telnyx, "{}")
+        try await api.must(.post, path + "/pin", as: owned.verizon, "{}")
+        #expect(await waits().sorted() == [0, 10, 10])
     }
 
     @Test("A carrier that declines subscribers' ports can still use their PINs")

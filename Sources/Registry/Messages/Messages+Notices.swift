@@ -46,6 +46,21 @@ extension Messages {
 
     func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "OCN \(ocn)" }
 
+    /// Addresses a notice about a port. A call waits for the morning, unless a port that is `due` can't.
+    func portNotice(
+        _ event: NotificationEvent,
+        cause: String,
+        to address: ContactAddress,
+        at time: Timestamp,
+        due: Timestamp? = nil
+    ) -> AddressedNotice {
+        var notice = AddressedNotice(event: event, cause: cause, address: address)
+        if case .voice(let line) = address {
+            notice.notBefore = TimeZones.zone(of: line, in: records).morning(forCallAt: time, due: due)
+        }
+        return notice
+    }
+
     // MARK: - Numbers
 
     private func notices(_ cause: NoticeCause) -> [AddressedNotice] {
@@ -53,7 +68,16 @@ extension Messages {
             var seen: Set<ContactAddress> = []
             return notice.audience.flatMap { addresses(of: $0, notice, cause) }
                 .filter { seen.insert($0).inserted }
-                .map { AddressedNotice(event: notice.event, cause: notice.cause, address: $0) }
+                .map { address in
+                    let (event, time) = (notice.event, cause.record.provenance.time)
+                    return switch event {
+                    case .portRequested, .portPending:
+                        portNotice(event, cause: notice.cause, to: address, at: time, due: cause.record.port?.dueAt)
+                    case .portCompleted, .portRejected, .portStopped:
+                        portNotice(event, cause: notice.cause, to: address, at: time)
+                    default: AddressedNotice(event: event, cause: notice.cause, address: address)
+                    }
+                }
         }
     }
 
@@ -92,14 +116,13 @@ extension Messages {
             )
             let desks = notice.carriers.flatMap { addresses(of: $0) }.map { OrderListener(address: $0, numbers: all) }
             let owners = await listeners(to: notice.numbers, of: order, includingLines: notice.isForLines)
+            let announced = notice.kind == .requested || notice.kind == .moved ? order.dueAt : nil
             var seen: Set<ContactAddress> = []
             for listener in desks + owners where seen.insert(listener.address).inserted {
                 let event = order.event(notice.kind, listener.numbers, due: due, company: company)
-                var sent = AddressedNotice(event: event, cause: notice.cause, address: listener.address)
-                if case .voice(let line) = listener.address {
-                    sent.notBefore = order.morning(forCallAbout: notice.kind, in: TimeZones.zone(of: line, in: records))
-                }
-                addressed.append(sent)
+                addressed.append(
+                    portNotice(event, cause: notice.cause, to: listener.address, at: order.updatedAt, due: announced)
+                )
             }
         }
         return addressed

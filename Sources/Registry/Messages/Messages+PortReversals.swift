@@ -48,10 +48,11 @@ extension Messages {
         let (gaining, losing) = (company(reversal.port.gaining), company(reversal.port.losing))
         var seen: Set<ContactAddress> = []
         return listeners.filter { seen.insert($0.address).inserted }.map { listener in
-            AddressedNotice(
-                event: .portReversal(notice, listener.numbers, gaining: gaining, losing: losing),
+            portNotice(
+                .portReversal(notice, listener.numbers, gaining: gaining, losing: losing),
                 cause: "port reversal \(reversal.id.uuid)",
-                address: listener.address
+                to: listener.address,
+                at: reversal.provenance.time
             )
         }
     }
