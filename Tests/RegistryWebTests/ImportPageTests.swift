@@ -25,6 +25,18 @@ struct ImportPageTests {
         #expect(try await web.ask(.get, "/numbers/\(home)2122200909").text.contains("NEW NAME"))
     }
 
+    @Test("An import's results and overwritten values are ranges that link to their numbers")
+    func ranges() async throws {
+        let web = try await WebFixture()
+        for (name, run) in [("OLD NAME", "real"), ("NEW NAME", "dry")] {
+            let csv = "From,To,cnam\n2122200900,0909,\(name)"
+            let page = try await web.post("/import", as: .carrier, ["csv": csv, "run": run]).text
+            #expect(page.ranges(of: "(10 numbers)").count == 1, "\(run)")
+            let link = try #require(page.firstMatch(of: /href="(\/numbers\?q=[^"]+)"/)).1
+            #expect(try await web.ask(.get, String(link), as: .carrier).text.ranges(of: "OLD NAME").count == 10)
+        }
+    }
+
     @Test("A preview counts the values that blank cells clear, and its button keeps the choice to keep them")
     func blankCells() async throws {
         let web = try await WebFixture()

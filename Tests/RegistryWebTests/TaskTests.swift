@@ -117,6 +117,8 @@ struct TaskTests {
         fields["again"] = fields["password"]
         let wrong = try await web.post(path + "/subscribe", fields)
         #expect(wrong.status == 403 && wrong.text.contains("That code is not valid"))
+        let mistyped = fields.merging(["code": code, "again": "other words here"]) { $1 }
+        #expect(try await web.post(path + "/subscribe", mistyped).text.contains(#"value="\#(code)""#))
         // Another address's code opens nothing.
         let other = fields.merging(["mail": "bob@home.example", "code": code]) { $1 }
         #expect(try await web.post(path + "/subscribe", other).status == 403)

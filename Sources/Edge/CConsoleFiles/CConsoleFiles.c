@@ -390,6 +390,9 @@ static const cconsole_file files[] = {
     {"templates/program.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/program.mustache"
     , 0}},
+    {"templates/range-cell.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/range-cell.mustache"
+    , 0}},
     {"templates/recovery-code.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/recovery-code.mustache"
     , 0}},

@@ -45,7 +45,7 @@ struct SubscriptionPages: Sendable {
     ) -> Response {
         var model: Model = [
             "number": request.site.numberModel(subscription.number), "mail": subscription.contact.text,
-            "code": code ?? "",
+            "code": code ?? "", "typedCode": problem?.code == "wrong-code" ? "" : request.form["code"] ?? "",
         ]
         if let problem { model["problem"] = AlertModel.make(problem) }
         return request.page("subscribe", title: "Get a number", model, status: problem?.status ?? .ok)

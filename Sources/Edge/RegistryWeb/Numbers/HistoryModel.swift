@@ -6,14 +6,17 @@ enum HistoryModel {
     /// The fields that are folded away, because they mean nothing to most readers.
     private static let internals: [String] = [NumberField.id, .gusi, .number, .createdAt].map(\.name)
 
-    static func make(ofNumber history: NumberHistory, _ site: Site, limit: Int) -> [Model] {
-        history.entries.reversed().prefix(limit).map { entry in
+    static func make(ofNumber history: NumberHistory, _ request: PageRequest, limit: Int) -> [Model] {
+        let (site, words) = (request.site, LossWords(request: request))
+        return history.entries.reversed().prefix(limit).map { entry in
             var model = frame(entry, site)
             func row(_ change: TableChange) -> Model {
-                let field = NumberField(rawValue: change.field)
+                let texts = [change.old, change.new].map { text in
+                    shown(text.map { words.shown($0, in: change.field) }, of: NumberField(rawValue: change.field), site)
+                }
                 return [
                     "field": change.field, "label": FieldWords.label(change.field),
-                    "old": shown(change.old, of: field, site), "new": shown(change.new, of: field, site),
+                    "old": texts[0], "new": texts[1],
                     "hasOld": change.old != nil, "hasNew": change.new != nil,
                     "isSecret": change.isSecret,
                 ]
@@ -82,7 +85,7 @@ enum HistoryModel {
     private static func shown(_ text: String?, of field: NumberField?, _ site: Site) -> String {
         switch field {
         case .stateUntil, .createdAt: site.replacingTimestamps(in: text ?? "", .utc)
-        case .ocn, .portedFrom, .originalOCN: text.flatMap { OCN($0) }.map(site.carrier) ?? ""
+        case .portedFrom, .originalOCN: text.flatMap { OCN($0) }.map(site.carrier) ?? ""
         case .routingNumber:
             text.flatMap { TelephoneNumber(e164: $0) }.map(PageCountry.current.written(lrn:)) ?? shown(text)
         default: shown(text)

@@ -161,7 +161,7 @@ struct NumberModel {
         Self.shownGroups.compactMap { group in
             let rows = group.fields.compactMap { field -> Model? in
                 guard field.isVisible(to: request.caller, in: record) else { return nil }
-                let text = text(of: field)
+                let text = LossWords(request: request).shown(text(of: field), in: field.name)
                 guard !text.isEmpty else { return nil }
                 return [
                     "name": field.name, "label": FieldWords.label(field.name), "value": text,

@@ -51,7 +51,7 @@ struct NumberPages: Sendable {
             if request.may(.readHistory, entry.record.resource), let caller = request.caller,
                 case .done(let history, _) = await numbers.history(of: number, caller: caller)
             {
-                model["history"] = HistoryModel.make(ofNumber: history, request.site, limit: 12)
+                model["history"] = HistoryModel.make(ofNumber: history, request, limit: 12)
                 model["hasMoreHistory"] = history.entries.count > 12
                 model["chain"] = HistoryModel.chain(history)
             }
@@ -133,7 +133,7 @@ struct NumberPages: Sendable {
             title: "History of " + request.site.configuration.national(number),
             [
                 "number": request.site.numberModel(number),
-                "history": HistoryModel.make(ofNumber: history, request.site, limit: .max),
+                "history": HistoryModel.make(ofNumber: history, request, limit: .max),
                 "chain": HistoryModel.chain(history),
             ]
         )

@@ -68,8 +68,10 @@ struct ImportPages: Sendable {
                 of: table,
                 upload
             )
-            results["overwrites"] = report.overwrites.flatMap { Self.rows($0, request) }
+            results["overwrites"] = request.site.folded(report.overwrites.map { Self.row($0, request) })
             results["hasOverwrites"] = overwritten > 0
+            results["imported"] = isDryRun ? [] : Self.imported(parser.rows, report, request.site)
+            results["hasImported"] = !isDryRun && report.changed + report.unchanged > 0
             results["warnings"] = (table.list.survey?.warnings ?? []).map { warning -> Model in
                 ["text": warning.text, "isUniform": warning.problemOfPart != nil]
             }
@@ -93,19 +95,20 @@ struct ImportPages: Sendable {
         ]
     }
 
-    /// One row for each field that would change, with its old and new values.
-    private static func rows(_ overwrite: ImportOverwrite, _ request: PageRequest) -> [Model] {
-        overwrite.changes.map { change in
-            let shown = { (text: String?) -> String in
-                guard change.field == NumberField.customer.name, let id = text.flatMap({ CustomerID($0) }),
-                    let caller = request.caller
-                else { return text ?? "" }
-                return request.site.customers.known(id, caller: caller)?.name ?? id.description
-            }
+    private static func row(_ overwrite: ImportOverwrite, _ request: PageRequest) -> OutcomeRow {
+        let changes = overwrite.changes.map { change in
+            let shown = { (text: String?) in text.map { LossWords(request: request).shown($0, in: change.field) } ?? "" }
             // An import can't set a secret, but a change of customer removes the secrets.
             let (old, new) = change.isSecret ? ("set", "") : (shown(change.old), shown(change.new))
-            let label = FieldWords.label(change.field)
-            return ["number": request.site.numberModel(overwrite.number), "label": label, "old": old, "new": new]
+            return ["label": FieldWords.label(change.field), "old": old, "new": new]
         }
+        return OutcomeRow(number: overwrite.number, outcome: "", tag: "", changes: changes, isListed: true)
+    }
+
+    /// The ranges of the accepted rows.
+    private static func imported(_ rows: [NumberImportRow], _ report: ImportReport, _ site: Site) -> [Model] {
+        let failed = Set(report.problems.map(\.line))
+        let numbers = rows.filter { !failed.contains($0.line) }.map(\.number).sorted()
+        return site.folded(numbers.map { OutcomeRow(number: $0, outcome: "", tag: "", isListed: true) })
     }
 }

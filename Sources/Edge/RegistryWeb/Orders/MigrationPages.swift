@@ -55,7 +55,7 @@ struct MigrationPages: Sendable {
                 of: table,
                 upload
             )
-            let balance = Self.balance(parser.rows, report.standing)
+            let balance = Self.balance(parser.rows, report.standing, request.site)
             results["balance"] = balance
             results["hasBalance"] = !balance.isEmpty
             results["lacksStatus"] = table.list.lacksStatus
@@ -68,13 +68,13 @@ struct MigrationPages: Sendable {
     }
 
     /// Counts the phone numbers by carrier and state, both in the file and in the registry.
-    private static func balance(_ rows: [InventoryRow], _ standing: NumberCounts) -> [Model] {
+    private static func balance(_ rows: [InventoryRow], _ standing: NumberCounts, _ site: Site) -> [Model] {
         var listed = NumberCounts()
         for row in rows { listed.add(row.group) }
         let others = standing.groups.filter { listed[$0] == 0 }
         return (listed.groups + others).map { group in
             [
-                "carrier": group.ocn?.description ?? "none", "state": group.state.rawValue,
+                "carrier": group.ocn.map(site.carrier) ?? "none", "state": group.state.rawValue,
                 "inTable": "\(listed[group])", "inRegistry": "\(standing[group])",
                 "isEven": listed[group] == standing[group],
             ]

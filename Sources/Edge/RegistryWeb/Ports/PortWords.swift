@@ -35,11 +35,11 @@ package enum PortWords {
     /// The CSS class that colors a state's tag.
     static func tag(_ state: PortState) -> String {
         switch state {
-        case .cooling, .requested, .approved: "tag-violet"
+        case .cooling, .requested: "tag-violet"
         case .conflict: "tag-warn"
         case .completed: "tag-ok"
         case .rejected, .expired: "tag-bad"
-        case .idle, .cancelled: ""
+        case .idle, .approved, .cancelled: ""
         }
     }
 

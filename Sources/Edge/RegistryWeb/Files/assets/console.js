@@ -300,18 +300,30 @@ const prepareTicks = root => {
   }
 };
 
+// With the rest of its form, a larger file would exceed the node's 8 MB in base64.
+const largestUpload = 6_290_000;
+
+// Decodes a file that is too large for the node, by the node's rules. Its rows can then be sent in batches.
+const decodeText = bytes => {
+  const first = bytes.findIndex(byte => byte > 127), mark = bytes[0] << 8 | bytes[1];
+  let encoding = first < 0 || new TextDecoder().decode(bytes.subarray(first, first + 4))[0] !== "\uFFFD" ? "utf-8" : "windows-1252";
+  if (mark === 0xFFFE || bytes[1] === 0) encoding = "utf-16le";
+  if (mark === 0xFEFF || bytes[0] === 0) encoding = "utf-16be";
+  let text;
+  try { text = new TextDecoder(encoding, { fatal: true }).decode(bytes); } catch { text = "\0"; }
+  if (text.includes("\0")) throw new Error("A file over 6 MB must be plain text. Save it as CSV.");
+  return text;
+};
+
 // Returns the text of a dropped or chosen file. The node decodes it, decompresses it, or converts a sheet to CSV.
 const readTable = async (file, form, sheet) => {
   const bytes = new Uint8Array(await file.arrayBuffer());
+  if (bytes.length > largestUpload) return decodeText(bytes);
   let binary = "";
   for (let start = 0; start < bytes.length; start += 8192) binary += String.fromCharCode(...bytes.subarray(start, start + 8192));
   const body = new URLSearchParams({ token: form.elements.token.value, csv: btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "") });
   if (sheet) body.set("sheet", sheet);
   const response = await fetch("/import/file", { method: "POST", body });
-  if (response.status === 413) {
-    // Plain UTF-8 needs no conversion, and can be sent in batches.
-    try { return new TextDecoder("utf-8", { fatal: true }).decode(bytes); } catch { throw new Error("This file is too large. Split it, or save it as CSV in UTF-8."); }
-  }
   const text = await response.text();
   if (response.status === 409) throw Object.assign(new Error(), { sheets: text.split("\n") });
   if (!response.ok || response.redirected) throw new Error(response.status === 422 ? text : "The file could not be read. Try again.");

@@ -40,8 +40,8 @@ const addResults = (sum, part) => {
     if (!known) { sum.querySelector("#import-tables").append(table.closest(".card")); continue; }
     for (const row of [...table.tBodies[0].rows]) {
       const same = row.dataset.key && [...known.rows].find(other => other.dataset.key === row.dataset.key);
-      if (table.id === "overwrites" && known.rows.length >= 5000) {
-        known.parentElement.createCaption().textContent = "Only the first changes are listed.";
+      if (known.rows.length >= table.dataset.most) {
+        known.parentElement.createCaption().textContent = "Only the first numbers are listed.";
         break;
       }
       if (!same) { known.append(row); continue; }
