@@ -31,10 +31,16 @@ struct ListedPINsTests {
 
     @Test(arguments: [
         "2125550100,2125550101", "1-212-555-0100", "2125550100,Reception 101", "2125550100,Room101",
-        "Number,Account\n2125550100,482039", "2125550100,2026-12-24",
+        "Number,Account\n2125550100,482039", "2125550100,2026-12-24", "Number,VM PIN\n2125550100,482039",
     ])
     func none(list: String) {
         #expect(ListedPINs(list).masked == list)
+    }
+
+    @Test(arguments: [("07700900123,511111", "2=lrn"), ("Number,Door PIN\n2125550100,482039", "Door PIN=ignore")])
+    func mapped(list: String, column: String) throws {
+        #expect(ListedPINs(list).masked != list)
+        #expect(ListedPINs(list, mapping: try ColumnMapping(columns: [column], states: [])).masked == list)
     }
 
     @Test(arguments: [

@@ -51,6 +51,49 @@ struct BillingImportTests {
         )
     }
 
+    @Test(
+        "A second import neither accepts a rejected row nor moves a number",
+        arguments: [
+            (["Smith,7,", "Smith,,"], 1), (["Acme,12,no address", "Acme,12,a@acme.example"], 1),
+            (["Acme,0012,", "Acme,12,", "Acme Inc,12,"], 0),
+        ]
+    )
+    func stable(rows: [String], rejected: Int) async throws {
+        for changed in [rows.count - rejected, 0] {
+            let reply = try await load(rows, head: "Account Name,Account No,Billing Email")
+            #expect(
+                reply["changed"] == .number("\(changed)") && reply["rejected"] == .number("\(rejected)"),
+                "\(reply.text)"
+            )
+        }
+        #expect(try await customers().count == 1)
+    }
+
+    @Test("A customer without an account number keeps its numbers")
+    func withoutAccount() async throws {
+        try await api.must(.post, "/v1/customers", as: api.core.verizonToken, #"{"name": "Bolt"}"#)
+        #expect(try await load(["Bolt,"])["changed"] == 1)
+    }
+
+    @Test("A rival can't test the name of a customer whose ID it knows")
+    func rival() async throws {
+        _ = try await load(["Acme,12"])
+        let id = try #require(try await customers("id").first)
+        var answers: Set<String> = []
+        for name in ["Acme", "Bolt"] {
+            let reply = try await load(
+                ["\(name),\(id)"],
+                head: "customer_name,customer",
+                first: 20,
+                as: api.core.telnyxToken
+            )
+            answers.insert(
+                try #require(reply["problems"]?.elements?.first?["detail"]?.string).replacing(name, with: "")
+            )
+        }
+        #expect(answers.count == 1, "\(answers)")
+    }
+
     @Test("A node that has not heard of a customer doesn't add it again")
     func lagging() async throws {
         let other = await api.lagging()

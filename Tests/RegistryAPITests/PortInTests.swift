@@ -109,6 +109,22 @@ struct PortInTests: MergerFixture {
         )
     }
 
+    @Test("The only account number skips a carrier whose numbers are all left out")
+    func account() async throws {
+        try await api.must(.post, "/v1/numbers/\(numbers[0])/port", as: third, "{}")
+        let placed = try await portIn(#""leaveOut": true, "accountNumber": "B","#, [numbers[0]] + numbers[3...])
+        #expect(column("losing", placed) == ["6529"] && column("accountNumber", placed) == ["B"], "\(placed.text)")
+    }
+
+    @Test("A mistyped customer is refused even if its number is the only one of its carrier")
+    func mistypedCustomer() async throws {
+        try await api.must(.post, "/v1/customers", as: owned.telnyx, #"{"name": "Dental"}"#)
+        let members =
+            #""routing": {"customer": "Dental"}, "numberRouting": [{"numbers": ["\#(numbers[3])"], "customer": "Dentl"}],"#
+        let refused = try await portIn(members, Array(numbers[...3]))
+        #expect(refused.status == 422 && refused.text.contains("Dentl"), "\(refused.text)")
+    }
+
     @Test("A request ID is good for one list")
     func reusedID() async throws {
         try #require(try await portIn("", Array(numbers[..<2]), key: "k").status == 201)

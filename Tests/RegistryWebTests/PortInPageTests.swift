@@ -1,4 +1,5 @@
 import HTTPTypes
+import Numbering
 import RegistryTestSupport
 import Testing
 
@@ -13,6 +14,23 @@ struct PortInPageTests {
     ])
     func oldAddress(old: String, new: String) async throws {
         #expect(try await web.ask(.get, old, as: .carrier).location == new)
+    }
+
+    @Test("Numbers with the same chosen PIN all port, and none does with a wrong one")
+    func chosenPIN() async throws {
+        var porting = PortingPolicy()
+        porting.allowsChosenPINs = true
+        let web = try await WebFixture(porting: porting)
+        let numbers = ["\(home)2122200901", "\(home)2122200902"]
+        let list = numbers.joined(separator: "\n")
+        _ = try await web.post("/import", as: .carrier, ["csv": "number\n" + list, "run": "real"])
+        for number in numbers {
+            _ = try await web.post("/numbers/\(number)/pin", as: .carrier, ["mode": "set", "pin": "480215"])
+        }
+        for (pin, result) in [("480216", "0 numbers submitted"), ("480215", "2 numbers submitted")] {
+            let page = try await web.portIn(as: .systemAdministrator, ["csv": list, "pin": pin, "ocn": "073H"]).text
+            #expect(page.contains(result), "\(page)")
+        }
     }
 
     @Test(

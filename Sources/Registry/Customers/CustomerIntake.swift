@@ -42,10 +42,16 @@ struct CustomerIntake {
 
     private func existing(_ customer: ListedCustomer) async throws(FieldError) -> CustomerID? {
         let name = CustomerName(customer.reference ?? customer.name)
-        var ids =
-            if case .id = name { [try await customers.id(of: name, at: ocn)] } else {
-                await customers.ids(by: name.text, ocn)
-            }
+        var ids: [CustomerID]
+        if case .id(let id) = name {
+            // Comparing the name would tell a rival what the customer is called.
+            guard id.ocn == ocn else { throw Self.problem(customer, "has the ID of another carrier's customer") }
+            ids = [try await customers.id(of: name, at: ocn)]
+        } else {
+            // This applies to a known customer too, so that a second import rejects the same rows as the first.
+            try Self.validate(customer)
+            ids = await customers.ids(by: name.text, ocn)
+        }
         if ids.count == 1, customer.reference != nil,
             let known = customers.local(ids[0]).map({ ListedCustomer($0.record) }), !customer.isNamed(like: known)
         {
@@ -84,11 +90,13 @@ struct CustomerIntake {
         problem(customer, "has the account number or ID of a customer with another name; correct one of them")
     }
 
+    private static func validate(_ customer: ListedCustomer) throws(FieldError) {
+        guard let error = customer.draft.problem else { return }
+        let part = ["name": "name", "reference": "account number"][error.field] ?? "email address"
+        throw FieldError(field: NumberField.customer.name, value: error.value, rule: "\(part) \(error.rule)")
+    }
+
     private mutating func reserve(for customer: ListedCustomer) throws(FieldError) -> CustomerID {
-        if let error = customer.draft.problem {
-            let part = ["name": "name", "reference": "account number"][error.field] ?? "email address"
-            throw FieldError(field: NumberField.customer.name, value: error.value, rule: "\(part) \(error.rule)")
-        }
         // An ID stays taken after its customer is removed or gets another reference.
         var attempt = 0
         while true {

@@ -47,11 +47,7 @@ extension Customers {
         -> PortOrderRouting.Changes
     {
         let names = asked.numbers.compactMapValues(\.changes.customer)
-        // Ignoring a mistyped exception would give its number to the order's customer.
-        let areExceptions =
-            (asked.common.changes.customer != nil || asked.common.ignores(.customer))
-            && names.count * 2 <= count ?? .max
-        guard caller.mayRoutePort(to: gaining), !areExceptions else { return asked }
+        guard caller.mayRoutePort(to: gaining), !asked.namesExceptions(among: count) else { return asked }
         for (index, text) in Set(names.values.map(\.text)).enumerated() {
             guard CustomerID(text) == nil,
                 await matches(of: text, at: gaining, for: caller, isPatient: index == 0).isEmpty
@@ -60,6 +56,14 @@ extension Customers {
         var changes = asked
         for number in names.keys { changes.numbers[number]?.ignore(.customer) }
         return changes
+    }
+
+    /// Refuses a mistyped exception in a list that is about to be divided, because it could be alone in its part.
+    func checkExceptions(in draft: PortOrderDraft, at gaining: OCN, for caller: Caller) async throws(FieldError) {
+        var rows = draft.routing
+        guard caller.mayRoutePort(to: gaining), rows.namesExceptions(among: draft.numbers?.count) else { return }
+        rows.common = .none
+        _ = try await naming(rows, at: gaining, for: caller)
     }
 
     /// Resolves the customers that routing changes name. Another carrier's customer stays as it is, and the command
@@ -83,5 +87,13 @@ extension Customers {
         changes.common = named(changes.common)
         changes.numbers = changes.numbers.mapValues(named)
         return changes
+    }
+}
+
+extension PortOrderRouting.Changes {
+    /// Whether the rows' customers are exceptions to a common one. Ignoring a mistyped one would give its number to that customer.
+    fileprivate func namesExceptions(among count: Int?) -> Bool {
+        (common.changes.customer != nil || common.ignores(.customer))
+            && numbers.values.count(where: { $0.changes.customer != nil }) * 2 <= count ?? .max
     }
 }

@@ -28,8 +28,19 @@ struct ImportedCustomers {
     var labels: [CustomerID: String] { intake?.missing.mapValues { $0.label + ", new" } ?? [:] }
 
     func id(in row: NumberImportRow, at ocn: OCN) -> Result<CustomerID, FieldError>? {
-        row.customer != nil
-            ? described[row.line] : row.changes.customer.flatMap { named[CarriersCustomer(name: $0, ocn: ocn)] }
+        guard row.customer == nil else { return described[row.line] }
+        guard let name = row.changes.customer else { return nil }
+        let found = named[CarriersCustomer(name: name, ocn: ocn)]
+        guard row.lacksAccount else { return found }
+        // A namesake that another row adds must not get the number, now or in a second import.
+        if case .success(let id)? = found,
+            records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record.reference == nil
+        {
+            return found
+        }
+        return .failure(
+            FieldError(field: NumberField.customer.name, value: name.text, rule: "has no account number; fill it in")
+        )
     }
 
     /// Adds the new customers of the rows that will be accepted. Returns the rows that can't go on, by line.

@@ -16,6 +16,8 @@ public struct NumberImportRow: Sendable {
 
     /// The customer, if it is to be added unless the carrier has it.
     package var customer: ListedCustomer?
+    /// Whether the row names a customer, but its cell for the account number is blank.
+    package var lacksAccount = false
 
     public init(line: Int, number: TelephoneNumber, ocn: OCN?, changes: NumberChanges) {
         self.line = line

@@ -7,7 +7,7 @@ extension PortIns {
     private enum GroupKey: Hashable {
         case placed(slot: Int)
         case single(TelephoneNumber)
-        case shared(losing: OCN, country: UInt16, pin: PINText?)
+        case shared(losing: OCN, country: UInt16, pin: PINText?, only: TelephoneNumber?)
     }
 
     /// Returns the records that the ports start from.
@@ -42,10 +42,12 @@ extension PortIns {
                 requested[number] = record?.port.flatMap { $0.gaining == plan.gaining ? $0 : nil }
             } else if let record, let losing = record.ocn, losing != plan.gaining, !record.isAvailable(at: records.now)
             {
+                // Two numbers can have the same chosen PIN, but an order verifies only one number's.
+                let only = pin?.kind == .chosen && ports.policy.allowsChosenPINs ? number : nil
                 // Only carriers place orders.
                 keys[number] =
                     request.caller.role.isServed
-                    ? .single(number) : .shared(losing: losing, country: number.callingCode, pin: pin)
+                    ? .single(number) : .shared(losing: losing, country: number.callingCode, pin: pin, only: only)
             } else {
                 plan.obstacles[number] = NumberRecord.obstacles(
                     toOrdering: record,
@@ -81,7 +83,7 @@ extension PortIns {
                         "needs a port order, as do a reference, remarks and routing by number, and only a carrier can place one"
                 )
             case .single: if let port = requested[first] { group.note(port, isReplay: true) }
-            case .shared(let losing, let country, nil)
+            case .shared(let losing, let country, nil, _)
             where placed.values.contains(where: {
                 $0.losing == losing && $0.pin == nil && $0.numbers.first?.callingCode == country
             }):
@@ -90,7 +92,7 @@ extension PortIns {
             }
             plan.groups.append(group)
         }
-        try portIn.keepApart(&plan.groups, names: records.tables.company)
+        try portIn.refuseSharedPIN(in: plan.groups, names: records.tables.company)
         return held
     }
 
@@ -123,8 +125,8 @@ extension PortIn {
         return part
     }
 
-    /// Keeps one carrier's account number and PIN from the others.
-    fileprivate func keepApart(_ groups: inout [PortInPlan.Group], names: (OCN) -> String?) throws(FieldError) {
+    /// Keeps one carrier's PIN from the others.
+    fileprivate func refuseSharedPIN(in groups: [PortInPlan.Group], names: (OCN) -> String?) throws(FieldError) {
         let sharing = Set(groups.filter { $0.draft.pin != nil && $0.draft.pin == draft.pin }.compactMap(\.losing))
         guard sharing.count <= 1 else {
             let carriers = sharing.sorted().prefix(3).map { names($0) ?? "\($0)" }.joined(separator: " and ")
@@ -134,6 +136,10 @@ extension PortIn {
                 rule: "can't be for numbers of \(carriers); write it after its own numbers in the list"
             )
         }
+    }
+
+    /// Gives each losing carrier only its own account number.
+    func assignAccounts(to groups: inout [PortInPlan.Group]) throws(FieldError) {
         let first = (groups.first { $0.draft.pin == nil } ?? groups.first)?.losing
         for (index, group) in groups.enumerated() {
             let text =

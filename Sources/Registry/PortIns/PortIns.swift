@@ -32,6 +32,7 @@ package struct PortIns: Sendable {
                     try await find(customer, for: &plan, request)
                 )
             }
+            try await ports.numbers.customers.checkExceptions(in: portIn.draft, at: gaining, for: caller)
             let held = try await divide(portIn, into: &plan, request)
             await eachGroup(of: &plan) { group, plan in
                 var draft = group.draft
@@ -57,6 +58,7 @@ package struct PortIns: Sendable {
                 )
             }
             plan.groups.removeAll { $0.numbers.isEmpty && $0.isPlanned }
+            try portIn.assignAccounts(to: &plan.groups)
             return .done(plan, isReplay: false)
         }
     }

@@ -22,10 +22,10 @@ package struct ListedCustomer: Hashable, Codable, Sendable {
         CustomerDraft(name: name, reference: reference, contact: mail.map { .init(name: name, mail: $0) })
     }
 
-    /// Whether this describes another customer: by the same account number and a similar name, or the other way around.
+    /// Whether this describes another customer: by its account number and a similar name, or else by the same name.
     package func describes(_ other: ListedCustomer) -> Bool {
-        if reference != nil, reference == other.reference { return isNamed(like: other) }
-        return name.uppercased() == other.name.uppercased() && (reference == nil || looseKey == other.looseKey)
+        let isNamesake = name.uppercased() == other.name.uppercased()
+        return reference == nil ? isNamesake : looseKey == other.looseKey && (isNamesake || isNamed(like: other))
     }
 
     /// A customer that is known only by its account number has that as its name.

@@ -20,9 +20,17 @@ package struct ListedPINs {
         "pin", "pins", "portingpin", "portpin", "transferpin", "portoutpin", "portingpac", "paccode", "passcode", "pac",
         "rio", "nip",
     ]
+    /// What else a PBX has PINs for.
+    private static let otherUses: Set = ["voicemail", "voice", "vm", "mailbox", "conference", "conf"]
 
-    /// `kept` are the `pins` of the list that had these masks.
-    package init(_ list: String, kept: [String] = []) {
+    /// `kept` are the `pins` of the list that had these masks. A column that the `mapping` names has no PINs.
+    package init(_ list: String, kept: [String] = [], mapping: ColumnMapping = ColumnMapping()) {
+        func unmapped(_ cells: [Substring], where isWanted: (Substring) -> Bool) -> [Int] {
+            cells.indices.filter { place in
+                isWanted(cells[place]) && mapping.columns["\(place + 1)"] == nil
+                    && mapping.columns[ColumnPlaces.plainName(Self.bare(cells[place]))] == nil
+            }
+        }
         var (column, separator, hasHeader, hasRows): (Int?, Character?, Bool, Bool) = (nil, nil, false, false)
         var known: [String: Int] = [:]
         for (index, line) in list.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
@@ -36,15 +44,11 @@ package struct ListedPINs {
                         NumberColumns.columnNames.contains(String($0).listKey)
                             || NumberHeading.isLikely(String($0).listKey)
                     }
-                if let place = cells.firstIndex(where: {
-                    hasHeader ? Self.isHeading($0) : Self.words.contains(String($0).listKey)
-                }) {
+                if let place = unmapped(cells, where: hasHeader ? Self.isHeading : Self.isWord).first {
                     // Another heading can have a comma.
                     (hasHeader, separator) = (true, line[cells[max(place - 1, 0)].endIndex])
                     let headings = Self.cells(line, separator)
-                    column =
-                        headings.firstIndex { Self.words.contains(String($0).listKey) }
-                        ?? headings.firstIndex(where: Self.isHeading)
+                    column = (unmapped(headings, where: Self.isWord) + unmapped(headings, where: Self.isHeading)).first
                     append(line, masked: line)
                     continue
                 }
@@ -55,7 +59,9 @@ package struct ListedPINs {
             if found.isEmpty, let column, column < cells.count, !Self.bare(cells[column]).isEmpty {
                 found = [cells[column]]
             } else if found.isEmpty, !hasHeader, cells.count > 1, Self.isNumber(Self.bare(cells[0])) {
-                found = cells.dropFirst().filter { Self.isLikelyPIN(Self.bare($0), after: cells[0]) }
+                found = unmapped(cells) { Self.isLikelyPIN(Self.bare($0), after: cells[0]) }.filter { $0 > 0 }.map {
+                    cells[$0]
+                }
             }
             // A line break in a cell shifts the columns.
             if found.count > 1 || column != nil && !line.count(where: { $0 == "\"" }).isMultiple(of: 2) {
@@ -112,10 +118,11 @@ package struct ListedPINs {
         }
     }
 
+    private static func isWord(_ cell: Substring) -> Bool { words.contains(String(cell).listKey) }
+
     private static func isHeading(_ cell: Substring) -> Bool {
-        words.contains(String(cell).listKey)
-            || !String(cell).listKey.contains("voicemail")
-                && cell.lowercased().split { !$0.isLetter }.contains { words.contains(String($0)) }
+        let parts = cell.lowercased().split { !$0.isLetter }.map(String.init)
+        return isWord(cell) || !words.isDisjoint(with: parts) && otherUses.isDisjoint(with: parts)
     }
 
     private static func bare(_ cell: Substring) -> String {

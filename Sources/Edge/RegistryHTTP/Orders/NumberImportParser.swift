@@ -97,6 +97,7 @@ package struct NumberImportParser {
             changes: try NumberChanges(changes, plan: plan, fields: fields)
         )
         (row.padded, row.retired, row.customer) = (padded, retired, described?.customer)
+        row.lacksAccount = described?.text.isEmpty == false && row.customer == nil
         return row
     }
 }

@@ -97,7 +97,8 @@ struct ImportPages: Sendable {
 
     private static func row(_ overwrite: ImportOverwrite, _ request: PageRequest) -> OutcomeRow {
         let changes = overwrite.changes.map { change in
-            let shown = { (text: String?) in text.map { LossWords(request: request).shown($0, in: change.field) } ?? "" }
+            let shown = { (text: String?) in text.map { LossWords(request: request).shown($0, in: change.field) } ?? ""
+            }
             // An import can't set a secret, but a change of customer removes the secrets.
             let (old, new) = change.isSecret ? ("set", "") : (shown(change.old), shown(change.new))
             return ["label": FieldWords.label(change.field), "old": old, "new": new]

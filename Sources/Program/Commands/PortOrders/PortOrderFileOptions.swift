@@ -63,5 +63,5 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
         return (list, routing.isEmpty ? nil : routing)
     }
 
-    private func mapping() throws -> ColumnMapping { try MappingOptions.mapping(columns: column, states: []) }
+    func mapping() throws -> ColumnMapping { try MappingOptions.mapping(columns: column, states: []) }
 }

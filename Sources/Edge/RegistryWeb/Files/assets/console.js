@@ -76,7 +76,8 @@ const stateElement = name =>
 // The port-in form shows this in place of a PIN. Only the node can tell a list's PINs from its other cells.
 const pinMask = "••••";
 const mayHavePINs = field => "pins" in field.dataset && [
-  /pin|pac|passcode|rio|nip|•/i, /\w{3,5}-\w{3,5}-\w{3,5}-\w/, /(^|[,;\t|"]|\d{4} )\s*\d{6,9} *($|[,;\t|"])/m, /[a-z]-?\d|\d-?[a-z]/i,
+  /pin|pac|passcode|rio|nip|•/i, /\w{3,5}-\w{3,5}-\w{3,5}-\w\w?\b/, /[a-z]-?\d|\d-?[a-z]/i,
+  /(^|[,;\t|"]|\d{6} |\d{3}[ -]\d{4} )\s*\d{6,9} *($|[,;\t|"])/m, /\d *[,;\t|] *\d{10,12} *$/m,
 ].some(sign => sign.test(field.value));
 
 // Copy buttons.
