@@ -69,3 +69,14 @@ def import_tests(demo, pages):
         page.driver.execute_script("window.letGo()")
         page.shows("Results").open(f"/numbers/+1212562{size + 4:04}").shows("10025")
         page.open("/jobs").shows(f"{size + 5:,} of {size + 6:,} changed")
+
+    @test("A file that is too large to upload whole is read in each encoding, and an archive is refused")
+    def _():
+        page = pages["carrier"].open("/import")
+        read = """const [start, done] = arguments, bytes = new Uint8Array(7 << 20).fill(10);
+            bytes.set(start);
+            readTable(new Blob([bytes])).then(text => done(text.slice(0, 6)), error => done(error.message));"""
+        for encoding in ["utf-8", "utf-8-sig", "cp1252", "utf-16", "utf-16-be"]:
+            assert page.driver.execute_async_script(read, list("Café,€".encode(encoding))) == "Café,€", encoding
+        for start in [b"PK\x03\x04\x14\x00", "Café,".encode() + b"\xe9"]:
+            assert "Save it as CSV" in page.driver.execute_async_script(read, list(start))
