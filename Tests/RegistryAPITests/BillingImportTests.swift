@@ -69,6 +69,14 @@ struct BillingImportTests {
         #expect(try await customers().count == 1)
     }
 
+    @Test("A mistyped account number neither doubles a customer nor moves its number")
+    func typo() async throws {
+        _ = try await load(["Acme,4711"])
+        #expect(try await load(["Acme,4171"])["rejected"] == 1)
+        #expect(try await customers() == ["Acme"])
+        #expect(try await load(["Bolt,4171"])["changed"] == 1)
+    }
+
     @Test("A customer without an account number keeps its numbers")
     func withoutAccount() async throws {
         try await api.must(.post, "/v1/customers", as: api.core.verizonToken, #"{"name": "Bolt"}"#)

@@ -87,7 +87,11 @@ struct CustomerIntake {
     }
 
     private static func clash(_ customer: ListedCustomer) -> FieldError {
-        problem(customer, "has the account number or ID of a customer with another name; correct one of them")
+        let rule =
+            CustomerID(customer.reference ?? "") == nil
+            ? "has the account number of a customer with another name; correct one of them"
+            : "has the ID of a customer with another name; to change a number's customer, clear the cell with the ID"
+        return problem(customer, rule)
     }
 
     private static func validate(_ customer: ListedCustomer) throws(FieldError) {

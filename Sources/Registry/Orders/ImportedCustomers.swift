@@ -28,7 +28,11 @@ struct ImportedCustomers {
     var labels: [CustomerID: String] { intake?.missing.mapValues { $0.label + ", new" } ?? [:] }
 
     func id(in row: NumberImportRow, at ocn: OCN) -> Result<CustomerID, FieldError>? {
-        guard row.customer == nil else { return described[row.line] }
+        if let customer = row.customer {
+            return described[row.line]?.flatMap { id in
+                typo(in: customer, id, for: row.number).map { .failure($0) } ?? .success(id)
+            }
+        }
         guard let name = row.changes.customer else { return nil }
         let found = named[CarriersCustomer(name: name, ocn: ocn)]
         guard row.lacksAccount else { return found }
@@ -41,6 +45,19 @@ struct ImportedCustomers {
         return .failure(
             FieldError(field: NumberField.customer.name, value: name.text, rule: "has no account number; fill it in")
         )
+    }
+
+    /// Refuses to move a number between two customers of one name, because the account number is more likely mistyped.
+    private func typo(in customer: ListedCustomer, _ id: CustomerID, for number: TelephoneNumber) -> FieldError? {
+        // A lagging node can miss the number's customer, and then imports the row as it is written.
+        guard let owner = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.customer,
+            owner != id, owner.ocn == id.ocn, CustomerID(customer.reference ?? "") == nil,
+            let present = records.local(RegisterKeys.key(owner), as: CustomerRecord.self)?.record,
+            present.name.uppercased() == customer.name.uppercased(), !present.isRemoved
+        else { return nil }
+        let rule =
+            "has another account number than the number's customer of that name; correct it, or move the number by hand"
+        return FieldError(field: NumberField.customer.name, value: customer.label, rule: rule)
     }
 
     /// Adds the new customers of the rows that will be accepted. Returns the rows that can't go on, by line.

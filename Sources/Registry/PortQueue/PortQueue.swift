@@ -45,7 +45,7 @@ public final class PortQueue: Sendable {
             entries += ended.entries
             isComplete = isComplete && ended.isComplete
         }
-        let search = await search(for: query.text, caller: caller)
+        let search = await search(for: query, caller: caller)
         if let search { entries += await named(by: search, of: ocn) }
         var (seen, names) = (Set<PortEntry.Subject>(), [CustomerID: String]())
         var matching: [PortEntry] = []

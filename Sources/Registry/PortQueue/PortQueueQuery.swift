@@ -44,6 +44,8 @@ public struct PortQueueQuery: Sendable {
     /// A telephone number or some of its digits, a reference, a customer's or subscriber's name, an account number, a
     /// carrier's name or OCN, or the beginning of an order's ID.
     public var text: String?
+    /// The numbers that `text` stands for, if it is a range or a list.
+    package var numbers: Set<TelephoneNumber> = []
     public var side: PortsQuery.Side?
     public var state: PortState?
     /// Whether to list only port orders (true) or only single numbers (false).

@@ -11,8 +11,8 @@ struct PortSearch: Sendable {
     private let number: TelephoneNumber?
     /// The carriers that the text names.
     fileprivate var carriers: Set<OCN> = []
-    /// The numbers of the reader's customers that the text names.
-    fileprivate var customerNumbers: Set<TelephoneNumber> = []
+    /// The numbers that the text lists, and those of the reader's customers that it names.
+    fileprivate var numbers: Set<TelephoneNumber> = []
 
     fileprivate init(_ typed: String, _ policy: NumberingPolicy) {
         text = typed.lowercased()
@@ -30,7 +30,7 @@ struct PortSearch: Sendable {
         return texts.contains { $0?.lowercased().contains(text) ?? false }
             || carriers.contains(entry.gaining) || entry.losing.map(carriers.contains) ?? false
             || digits != nil && entry.numbers.contains(where: containsDigits)
-            || !customerNumbers.isEmpty && entry.numbers.contains(where: customerNumbers.contains)
+            || !numbers.isEmpty && entry.numbers.contains(where: numbers.contains)
     }
 
     private func containsDigits(_ number: TelephoneNumber) -> Bool {
@@ -56,9 +56,10 @@ extension PortQueue {
     /// the first number of a port.
     private static let customerLimit = 5
 
-    func search(for text: String?, caller: Caller) async -> PortSearch? {
-        guard let text, !text.isEmpty else { return nil }
+    func search(for query: PortQueueQuery, caller: Caller) async -> PortSearch? {
+        guard let text = query.text, !text.isEmpty else { return nil }
         var search = PortSearch(text, records.tables.policy.numbering)
+        search.numbers = query.numbers
         if let ocn = OCN(written: text), ocn != caller.ocn { search.carriers = [ocn] }
         guard text.count >= 3 else { return search }
         let name = text.lowercased()
@@ -73,7 +74,7 @@ extension PortQueue {
             let prefix = RegistryIndex.numbers(of: customer.record.id, digits: "")
             let limit = records.limits.customerNumbersPerRequest
             let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: limit)
-            search.customerNumbers.formUnion(rows.compactMap { RegistryIndex.read($0)?.number })
+            search.numbers.formUnion(rows.compactMap { RegistryIndex.read($0)?.number })
         }
         return search
     }

@@ -104,7 +104,7 @@ public enum NumberTexts {
 
     /// Expands the ranges among separate entries, such as the arguments of a command or the elements of a JSON array.
     public static func expand(_ texts: [String], limit: Int) throws(Problem) -> [String] {
-        try expand(joiningRanges(texts).map { (nil, $0) }, limit: limit)
+        try expand(joiningRanges(texts.flatMap(wholeNumbers)).map { (nil, $0) }, limit: limit)
     }
 
     /// Whether the start of a sheet holds a list of numbers, as opposed to a cover page or instructions.

@@ -21,7 +21,7 @@ struct PortInController: Controller {
             guard !plan.obstacles.isEmpty, records.tables.ocn(ocn) != nil else {
                 throw .field(
                     "accounts",
-                    "must name only carriers that have numbers in the list",
+                    "names \(ocn), which has no numbers in the list",
                     value: ocn.description
                 )
             }

@@ -58,6 +58,7 @@ struct PortPages: Sendable {
         let choice = "must be selected from the list"
         var query = PortQueueQuery(limit: limit)
         query.text = try values.read("q", "must be at most 100 characters") { $0.count <= 100 ? $0 : nil }
+        query.numbers = request.site.configuration.api.numbers(searchedBy: query.text ?? "")
         query.state = try values.read("state", choice) { PortState(rawValue: $0) }
         // A search or a status can be about a closed port, so either covers all ports unless a view was chosen.
         let implied: PortQueueQuery.View =

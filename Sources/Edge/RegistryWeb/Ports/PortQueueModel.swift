@@ -63,7 +63,7 @@ struct PortQueueModel {
         var row: Model = [
             "href": entry.path, "label": entry.isOrder ? "Order for " + size : first,
             "note": entry.isOrder ? entry.reference ?? first + (entry.numbers.count > 1 ? " and others" : "") : "",
-            "direction": direction(of: entry), "other": other(in: entry),
+            "hasReference": entry.reference != nil, "direction": direction(of: entry), "other": other(in: entry),
             "customerName": entry.customerName ?? entry.details.name ?? "",
             "stateText": PortWords.state(entry.state), "tag": PortWords.tag(entry.state), "task": task(of: entry),
             "needsAnswer": entry.task == .respond,
