@@ -77,6 +77,12 @@ struct BillingImportTests {
         #expect(try await load(["Bolt,4171"])["changed"] == 1)
     }
 
+    @Test("Accounts without names stay apart if they are written differently")
+    func similarAccounts() async throws {
+        _ = try await load([",1-23", ",12-3"])
+        #expect(try await customers().count == 2)
+    }
+
     @Test("A customer without an account number keeps its numbers")
     func withoutAccount() async throws {
         try await api.must(.post, "/v1/customers", as: api.core.verizonToken, #"{"name": "Bolt"}"#)

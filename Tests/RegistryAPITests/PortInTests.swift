@@ -109,11 +109,11 @@ struct PortInTests: MergerFixture {
         )
     }
 
-    @Test("The only account number skips a carrier whose numbers are all left out")
+    @Test("The first carrier's account number doesn't reach the next one if its own numbers are left out")
     func account() async throws {
         try await api.must(.post, "/v1/numbers/\(numbers[0])/port", as: third, "{}")
         let placed = try await portIn(#""leaveOut": true, "accountNumber": "B","#, [numbers[0]] + numbers[3...])
-        #expect(column("losing", placed) == ["6529"] && column("accountNumber", placed) == ["B"], "\(placed.text)")
+        #expect(column("losing", placed) == ["6529"] && column("accountNumber", placed) == [nil], "\(placed.text)")
     }
 
     @Test("A mistyped customer is refused even if its number is the only one of its carrier")

@@ -30,6 +30,7 @@ struct PortInPageTests {
         for (pin, result) in [("480216", "0 numbers submitted"), ("480215", "2 numbers submitted")] {
             let page = try await web.portIn(as: .systemAdministrator, ["csv": list, "pin": pin, "ocn": "073H"]).text
             #expect(page.contains(result), "\(page)")
+            #expect(page.contains("was not tried") == (pin == "480216"))
         }
     }
 

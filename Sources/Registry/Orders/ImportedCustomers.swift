@@ -4,13 +4,14 @@ import Wire
 /// The customers that the rows of an import name.
 struct ImportedCustomers {
     private let records: Records
+    private let carrier: OCN?
     private let named: [CarriersCustomer: Result<CustomerID, FieldError>]
     private var intake: CustomerIntake?
     /// By line.
     private var described: [Int: Result<CustomerID, FieldError>] = [:]
 
     init(_ rows: [NumberImportRow], _ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
-        records = customers.records
+        (records, carrier) = (customers.records, request.caller.carrier)
         let names = rows.lazy.filter { $0.customer == nil }.map {
             ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn))
         }
@@ -37,7 +38,7 @@ struct ImportedCustomers {
         let found = named[CarriersCustomer(name: name, ocn: ocn)]
         guard row.lacksAccount else { return found }
         // A namesake that another row adds must not get the number, now or in a second import.
-        if case .success(let id)? = found,
+        if case .success(let id)? = found, id.ocn == carrier,
             records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record.reference == nil
         {
             return found

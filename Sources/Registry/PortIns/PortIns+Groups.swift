@@ -61,7 +61,7 @@ extension PortIns {
         var members = Dictionary(grouping: listed.filter { keys[$0] != nil }) { keys[$0] }
         guard members.count <= PortIn.maximumGroups else {
             let rule =
-                "would need \(members.count) ports or orders, one for each losing carrier and PIN, but the limit is \(PortIn.maximumGroups); split the list"
+                "would need \(members.count) ports or orders, one for each losing carrier and PIN, and for each number with a chosen PIN, but the limit is \(PortIn.maximumGroups); split the list"
             throw FieldError(field: "numbers", value: "", rule: rule)
         }
         var free = slots.indices.filter { placed[$0] == nil }[...]
@@ -92,7 +92,7 @@ extension PortIns {
             }
             plan.groups.append(group)
         }
-        try portIn.refuseSharedPIN(in: plan.groups, names: records.tables.company)
+        try portIn.keepApart(&plan.groups, names: records.tables.company)
         return held
     }
 
@@ -125,8 +125,8 @@ extension PortIn {
         return part
     }
 
-    /// Keeps one carrier's PIN from the others.
-    fileprivate func refuseSharedPIN(in groups: [PortInPlan.Group], names: (OCN) -> String?) throws(FieldError) {
+    /// Keeps one carrier's account number and PIN from the others, even if all of its numbers are left out later.
+    fileprivate func keepApart(_ groups: inout [PortInPlan.Group], names: (OCN) -> String?) throws(FieldError) {
         let sharing = Set(groups.filter { $0.draft.pin != nil && $0.draft.pin == draft.pin }.compactMap(\.losing))
         guard sharing.count <= 1 else {
             let carriers = sharing.sorted().prefix(3).map { names($0) ?? "\($0)" }.joined(separator: " and ")
@@ -136,10 +136,6 @@ extension PortIn {
                 rule: "can't be for numbers of \(carriers); write it after its own numbers in the list"
             )
         }
-    }
-
-    /// Gives each losing carrier only its own account number.
-    func assignAccounts(to groups: inout [PortInPlan.Group]) throws(FieldError) {
         let first = (groups.first { $0.draft.pin == nil } ?? groups.first)?.losing
         for (index, group) in groups.enumerated() {
             let text =

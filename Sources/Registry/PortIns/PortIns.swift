@@ -32,8 +32,11 @@ package struct PortIns: Sendable {
                     try await find(customer, for: &plan, request)
                 )
             }
-            try await ports.numbers.customers.checkExceptions(in: portIn.draft, at: gaining, for: caller)
             let held = try await divide(portIn, into: &plan, request)
+            // By the time of a retry, a customer can have another name.
+            if !plan.groups.contains(where: \.isPlaced) {
+                try await ports.numbers.customers.checkExceptions(in: portIn.draft, at: gaining, for: caller)
+            }
             await eachGroup(of: &plan) { group, plan in
                 var draft = group.draft
                 if plan.newCustomer != nil { draft.routing.common.ignore(.customer) }
@@ -58,7 +61,6 @@ package struct PortIns: Sendable {
                 )
             }
             plan.groups.removeAll { $0.numbers.isEmpty && $0.isPlanned }
-            try portIn.assignAccounts(to: &plan.groups)
             return .done(plan, isReplay: false)
         }
     }
@@ -100,15 +102,13 @@ package struct PortIns: Sendable {
     ) async {
         for (index, var group) in plan.groups.enumerated() {
             let outcome = await Answer.of {
-                guard
-                    group.draft.pin == nil || group.isPlaced
-                        || plan.groups.count(where: \.hasWrongPIN) < Self.wrongPINLimit
-                else {
-                    throw FieldError(
-                        field: "pin",
-                        value: "",
-                        rule: "was not tried, because \(Self.wrongPINLimit) others in the list were wrong"
-                    )
+                if let pin = group.draft.pin, !group.isPlaced {
+                    let wrong = plan.groups.filter(\.hasWrongPIN).map(\.draft.pin)
+                    let untried = { FieldError(field: "pin", value: "", rule: "was not tried, because " + $0) }
+                    if pin.kind == .chosen, wrong.contains(pin) { throw untried("it was wrong for another number") }
+                    if wrong.count >= Self.wrongPINLimit {
+                        throw untried("\(Self.wrongPINLimit) others in the list were wrong")
+                    }
                 }
                 try await step(&group, &plan)
                 return group.outcome

@@ -24,8 +24,11 @@ package struct ListedCustomer: Hashable, Codable, Sendable {
 
     /// Whether this describes another customer: by its account number and a similar name, or else by the same name.
     package func describes(_ other: ListedCustomer) -> Bool {
+        if reference != nil, reference == other.reference { return isNamed(like: other) }
         let isNamesake = name.uppercased() == other.name.uppercased()
-        return reference == nil ? isNamesake : looseKey == other.looseKey && (isNamesake || isNamed(like: other))
+        guard reference != nil else { return isNamesake }
+        // Without names, `1-23` and `12-3` are two accounts.
+        return looseKey == other.looseKey && (isNamesake || name != reference && PortVerdict.areAlike(name, other.name))
     }
 
     /// A customer that is known only by its account number has that as its name.

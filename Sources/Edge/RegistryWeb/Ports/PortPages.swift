@@ -1,6 +1,7 @@
 import Hummingbird
 import Numbering
 import Registry
+import RegistryHTTP
 
 /// `/ports`: port-ins and port-outs, single or in orders, as one table that can be searched, sorted and downloaded.
 struct PortPages: Sendable {
