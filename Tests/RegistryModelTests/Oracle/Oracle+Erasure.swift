@@ -41,12 +41,15 @@ extension Oracle {
         // What a reversal could still restore is never erased.
         let returning = model.portedAt.flatMap { now < $0.adding(days: 7) ? model.beforePort?.holder : nil }
         // A carrier's versions are erased oldest first, so those after one that could be restored wait too.
-let lastBeforePort = model.versions.lastIndex { $0.facts.carrier == model.beforePort?.facts.carrier } ?? 0
-let kept = model.versions.enumerated().filter { index, version in
-let waits = model.versions[..<min(index, lastBeforePort)].contains { $0.holder == returning && $0.facts.carrier == version.facts.carrier }
-return ([model.present.holder, returning].contains(version.holder) || waits) && !isVacant || !isOwn(version.facts.carrier)
-}.map(\.element)
-let keptValues = Mark.candidates(in: kept.flatMap(\.facts.values).joined(separator: " "))
+        let lastBeforePort = model.versions.lastIndex { $0.facts.carrier == model.beforePort?.facts.carrier } ?? 0
+        let kept = model.versions.enumerated().filter { index, version in
+            let waits = model.versions[..<min(index, lastBeforePort)].contains {
+                $0.holder == returning && $0.facts.carrier == version.facts.carrier
+            }
+            return ([model.present.holder, returning].contains(version.holder) || waits) && !isVacant
+                || !isOwn(version.facts.carrier)
+        }.map(\.element)
+        let keptValues = Mark.candidates(in: kept.flatMap(\.facts.values).joined(separator: " "))
         if let port = model.port, !model.facts.hasOpenPort, party == .carrier(port.gaining) {
             numbers[number]?.port?.routing.own = port.routing.own.filter { $0.key == "routingNumber" }
         }
