@@ -1,7 +1,7 @@
 """Takes the manual's pictures in a demo with its sample data. See scripts/screenshots."""
 
 from browser import Demo, Page, browser
-from story import follow, port_a_number
+from story import CASTS, follow, port_a_number
 
 BILLING = [
     "Billing TN,Account Name,Service",
@@ -33,7 +33,7 @@ def take_pictures(program, folder):
 
             page.open("/")
             take("checklist")
-            port_a_number(page, lambda _: None)
+            port_a_number(page, lambda _: None, CASTS[0])
             number = page.path
             follow(page, "Show the route").open(number)
             take("number")
