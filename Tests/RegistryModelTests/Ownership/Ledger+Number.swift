@@ -93,7 +93,7 @@ extension Ledger {
     private mutating func observeReversal(from old: NumberRecord, to new: NumberRecord) {
         guard let port else { return report(.reversalRestores, "there was no port to reverse") }
         self.port = nil
-        tenure = port.tenure
+        (tenure, isVacant) = (port.tenure, false)
         portedAtWrite = port.formerArrival
         for index in port.versionBefore..<holders.count where holders[index].tenure == tenure {
             holders[index].carrier = nil
@@ -104,7 +104,9 @@ extension Ledger {
             origins[name] = nil
         }
         sessionEpoch += 1
-        if new.cnam != port.ownName ?? port.before.cnam { report(.reversalRestores, "the caller name differs") }
+        let name = port.wasReleased ? nil : port.ownName ?? port.before.cnam
+        if new.cnam != name { report(.reversalRestores, "the caller name differs") }
+        if port.wasReleased, new.state != .assigned { report(.reversalRestores, "a released number is not assigned") }
         if new.customer?.code != port.before.customer?.code { report(.reversalRestores, "the customer differs") }
         if let contact = chosenContacts[tenure], stored.values.contains(where: { $0.contains(contact) }),
             !removedContacts.contains(contact), new.contacts.mail?.address.text != contact
@@ -152,12 +154,14 @@ extension Ledger {
                 report(.routingApplies, "a field differs")
             }
         }
+        if isVacant { lastTenure += 1 }
         port = Port(
             losing: losing,
             gaining: gaining,
             order: request.order,
             time: min(now, request.dueAt),
-            tenure: tenure,
+            tenure: isVacant ? lastTenure : tenure,
+            wasReleased: isVacant,
             before: old,
             versionBefore: write.history.count - 1,
             formerArrival: portedAtWrite,
@@ -208,7 +212,7 @@ extension Ledger {
         }
         if !isVacant, lost.contains(where: { origins[$0] == tenure }) {
             report(.keptData, "a value of the current tenure was erased")
-        } else if isRetention, isReversible, let port, !port.hasMergerFollowed,
+        } else if isRetention, isReversible, let port, !port.hasMergerFollowed, !port.wasReleased,
             !lost.isDisjoint(with: Self.values(in: port.before))
         {
             report(.keptData, "retention erased what a reversal would restore")

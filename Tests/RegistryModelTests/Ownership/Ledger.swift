@@ -7,8 +7,8 @@ import Wire
 /// of who owned the number when. It uses the product's record types and decoders, but none of its decisions.
 ///
 /// Owners are numbered by *tenure*. A port or a merger continues a tenure, a new customer or subscriber starts one, a
-/// release ends one, and a reversal resumes one. Every personal value is unique, and belongs to the tenures in which it
-/// was on the number's record.
+/// release ends one, and a reversal resumes one unless a release had ended it. Every personal value is unique, and
+/// belongs to the tenures in which it was on the number's record.
 struct Ledger {
     /// A port that took place and was neither reversed nor followed by a release.
     struct Port {
@@ -17,7 +17,10 @@ struct Ledger {
         var gaining: OCN
         let order: Identifier?
         let time: Timestamp
+        /// The tenure in which a reversal leaves the number. It is a new one if the number `wasReleased`.
         let tenure: Int
+        /// Whether the number was aging, so that `before` has the data of a subscriber who had already left.
+        let wasReleased: Bool
         /// The last version before the port, without what has been erased from it.
         var before: NumberRecord
         let versionBefore: Int

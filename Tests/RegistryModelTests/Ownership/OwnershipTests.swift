@@ -61,6 +61,9 @@ struct OwnershipTests {
         "port merger@dies3 reversal@with:routedPort:83 reversal@lagging",
         "order askBack partialMerger reversal@with:partialMerger:26 routedOrder@with:buyout:78 askBack",
         "order port reversal@lagging order@hurried customerLeaves@with:partialMerger:38 stop@with:contact:69 reversal@dies8",
+        "GB: release routedPort reversal",
+        "GB: release routedPort reversal retention@hurried",
+        "GB: release routedPort retention@hurried",
     ]
 
     /// The operations that a test starts with: all of them, or those in `E164_TEST_FIRST`.
