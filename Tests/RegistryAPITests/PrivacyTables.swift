@@ -48,14 +48,25 @@ enum PrivacyTables {
     }
 
     private static var numbers: String {
-        let rows = NumberProperty.allCases.map { property in
-            let fields = NumberField.allCases.filter { $0.property == property }.map(\.name)
+        // The command sets these itself, after the transition.
+        let set: [NumberTransition: [String]] = [
+            .port: ["ocn", "ported_from", "port"], .release: ["state", "state_until"],
+        ]
+        let bookkeeping = [
+            "allocatedBy", "passwordAttempts", "sessionGeneration", "gainingRoutingNumber", "arrivalLRN", "tenure",
+            "requests",
+        ]
+        let rows = NumberProperty.allCases.filter { !bookkeeping.contains($0.rawValue) }.map { property in
+            let fields = NumberField.allCases.filter { $0.property == property }.map(\.name).filter {
+                !["updated_at", "version"].contains($0)
+            }
+            let name = fields.first ?? property.rawValue
             let access =
                 (property == .custom
                     ? "Each custom field has its own" : title(property.access))
                 + (property.identifiesSubscriber ? ", later personal" : "")
             return [code(fields.isEmpty ? [property.rawValue] : fields), access]
-                + NumberTransition.allCases.map { "\(property.fate(on: $0))" }
+                + NumberTransition.allCases.map { set[$0]?.contains(name) == true ? "set" : "\(property.fate(on: $0))" }
         }
         let details = ["`port` details", title(NumberPort.detailsAccess)] + Array(repeating: "as `port`", count: 4)
         return GeneratedDocs.table(

@@ -26,6 +26,11 @@ struct ReferenceTests {
         let help =
             try GeneratedDocs.read("Sources/Edge/RegistryWeb/Files/fields.txt").split(separator: "\n")
             .map { $0.split(separator: "\t").map(String.init) } + PlainField.all.map { [$0.name, $0.label, $0.help] }
+        // The console's help for these is a hint for filling in a form.
+        let meanings: [NumberField: String] = [
+            .password: "The subscriber's password, stored as a hash.",
+            .accessCode: "A one-time code for an invitation or a password reset, stored as a hash.",
+        ]
         let rows = try NumberField.allCases.map { field in
             let entry = try #require(help.first { $0[0] == field.name }, "\(field.name) has no help")
             let editors =
@@ -34,7 +39,7 @@ struct ReferenceTests {
                 case .carrier: "Carrier"
                 case .carrierAndSubscriber: "Carrier, owner"
                 }
-            return ["`\(field.name)`", entry[2], editors]
+            return ["`\(field.name)`", meanings[field] ?? entry[2], editors]
         }
         let table = GeneratedDocs.table(["Field", "Meaning", "Who can edit it"], rows)
         try GeneratedDocs.expect("docs/reference/FIELDS.md", has: [("fields", table)])
