@@ -42,6 +42,10 @@ public final class Registry: Sendable {
     public let nodes: Nodes
     package let forks: Forks
     public let policies: Policies
+    package let companies: Companies
+    package let admissions: Admissions
+    package let proposals: Proposals
+    package let administration: AdministrationLog
     public let deactivations: Deactivations
     /// The locations of postal codes.
     public let places: any PlaceDirectory
@@ -185,6 +189,17 @@ public final class Registry: Sendable {
         nodes = Nodes(records: records, scheduler: scheduler)
         forks = Forks(records: records, logger: scheduler.logger)
         policies = Policies(records: records)
+        companies = Companies(records: records, cluster: cluster, apiKeys: apiKeys, accounts: accounts)
+        admissions = Admissions(records: records, cluster: cluster, apiKeys: apiKeys)
+        proposals = Proposals(
+            records: records,
+            admissions: admissions,
+            companies: companies,
+            identityProviders: identityProviders,
+            policies: policies,
+            mergers: mergers
+        )
+        administration = AdministrationLog(records: records, cluster: cluster)
     }
 
     /// Returns a registry for dry runs, which evaluates commands without writing records or sending notifications.
@@ -259,7 +274,7 @@ public final class Registry: Sendable {
         [
             deactivations.steps, orders.jobs, mergers.progress, portReversals.completion, ports.completion,
             portOrders.progress, numbers.expiration, numbers.unindexedExpiration, erasures.retention, erasures.oldJobs,
-            certificates.expiration, customers.removals, forks.reports,
+            certificates.expiration, customers.removals, forks.reports, proposals.progress,
         ]
     }
 

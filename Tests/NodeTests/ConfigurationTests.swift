@@ -176,12 +176,14 @@ struct ConfigurationTests {
         let before = try NodeConfiguration.load(path)
         let node = ClusterPlan.Node(number: 4, host: "127.0.0.1", peerPort: 7_444, apiPort: 8_444)
         let addition = ClusterFiles.Addition(node: node)
-        let member = ClusterFiles.KnownMember(
+        let member = NodeConfiguration.Member(
             node: 4,
             store: addition.store,
             isVoter: true,
-            peer: addition.peer,
-            api: addition.api(usesPlainHTTP: true)
+            peer: node.peer,
+            api: node.api(usesPlainHTTP: true),
+            company: nil,
+            key: nil
         )
         let added = try ClusterFiles.add(to: folder.path, addition, members: [member], epoch: 2)
         var expected = before

@@ -26,7 +26,7 @@ struct OptionalKeyTests {
         values["members.peer"] = "'localhost:7441'"
         values["moved.peer"] = "'localhost:7442'"
         values["moved.api"] = "'https://localhost:8442'"
-        values["firstKey"] = "'\(generated.firstKey)'"
+        values["firstKey"] = "'\(generated.firstKey ?? "")'"
         values["firstAccount"] = "'\(generated.firstAccount ?? "")'"
         self.values = values
     }

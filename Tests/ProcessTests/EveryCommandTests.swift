@@ -21,7 +21,7 @@ struct EveryCommandTests {
         [
             "port ", "cluster ", "bench ", "area import", "ocn import", "doctor", "message ", "hook ",
             "ocn certificate ", "ocn identity-provider ", "account remove-identity",
-            "account remove-passkeys", "erase ", "policy ", "merger ",
+            "account remove-passkeys", "erase ", "policy ", "merger ", "company ", "proposal ",
         ].contains { path.hasPrefix($0) }
     }
 }

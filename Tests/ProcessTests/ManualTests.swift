@@ -27,6 +27,8 @@ struct ManualTests {
         Page(file: "Tests/Manual/HTTP.md", hasDemo: true),
         Page(file: "Tests/Manual/ROUTES.md", hasDemo: true),
         Page(file: "docs/operating/OPERATIONS.md"),
+        Page(file: "docs/operating/UPGRADES.md"),
+        Page(file: "docs/operating/COMPANIES.md"),
         Page(file: "docs/reference/CONFIGURATION.md"),
         Page(file: "Tests/Manual/CLUSTER.md"),
         Page(file: "Tests/Manual/NODE-FILE.md"),

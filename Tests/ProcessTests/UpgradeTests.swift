@@ -4,7 +4,7 @@ import Storage
 import TestTiers
 import Testing
 
-/// Upgrades from a release to the program under test, and downgrades, as OPERATIONS describes.
+/// Upgrades from a release to the program under test, and downgrades, as UPGRADES describes.
 @Suite(.serialized, .system)
 struct UpgradeTests {
     /// `scripts/skips` recognizes this reason.

@@ -11,6 +11,8 @@ struct RouteCoverage {
         case portedAbroad = "A British number was ported"
     }
 
+    private static let isShared = "needs a shared cluster, which CompanyModelTests has"
+
     /// Routes that are called and checked like all others but cannot succeed in this test, with the reason.
     private static let cannotSucceed: [String: String] = [
         "GET /v1/numbers/{number}/pin": "it exists to refuse",
@@ -19,6 +21,9 @@ struct RouteCoverage {
         "POST /v1/cluster/recovery": "takes the CA key's signature instead of a caller; RecoveryTests covers it",
         "POST /v1/mergers/{id}/stop": "a merger ends before the next request; OwnershipTests stops interrupted ones",
         "POST /v1/cluster/membership": "in-memory registers have no membership to change",
+        "POST /v1/companies": isShared, "PATCH /v1/companies/{name}": isShared, "DELETE /v1/companies/{name}": isShared,
+        "POST /v1/admissions": isShared, "GET /v1/admissions/{key}": isShared, "GET /v1/proposals/{id}": isShared,
+        "POST /v1/proposals/{id}/approve": isShared, "POST /v1/proposals/{id}/reject": isShared,
         "POST /v1/cluster/forks/resolve":
             "a fork gives a number two holders, which the oracle rejects; ForkTests has them",
         "GET /v1/certificates/revoked.crl": "the test has no certificate authority to sign the list",

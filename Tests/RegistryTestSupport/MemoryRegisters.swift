@@ -34,6 +34,8 @@ public final class MemoryRegisters: Registers {
 
     private struct State {
         var voters: [NodeID] = []
+        /// If set, the status follows the stored memberships, and advances by one microsecond each time.
+        var moment: UInt64?
         /// Everything that has been chosen.
         var store = MemoryStore()
         /// What the nodes that are behind know.
@@ -99,7 +101,9 @@ public final class MemoryRegisters: Registers {
     // MARK: - Fault injection
 
     /// Sets the outcomes of the next proposals, in order.
-    public func prepare(_ mishaps: Mishap...) {
+    public func prepare(_ mishaps: Mishap...) { prepare(mishaps) }
+
+    public func prepare(_ mishaps: [Mishap]) {
         state.withLock { $0.mishaps += mishaps }
     }
 
@@ -441,7 +445,20 @@ public final class MemoryRegisters: Registers {
         }
     }
 
+    /// Makes node 1 the only member of the first epoch. From then on, every node follows the memberships that it knows.
+    public func followMemberships() { state.withLock { $0.moment = 0 } }
+
+    private var memberStatus: ReplicaStatus? {
+        let known = state.withLock { state -> (store: MemoryStore, moment: UInt64, started: [NodeID])? in
+            guard let moment = state.moment else { return nil }
+            state.moment = moment + 1
+            return (state.behind[node] ?? state.store, moment, state.voters)
+        }
+        return known.map { ReplicaStatus.of(node, following: $0.store, started: $0.started, at: $0.moment) }
+    }
+
     public var status: ReplicaStatus {
+        if let memberStatus { return memberStatus }
         guard supervisor != nil else { return currentStatus }
         return firstStatus.withLock { status in
             let known = status ?? currentStatus
@@ -459,8 +476,7 @@ public final class MemoryRegisters: Registers {
         let voters = supervisor == nil && isReachable && !isBehind ? members : [NodeID(1), NodeID(2), NodeID(3)]
         return ReplicaStatus.of(
             node,
-            among: voters,
-            learners: learners,
+            in: Membership(of: voters, learners: learners),
             peersPosition: isBehind ? 1 : supervisor.map { _ in 0 },
             at: lastPosition,
             isDiskFull: isFull

@@ -3,36 +3,49 @@ import Replication
 import Wire
 
 extension ReplicaStatus {
+    /// Returns the status in the latest membership of a store whose first epoch has only node 1.
+    static func of(_ node: NodeID, following store: MemoryStore, started: [NodeID], at moment: UInt64) -> ReplicaStatus
+    {
+        var membership = Membership(of: [NodeID(1)])
+        while let version = store.registers[Membership.key(membership.epoch + 1)]?.last,
+            let next = Membership(content: version.content)
+        {
+            membership = next
+        }
+        return of(
+            node,
+            in: membership,
+            peersPosition: 0,
+            readers: Set(membership.members.map(\.node).filter { $0 != node && started.contains($0) }),
+            at: store.lastPosition,
+            Moment(microseconds: moment)
+        )
+    }
+
     /// Returns the status of a real replica that has just started. `peersPosition` is the end of its peers' logs, or
-    /// `nil` if it doesn't hear from them.
+    /// `nil` if it doesn't hear from them. The `readers` have read this node's whole log.
     static func of(
         _ node: NodeID,
-        among voters: [NodeID],
-        learners: Set<NodeID>,
+        in membership: Membership,
         peersPosition: UInt64?,
+        readers: Set<NodeID> = [],
         at lastPosition: UInt64,
-        isDiskFull: Bool
+        _ moment: Moment = Moment(microseconds: 0),
+        isDiskFull: Bool = false
     ) -> ReplicaStatus {
         let configuration = ReplicaConfiguration(
             node: node,
             store: StoreID(7),
-            membership: Membership(
-                epoch: 1,
-                members: voters.map { voter in
-                    let store = StoreID(UInt64(voter.rawValue))
-                    return Membership.Member(node: voter, store: store, isVoter: !learners.contains(voter))
-                }
-            ),
+            membership: membership,
             seed: 0,
             hash: VersionHash.hash
         )
         let recovered = RecoveredState(feedSequence: lastPosition)
-        let moment = Moment(microseconds: 0)
         var replica = Replica(configuration: configuration, recovered: recovered, reader: NoRegisters(), now: moment)
-        for peer in voters where peer != node {
+        for peer in membership.members where peer.node != node {
             guard let peersPosition else { break }
             let heartbeat = Heartbeat(
-                store: StoreID(UInt64(peer.rawValue)),
+                store: peer.store,
                 round: 0,
                 settledThrough: peersPosition,
                 sentAt: moment,
@@ -41,13 +54,27 @@ extension ReplicaStatus {
                 answeredRun: replica.run,
                 witness: StoreWitness.none,
                 seen: [:],
-                epoch: 1
+                epoch: membership.epoch
             )
-            replica.step(.linkUp(peer), now: moment)
-            replica.step(.received(.heartbeat(heartbeat), from: peer), now: moment)
+            replica.step(.linkUp(peer.node), now: moment)
+            replica.step(.received(.heartbeat(heartbeat), from: peer.node), now: moment)
+        }
+        for reader in readers {
+            let pull = FeedRange(after: lastPosition, through: .max, withVersions: false)
+            replica.step(.received(.feedPull(pull), from: reader), now: moment)
         }
         if isDiskFull { replica.step(.stop(.diskFull), now: moment) }
         return replica.status
+    }
+}
+
+extension Membership {
+    /// A first epoch in which each store has its node's number.
+    init(of nodes: [NodeID], learners: Set<NodeID> = []) {
+        let members = nodes.map {
+            Member(node: $0, store: StoreID(UInt64($0.rawValue)), isVoter: !learners.contains($0))
+        }
+        self.init(epoch: 1, members: members)
     }
 }
 

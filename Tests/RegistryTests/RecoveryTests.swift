@@ -50,7 +50,7 @@ struct RecoveryTests {
         peer.apiKeys.observeRecoveries { key in reported.withLock { $0.append(key.id) } }
         await peer.start()
         let (token, request) = AccessRecovery.make(cluster: "north", at: fixture.clock.now)
-        let key = try done(try await keys.recover(request, in: "north") { $0 == request.statement }).record
+        let key = try done(try await keys.recover(request, in: "north") { $0 == request.statement }).key.record
         #expect(key.provenance.actor == "ca-key")
         let caller = try keys.authenticate(token.text)
         #expect(caller.role == .systemAdministrator)

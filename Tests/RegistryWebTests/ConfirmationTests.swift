@@ -10,6 +10,7 @@ import Testing
     /// Routes that are the last step of a task whose earlier step showed the node's dry run, or that ask a question
     /// of their own.
     private static let reviewed: Set<String> = [
+        "/proposals/{id}/approve",
         "/numbers/actions", "/my-numbers/actions", "/orders/{id}/carry-out", "/orders/{id}/cancel",
         "/import", "/take-over", "/erase", "/mergers", "/policy", "/keys/{id}/revoke", "/ports/new",
         "/port-orders/{id}/approve", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
@@ -31,7 +32,8 @@ import Testing
         "/customers/{id}/people/{mail}/enable", "/people", "/people/{mail}/invite", "/people/{mail}/enable", "/keys",
         "/hooks", "/hooks/{id}/start", "/hooks/{id}/test", "/hooks/{id}/deliveries/{delivery}/resend",
         "/blocks", "/blocks/{block}/take", "/block-requests", "/block-requests/{id}/grant",
-        "/block-requests/{id}/refuse", "/block-requests/{id}/withdraw", "/area-codes", "/ocns",
+        "/block-requests/{id}/refuse", "/block-requests/{id}/withdraw", "/proposals/{id}/reject", "/area-codes",
+        "/ocns",
         "/ocns/{ocn}/certificates", "/ocns/{ocn}/identity-provider/test",
         // These change only what a port that has not happened yet will set.
         "/numbers/{number}/port/routing", "/port-orders/{id}/routing",

@@ -22,6 +22,7 @@ extension Maker {
         )
         record.makers = array(atMost: 3) { $0.text() }
         record.withheldScopes = array(atMost: 3) { $0.element(Operation.allCases) }
+        record.company = element([nil, "alpha"])
         return record
     }
 
@@ -84,6 +85,7 @@ extension Maker {
         record.sessionGeneration = UInt32(truncatingIfNeeded: anyNumber())
         record.passkeys = (0..<2).compactMap { _ in optional { $0.passkey() } }
         record.recoveryCode = optional { $0.bytes(atMost: 32) }
+        record.company = element([nil, "alpha"])
         record.linkedCustomers = array(atMost: 2) { CustomerID(ocn: $0.ocn(), bits: $0.anyNumber()) }
         record.passwordResetAt = optional { $0.time() }
         record.providerName = optional { ProviderName(issuer: $0.text(), subject: $0.text()) }

@@ -55,7 +55,7 @@ public final class PeerTransport: Service {
         logger: Logger
     ) throws {
         let limits = configuration.limits
-        let credentials = try CredentialStore(configuration.credentials, identity: configuration.identity)
+        let credentials = try CredentialStore(configuration)
         let directory = PeerDirectory(epoch: configuration.epoch, peers: configuration.peers)
         let table = SessionTable(
             process: PeerProcess(run: .random(in: 0...UInt64.max), port: UInt16(configuration.listenAddress.port)),
@@ -119,6 +119,7 @@ public final class PeerTransport: Service {
     /// A removed node that is still among `peers` stays connected, but only for the handover of its data.
     public func update(_ membership: Membership, peers: [NodeID: PeerAddress]) {
         precondition(peers[configuration.node] == nil, "a node is not its own peer")
+        credentials.trust(MemberKeys(membership))
         directory.update(membership, peers: peers)
         let gauges = directory.all
         let (started, stopped) = links.withLock { links in

@@ -17,6 +17,8 @@ public struct PeerTransportConfiguration: Sendable {
     public var limits: PeerLimits
     /// The program that this node announces to its peers.
     public var program: PeerProgram?
+    /// The keys of `peers`, if the cluster is shared.
+    package var memberKeys: MemberKeys?
 
     public init(
         clusterID: String,

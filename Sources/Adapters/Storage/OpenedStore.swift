@@ -105,9 +105,10 @@ struct OpenedStore {
 
 extension OpenDatabase {
     /// Records the store's identity.
-    func write(_ identity: StoreIdentity) throws(DatabaseError) {
+    func write(_ identity: StoreIdentity, _ membership: Membership?) throws(DatabaseError) {
         let batch = WriteBatch(self)
         batch.put(.meta, MetaKey.identity, [UInt8](identity.text.utf8))
+        if let membership { batch.put(.meta, MetaKey.membership, membership.content) }
         try write(batch, synced: true)
     }
 

@@ -1,10 +1,14 @@
 public import Paxos
+public import Replication
 
 extension Store {
     /// Creates an empty store for a node that has never had one.
     ///
-    /// The directory at `path` must be empty or must not exist yet. Parent directories are created as needed.
-    public static func format(at path: String, _ identity: StoreIdentity) throws(StoreError) {
+    /// The directory at `path` must be empty or must not exist yet. Parent directories are created as needed. A node that
+    /// joins a shared cluster stores its first `membership` too.
+    public static func format(at path: String, _ identity: StoreIdentity, membership: Membership? = nil)
+        throws(StoreError)
+    {
         precondition(identity.formatVersion == StoreIdentity.currentFormat, "new stores have the current format")
         let layout = StoreLayout(path: path)
         try Directory.create(path)
@@ -12,7 +16,7 @@ extension Store {
         try layout.checkRoom()
         do {
             let database = try OpenDatabase(path: layout.database, options: StoreOptions(), creating: true)
-            try database.write(identity)
+            try database.write(identity, membership)
         } catch {
             throw OpenedStore.refusal(error, layout)
         }

@@ -20,6 +20,9 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
     case policy = "p"
     case country = "g"
     case fieldCatalog = "d"
+    case charter = "h"
+    case proposal = "t"
+    case membershipAuthor = "l"
 }
 
 /// Converts between a record's own key and its register key. No other code knows the format of register keys.
@@ -44,6 +47,10 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 ///     i9104               identity provider of a carrier: its OCN
 ///     d9104               custom fields of a carrier: its OCN; "d" alone has those of the whole registry
 ///     policy              the cluster's policy
+///     h                   the member companies; never backed up
+///     t7k4m2xqd           proposal: its ID; never backed up
+///     l3fa4c2d1...        author of a membership: a hash of the membership; never backed up
+///     e, j and m          memberships, jobs and the marks of sent messages, whose own types make their keys
 ///     v3                  node: its number; never backed up
 ///     x3fa4c2d1...        displaced value of a forked record: a hash of the record's key and the value
 ///     y17                 claim on blocks: its place among all such claims
@@ -114,6 +121,15 @@ public enum RegisterKeys {
     package static func key(blockClaim place: Int) -> RegisterKey { RegisterKey("y\(place)") }
 
     public static let policy = RegisterKey("policy")
+
+    package static let charter = RegisterKey("h")
+
+    /// Returns `nil` unless `id` has the form of a proposal's ID, which is that of an API key's.
+    package static func key(proposal id: String) -> RegisterKey? { isAPIKey(id) ? RegisterKey("t" + id) : nil }
+
+    package static func key(authorOf membership: Membership) -> RegisterKey {
+        RegisterKey("l" + VersionHash.hash(number: 1, base: .none, content: membership.content).description)
+    }
 
     public static func key(node: NodeID) -> RegisterKey { RegisterKey("v\(node.rawValue)") }
 

@@ -31,4 +31,6 @@ public struct API: EndpointGroup {
     public let messages = MessageEndpoints()
     public let policy = PolicyEndpoints()
     public let cluster = ClusterEndpoints()
+    public let companies = CompanyEndpoints()
+    public let proposals = ProposalEndpoints()
 }

@@ -14,6 +14,8 @@ public struct Membership: Hashable, Sendable {
         public fileprivate(set) var peer: String
         /// The URL that clients use. This module does not interpret the URL, but the URL must not contain spaces.
         public fileprivate(set) var api: String
+        /// `nil` unless the cluster is shared.
+        package var owner: Owner?
 
         public init(node: NodeID, store: StoreID, isVoter: Bool = true, peer: String = "-", api: String = "-") {
             self.node = node
@@ -21,6 +23,18 @@ public struct Membership: Hashable, Sendable {
             self.isVoter = isVoter
             self.peer = peer
             self.api = api
+        }
+    }
+
+    /// The company that runs a node, and the fingerprint of the node's public key. This module does not interpret either,
+    /// but they must not contain spaces.
+    public struct Owner: Hashable, Sendable {
+        package let company: String
+        package let key: String
+
+        package init(company: String, key: String) {
+            self.company = company
+            self.key = key
         }
     }
 
@@ -55,6 +69,9 @@ public struct Membership: Hashable, Sendable {
     }
 
     public func member(_ node: NodeID) -> Member? { members.first { $0.node == node } }
+
+    /// Whether the nodes belong to companies. Either every member has an owner, which never changes, or none has.
+    package var isShared: Bool { members.contains { $0.owner != nil } }
 
     /// Every node that a member may need to contact: the current members and the previous epoch's voters.
     public var everybody: [Member] {
@@ -130,13 +147,16 @@ public struct Membership: Hashable, Sendable {
 }
 
 extension Membership.Member {
-    fileprivate var words: String { "\(node.rawValue) \(store) \(peer) \(api)" }
+    fileprivate var words: String {
+        "\(node.rawValue) \(store) \(peer) \(api)" + (owner.map { " \($0.company) \($0.key)" } ?? "")
+    }
 
     fileprivate init?(_ words: ArraySlice<Substring>, isVoter: Bool) {
         let words = Array(words)
-        guard words.count == 4, let number = UInt64(words[0]), let node = NodeID(checking: number),
+        guard words.count == 4 || words.count == 6, let number = UInt64(words[0]), let node = NodeID(checking: number),
             let store = UInt64(words[1], radix: 16)
         else { return nil }
         self.init(node: node, store: StoreID(store), isVoter: isVoter, peer: String(words[2]), api: String(words[3]))
+        if words.count == 6 { owner = Membership.Owner(company: String(words[4]), key: String(words[5])) }
     }
 }

@@ -8,6 +8,8 @@ public enum MembershipChange: Hashable, Sendable {
     case promote(NodeID, replacing: NodeID?)
     /// Removes a node permanently.
     case remove(NodeID)
+    /// Gives every member its owner, which makes the cluster a shared one.
+    case share([NodeID: Membership.Owner])
 }
 
 /// The reason a membership change is invalid.
@@ -18,6 +20,10 @@ public enum MembershipError: Error, Hashable, Sendable, CustomStringConvertible 
     case notALearner(NodeID)
     case lastVoter(NodeID)
     case tooManyMembers
+    case ownerMissing(NodeID)
+    case notShared
+    case alreadyShared
+    case keyInUse
 
     public var description: String {
         switch self {
@@ -28,6 +34,11 @@ public enum MembershipError: Error, Hashable, Sendable, CustomStringConvertible 
         case .notALearner(let node): "node \(node.rawValue) is already a voter"
         case .lastVoter(let node): "node \(node.rawValue) is the last voter"
         case .tooManyMembers: "a cluster has at most \(Membership.memberLimit) members: remove one first"
+        case .ownerMissing(let node):
+            "node \(node.rawValue) has no company and no public key: a node joins a shared cluster with `e164 cluster join`"
+        case .notShared: "the cluster's nodes belong to no company yet: first run `e164 company add`"
+        case .alreadyShared: "the cluster's nodes already belong to companies"
+        case .keyInUse: "the public key belongs to another node"
         }
     }
 }
@@ -41,6 +52,7 @@ extension Membership {
             guard member.node > largestNode else { throw .nodeInUse(member.node, largest: largestNode) }
             guard everybody.allSatisfy({ $0.store != member.store }) else { throw .storeInUse(member.store) }
             guard members.count < Self.memberLimit else { throw .tooManyMembers }
+            guard member.owner == nil || isShared else { throw .notShared }
             member.isVoter = false
             members.append(member)
         case .promote(let node, let replaced):
@@ -55,7 +67,13 @@ extension Membership {
             guard member(node) != nil else { throw .notAMember(node) }
             members.removeAll { $0.node == node }
             guard members.contains(where: \.isVoter) else { throw .lastVoter(node) }
+        case .share(let owners):
+            guard !isShared else { throw .alreadyShared }
+            for index in members.indices { members[index].owner = owners[members[index].node] }
         }
+        let keys = members.compactMap(\.owner?.key)
+        if !keys.isEmpty, let other = members.first(where: { $0.owner == nil }) { throw .ownerMissing(other.node) }
+        guard Set(keys).count == keys.count else { throw .keyInUse }
         let voters = self.members.filter(\.isVoter)
         return Membership(epoch: epoch + 1, members: members, previous: voters, largestNode: largestNode)
     }

@@ -39,6 +39,9 @@ public struct Peer: Hashable, Sendable {
     /// The number of missing registers adopted from this peer during the current catch-up.
     var adopted: UInt64 = 0
 
+    /// The position of this node's log after which the peer last asked for entries, or `nil` if it hasn't asked.
+    package internal(set) var askedAfter: UInt64?
+
     /// The number of positions in the peer's log that this node has not processed yet.
     public var lag: UInt64 { head > cursor ? head - cursor : 0 }
 }

@@ -151,7 +151,8 @@ public struct Replica: ~Copyable {
         now: Moment
     ) {
         var configuration = configuration
-        if let entered = recovered.membership, entered.epoch > configuration.epoch {
+        // Any operator can edit the configuration, so it never overrides the members of a shared cluster.
+        if let entered = recovered.membership, entered.epoch > configuration.epoch || entered.isShared {
             configuration.membership = entered
         }
         self.configuration = configuration
@@ -279,7 +280,9 @@ public struct Replica: ~Copyable {
         case .fetch(let key): sendValue(key, to: node)
         case .waiting(let key, let place): heardWaiting(key, place, of: node)
         case .value(let key, let accepted): adopt(key, accepted)
-        case .feedPull(let range): serveFeed(range, to: node)
+        case .feedPull(let range):
+            if range.through == .max { peers[node]?.askedAfter = range.after }
+            serveFeed(range, to: node)
         case .feed(let store, let after, let entries, let next, let head):
             takeFeed(store, after: after, entries, next: next, head: head, from: node)
         case .heartbeat(let heartbeat): heard(heartbeat, from: node)

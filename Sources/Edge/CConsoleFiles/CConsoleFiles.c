@@ -66,6 +66,9 @@ static const cconsole_file files[] = {
     {"templates/activity.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/activity.mustache"
     , 0}},
+    {"templates/administration.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/administration.mustache"
+    , 0}},
     {"templates/alert.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/alert.mustache"
     , 0}},
@@ -107,6 +110,9 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/code.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/code.mustache"
+    , 0}},
+    {"templates/companies.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/companies.mustache"
     , 0}},
     {"templates/confirm.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/confirm.mustache"

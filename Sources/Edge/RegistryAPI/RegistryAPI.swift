@@ -106,6 +106,8 @@ public enum RegistryAPI {
             ContactController(registry: registry, configuration: configuration).routes,
             OutboxController(registry: registry, configuration: configuration).routes,
             PolicyController(registry: registry).routes,
+            CompanyController(registry: registry, configuration: configuration).routes,
+            ProposalController(registry: registry).routes,
             CountryController(registry: registry).routes,
             FieldController(registry: registry).routes,
             PortInController(registry: registry, configuration: configuration).routes,

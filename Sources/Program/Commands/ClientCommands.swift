@@ -17,7 +17,7 @@ package enum ClientCommands {
                 OCNCommand.self, MergerCommand.self, CountryCommand.self, AreaCommand.self, AccountCommand.self,
                 KeyCommand.self,
                 HookCommand.self,
-                MessageCommand.self, EraseCommand.self, PolicyCommand.self,
+                MessageCommand.self, EraseCommand.self, PolicyCommand.self, CompanyCommand.self, ProposalCommand.self,
             ]
         ),
         CommandGroup(

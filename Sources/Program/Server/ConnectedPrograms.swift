@@ -15,6 +15,8 @@ struct ConnectedPrograms: NodePrograms {
 
     var own: NodeProgram { Self.own }
 
+    var publicKey: String? { peers.certificate.key }
+
     func program(of peer: NodeID) -> NodeProgram? {
         guard let session = peers.status.first(where: { $0.node == peer }), session.isSessionUp else {
             return admission.refusedProgram(of: peer)

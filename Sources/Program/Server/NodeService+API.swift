@@ -86,7 +86,12 @@ extension NodeService {
     {
         var api = APIConfiguration(
             members: {
-                replica.status.latest.members.map { ClusterMember(id: $0.node, api: $0.api, isVoter: $0.isVoter) }
+                // Clients and browsers take their credentials to these addresses, so leave out other companies' nodes.
+                let status = replica.status
+                let own = (status.latest.member(status.node) ?? status.membership.member(status.node))?.owner?.company
+                return status.latest.members.map {
+                    ClusterMember(id: $0.node, api: $0.owner?.company == own ? $0.api : nil, isVoter: $0.isVoter)
+                }
             },
             moment: { MonotonicClock.now },
             additionalMetrics: metrics

@@ -9,9 +9,10 @@ extension NodeService {
     /// Opens the store. A newly added node gets the files of the first voter that offers them, which is much faster
     /// than adopting each record. If none does, the node catches up from the peers' replication logs.
     func openOrCopyStore() async throws -> Store {
-        let membership = try configuration.membership().moving(configuration.moves)
         var store = try openOwnStore()
-        guard membership.member(configuration.nodeID)?.isVoter == false, store.isNew else { return store }
+        guard store.isNew else { return store }
+        let membership = try (store.recover().membership ?? configuration.membership()).moving(configuration.moves)
+        guard membership.member(configuration.nodeID)?.isVoter == false else { return store }
         let transport = try transportConfiguration(membership, isHandedOver: true)
         for voter in membership.members where voter.isVoter {
             var logger = logger

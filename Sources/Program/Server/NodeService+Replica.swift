@@ -106,7 +106,7 @@ extension NodeService {
     func transportConfiguration(_ membership: Membership, isHandedOver: Bool) throws -> PeerTransportConfiguration {
         var limits = PeerLimits()
         limits.inboundConnections = budget.unverifiedPeers
-        return PeerTransportConfiguration(
+        var settings = PeerTransportConfiguration(
             clusterID: configuration.cluster,
             epoch: membership.epoch,
             node: configuration.nodeID,
@@ -120,6 +120,8 @@ extension NodeService {
             limits: limits,
             program: PeerProgram(version: Self.version, level: FeatureLevel.current.rawValue)
         )
+        settings.memberKeys = MemberKeys(membership)
+        return settings
     }
 
     var peerFiles: PeerCredentialFiles {

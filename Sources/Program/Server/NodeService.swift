@@ -134,7 +134,10 @@ public struct NodeService {
             .init(service: StoreCloser(store: store), serviceName: "store"),
             .init(service: peers, serviceName: "peers"),
             .init(service: ReplicaStopper(driver: replica), serviceName: "replica"),
-            .init(service: try RegistryTasks(registry, configuration, logger: logger), serviceName: "registry"),
+            .init(
+                service: RegistryTasks(registry, configuration, logger: logger),
+                serviceName: "registry"
+            ),
             .init(service: PolicyLog(registry: registry, logger: logger), serviceName: "policy"),
             .init(service: AuditTask(audit: audit), serviceName: "audit"),
             .init(service: certificates, serviceName: "certificates"),

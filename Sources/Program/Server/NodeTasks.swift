@@ -31,18 +31,15 @@ struct RegistryTasks: Service {
     private let registry: Registry
     private let administrators: AdministratorLog
     private let predecessor: PredecessorLog
-    private let firstKey: BootstrapKey
+    private let firstKey: BootstrapKey?
     private let firstAccount: BootstrapAccount?
     private let file: NodeFile
 
-    init(_ registry: Registry, _ configuration: NodeConfiguration, logger: Logger) throws {
-        guard let firstKey = BootstrapKey(configuration.firstKey) else {
-            throw ConfigurationError("'firstKey' must have the form id:salt:hash")
-        }
+    init(_ registry: Registry, _ configuration: NodeConfiguration, logger: Logger) {
         self.registry = registry
         administrators = AdministratorLog(registry, logger: logger)
         predecessor = PredecessorLog(registry: registry, logger: logger)
-        self.firstKey = firstKey
+        firstKey = configuration.firstKey.flatMap { BootstrapKey($0) }
         firstAccount = configuration.firstAccount.flatMap { BootstrapAccount($0) }
         file = configuration.summary
     }
@@ -51,6 +48,7 @@ struct RegistryTasks: Service {
         await cancelWhenGracefulShutdown {
             await registry.start(firstKey: firstKey, firstAccount: firstAccount)
             async let _ = administrators.noteIgnored(firstKey, firstAccount)
+            async let _ = administrators.noteMembershipChanges()
             async let _ = predecessor.noteMissing(in: file)
             await registry.work(file: file)
         }

@@ -22,7 +22,12 @@ extension APIKeys {
     ) async -> Answer<APIKeyRevocation> {
         let caller = request.caller
         let revoke = RevokeAPIKey(context: records.context(request), id: id, keepsKeys: keepingKeys)
-        return await command(id, caller) { revoke.decide(current: $0, version: $1) }.flatMap { command in
+        return await .of {
+            let command = try await records.approved(
+                self.command(id, caller) { revoke.decide(current: $0, version: $1) }.value(),
+                or: .revokeKey(id, keepingKeys: keepingKeys),
+                request
+            )
             // Keys that are kept must leave first, because no node accepts them once their maker is revoked.
             let first: Answer<[APIKeyRecord]> =
                 keepingKeys ? await detachDescendants(before: command, caller) : .done([], isReplay: false)

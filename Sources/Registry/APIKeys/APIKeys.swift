@@ -1,5 +1,6 @@
 import Crypto
 import Numbering
+import Replication
 import Wire
 
 /// The settings for a new API key.
@@ -33,7 +34,9 @@ public struct NewAPIKey: Sendable {
     public let key: Versioned<APIKeyRecord>
     /// The new API key's token. The value is `nil` if an earlier attempt of the request created the API key, because
     /// only that attempt knew the token.
-    public let token: APIKeyToken?
+    public internal(set) var token: APIKeyToken?
+    /// The proposal that must be approved before the key exists and its token works.
+    package var proposal: String?
 }
 
 /// Manages API keys, which let programs act for a carrier or the registry.
@@ -50,27 +53,49 @@ public final class APIKeys: Sendable {
     public func make(_ draft: APIKeyDraft, _ request: RegistryRequest) async -> Answer<NewAPIKey> {
         let seed = SHA256.hash(data: Array("api-key \(request.caller.principal) \(request.id)".utf8))
         let token = APIKeyToken(id: Base32.encode(Array(seed).prefix(10)), identifiers: records.identifiers)
-        let salt = records.identifiers.bytes(16)
+        let key = BootstrapKey(token, identifiers: records.identifiers)
+        // A proposal must keep the scopes that it shows, even if its author gains more before it is approved.
+        var proposed = draft
+        proposed.scopes = draft.scopes ?? widestScopes(draft.role, caller: request.caller)
+        proposed.expiresAt = draft.expiresAt ?? request.caller.credential.expiresAt
+        return await add(adding(key, draft, request), or: .addKey(key, proposed), request).map { made in
+            // Another attempt of this request may have created the API key first, with a different secret.
+            var made = made
+            made.token = token.matches(made.key.record) ? token : nil
+            return made
+        }
+    }
+
+    func adding(_ key: BootstrapKey, _ draft: APIKeyDraft, _ request: RegistryRequest) -> Command<APIKeyRecord> {
         let level = draft.scopes == nil ? records.roster.olderMembers().commonLevel : .current
         var put = PutAPIKey(
             context: records.context(request),
-            id: token.id,
+            id: key.id,
             name: draft.name,
             role: draft.role,
             ocn: draft.ocn,
-            salt: salt,
-            secretHash: token.hash(salt: salt),
+            salt: key.salt,
+            secretHash: key.secretHash,
             scopes: draft.scopes
                 ?? widestScopes(draft.role, caller: request.caller).filter { $0.featureLevel <= level },
             expiresAt: draft.expiresAt ?? request.caller.credential.expiresAt
         )
         put.level = level
-        let key = RegisterKeys.key(madeAPIKey: token.id)
-        let answer = await records.run(key, put.decide)
-        return answer.map { key in
-            // Another attempt of this request may have created the API key first, with a different secret.
-            NewAPIKey(key: key, token: token.matches(key.record) ? token : nil)
+        return Command(key: RegisterKeys.key(madeAPIKey: key.id), decide: put.decide)
+    }
+
+    /// Creates an API key. If that needs approval, returns the key as it will be, because nobody can give out its token later.
+    func add(_ command: Command<APIKeyRecord>, or change: ProposedChange, _ request: RegistryRequest) async -> Answer<
+        NewAPIKey
+    > {
+        let answer = await records.run(command, orPropose: change, request)
+        guard case .approvalNeeded(let id)? = answer.refusal, case .write(var key) = command.decide(nil, 0),
+            let proposal = records.tables.companies.proposal(id)?.record
+        else { return answer.map { NewAPIKey(key: $0) } }
+        if case .addKey(let stored, _)? = try? ProposedChange(proposal.request) {
+            (key.salt, key.secretHash) = (stored.salt, stored.secretHash)
         }
+        return .done(NewAPIKey(key: Versioned(key, version: 0), proposal: id), isReplay: false)
     }
 
     private func widestScopes(_ role: Role, caller: Caller) -> [Numbering.Operation] {
@@ -106,7 +131,8 @@ public final class APIKeys: Sendable {
             put.edit = edit
             return put.decide(current: current, version: version)
         }
-        return await update.flatMap { await records.run($0) }
+        let change = ProposedChange.updateKey(id, name: name, scopes: scopes, expiresAt: expiresAt)
+        return await update.flatMap { await records.run($0, orPropose: change, request) }
     }
 
     /// Returns a command on an existing API key that the caller manages.

@@ -61,16 +61,29 @@ extension APIKeys {
         _ request: AccessRecovery,
         in cluster: String,
         isSigned: (_ statement: [UInt8]) -> Bool
-    ) async throws(AccessRecovery.Failure) -> Answer<Versioned<APIKeyRecord>> {
+    ) async throws(AccessRecovery.Failure) -> Answer<NewAPIKey> {
         guard request.cluster == cluster else { throw .otherCluster }
         guard isSigned(request.statement) else { throw .wrongSignature }
         let now = records.now
         let age = max(now, request.time).millisecondsSinceEpoch - min(now, request.time).millisecondsSinceEpoch
         guard age <= AccessRecovery.toleranceMinutes * 60_000 else { throw .stale }
-        let node = records.registers.node.rawValue
-        return await writeOnce(
-            request.key.record(named: "Recovered with the CA key", by: "ca-key", at: now, node: node)
+        // The node's operator chooses the CA, so the signature speaks for the node's company and no other.
+        let company = records.nodeCompany
+        var caller = Caller(role: .systemAdministrator, actor: Self.recoverer)
+        caller.credential.company = company
+        return await add(
+            recovering(request.key, for: company, at: records.node),
+            or: .recoverAccess(request.key, company: company, node: records.node),
+            RegistryRequest(id: request.key.requestID, caller: caller)
         )
+    }
+
+    private static let recoverer = "ca-key"
+
+    func recovering(_ key: BootstrapKey, for company: String?, at node: UInt16) -> Command<APIKeyRecord> {
+        var record = key.record(named: "Recovered with the CA key", by: Self.recoverer, at: records.now, node: node)
+        record.company = company
+        return writingOnce(record)
     }
 
     /// Calls `handler` when this node first learns of a recovered API key, on whichever node it was created.

@@ -6,7 +6,7 @@ import Wire
 /// A cluster's initial system administrator API key, which the configuration stores without the key's secret.
 ///
 /// The API key is generated when the cluster is created, and its token is printed once. The first node to start writes
-/// the key's record. An `AccessRecovery` carries a key in the same form.
+/// the key's record. Recoveries, join requests and proposals carry a key in the same form.
 public struct BootstrapKey: Hashable, Sendable {
     public let id: String
     public let salt: [UInt8]
@@ -44,12 +44,16 @@ public struct BootstrapKey: Hashable, Sendable {
         return (RegisterKeys.key(madeAPIKey: id), Version(number: 1, base: .none, content: content, hash: hash))
     }
 
-    /// Returns the first version of the key's record.
-    func record(named name: String, by actor: String = "cluster", at time: Timestamp, node: UInt16) -> APIKeyRecord {
+    var requestID: RequestID {
         guard let requestID = RequestID("bootstrap-" + id) else {
             preconditionFailure("an API key's id is at most 32 lowercase letters and digits")
         }
-        return APIKeyRecord(
+        return requestID
+    }
+
+    /// Returns the first version of the key's record.
+    func record(named name: String, by actor: String = "cluster", at time: Timestamp, node: UInt16) -> APIKeyRecord {
+        APIKeyRecord(
             id: id,
             name: name,
             role: .systemAdministrator,
@@ -82,18 +86,16 @@ extension APIKeys {
     ///
     /// Any node can call this method at any time. An API key that has since been changed or revoked is left unchanged.
     public func bootstrap(_ key: BootstrapKey) async -> Answer<Versioned<APIKeyRecord>> {
-        await writeOnce(key.record(named: "Cluster creation", at: records.now, node: records.registers.node.rawValue))
+        await records.run(writingOnce(key.record(named: "Cluster creation", at: records.now, node: records.node)))
     }
 
-    /// Writes an API key that no caller creates, with the scopes that every member can read.
-    func writeOnce(_ widest: APIKeyRecord) async -> Answer<Versioned<APIKeyRecord>> {
+    /// Returns a command for an API key that no caller creates, with the scopes that every member can read.
+    func writingOnce(_ widest: APIKeyRecord) -> Command<APIKeyRecord> {
         let level = records.roster.olderMembers().commonLevel
         var record = widest
         record.scopes.removeAll { $0.featureLevel > level }
-        return await records.run(
-            Command<APIKeyRecord>(key: RegisterKeys.key(madeAPIKey: record.id)) { [record] current, _ in
-                current.map { .repeated($0) } ?? .write(record)
-            }
-        )
+        return Command(key: RegisterKeys.key(madeAPIKey: record.id)) { [record] current, _ in
+            current.map { .repeated($0) } ?? .write(record)
+        }
     }
 }

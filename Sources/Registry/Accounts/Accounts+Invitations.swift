@@ -18,7 +18,7 @@ extension Accounts {
     public func invite(_ mail: MailAddress, _ request: RegistryRequest) async -> Answer<IssuedCode> {
         if let denial = denial(of: request.caller) { return .rejected(denial) }
         return await issue(.invitation, for: request, to: .mail(mail, name: "")) { issue in
-            await manage(mail, by: request.caller, issue.decide).map { Issued($0.record, by: issue) }
+            await manage(mail, orPropose: nil, request, issue.decide).map { Issued($0.record, by: issue) }
         }
     }
 
@@ -77,6 +77,8 @@ extension Accounts {
             }
         }
         await secrets.pause(since: start)
+        // Everybody can see a number's carrier, but not whether an account exists.
+        if case .number = name, case .otherCompany? = answer.refusal { return answer.map { _ in } }
         return answer.refusal == nil ? answer.map { _ in } : .done((), isReplay: false)
     }
 
@@ -103,11 +105,12 @@ extension Accounts {
             let hash = try await secrets.hasher.hash(code.secret)
             var issue = IssueAccessCode(context: records.context(request), purpose: purpose, hash: hash)
             issue.isDeliverable = invitee.map { messenger.reaches($0) } ?? true
+            issue.custody = try await records.custody()
             let answer = await put(issue)
             guard case .done(let issued, _) = answer else {
                 return answer.map { _ in IssuedCode(expiresAt: .epoch, code: nil) }
             }
-            let isDelivered = messenger.deliversCodes || !issued.mayBeShown
+            let isDelivered = messenger.deliversCodes && !issued.isOtherCompanys || !issued.mayBeShown
             guard let stored = issued.code, stored.hash == hash else {
                 // Another attempt of this request already generated and delivered the code.
                 let expires = issued.code?.expiresAt ?? records.now
@@ -124,7 +127,7 @@ extension Accounts {
                 case .passwordReset: .passwordReset(code: code.text, expires: expires)
                 case .contact: .accessCode(code: code.text, expires: expires)
                 }
-            if let recipient = issued.recipient { messenger.send(event, to: recipient) }
+            if let recipient = issued.recipient, !issued.isOtherCompanys { messenger.send(event, to: recipient) }
             return answer.map { _ in
                 IssuedCode(expiresAt: expires, code: isDelivered ? nil : code, isDelivered: isDelivered)
             }
@@ -140,6 +143,7 @@ private struct Issued {
     let recipient: MessageRecipient?
     /// Whether the inviter may see the code.
     let mayBeShown: Bool
+    let isOtherCompanys: Bool
 
     init(_ record: NumberRecord, by issue: IssueAccessCode) {
         let contact = issue.contact.flatMap { record.contacts[$0] }.map { MessageRecipient($0.address) }
@@ -147,6 +151,7 @@ private struct Issued {
         role = .subscriber
         recipient = issue.purpose == .invitation || record.admitsReset ? contact ?? .telephone(record.number) : nil
         mayBeShown = issue.mayShowCode(of: record)
+        isOtherCompanys = issue.custody.otherCompany(of: record.ocn) != nil
     }
 
     init(_ account: AccountRecord, by issue: IssueAccessCode) {
@@ -154,6 +159,7 @@ private struct Issued {
         role = account.role
         recipient = account.recipient
         mayBeShown = issue.mayShowCode(of: account)
+        isOtherCompanys = issue.custody.otherCompany(of: account) != nil
     }
 }
 

@@ -1,4 +1,5 @@
 import Numbering
+import Paxos
 import Replication
 import Wire
 
@@ -38,6 +39,20 @@ extension Accounts {
         if let refusal = PasswordRule.refusal(of: password, for: name) { return .rejected(refusal) }
         if let until = secrets.refuseOften(.logIn, name, origin) { return .rejected(.rateLimited(until: until)) }
         return await setPassword(of: name, proof: .password, shown: present, to: password, caller: caller)
+    }
+
+    /// Calls `handler` when this node first learns that a system administrator's password was reset with a code.
+    ///
+    /// Call this method before `Registry.start`, so that the tables don't have the reset yet when it is reported.
+    package func observeAdministratorResets(_ handler: @escaping @Sendable (AccountRecord) -> Void) {
+        records.registers.observe(kinds: [RegisterKind.account.rawValue]) { [tables = records.tables] _, accepted in
+            guard let account = AccountRecord(content: accepted.version.content), account.role == .systemAdministrator,
+                let time = account.passwordResetAt
+            else { return }
+            // The node that takes the request may enter it into its tables first, and the others may skip its version.
+            let isThisVersion = account.provenance.operation == .setPassword && account.updatedAt == time
+            if isThisVersion || tables.account(account.mail)?.record.passwordResetAt != time { handler(account) }
+        }
     }
 
     private func setPassword(

@@ -81,6 +81,9 @@ extension Accounts {
             if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
                 return .rejected(.rateLimited(until: until))
             }
+            if let company = try await records.custody().otherCompany(of: subscription.registrar) {
+                return .rejected(.otherCompany(company))
+            }
             // If the sign-up is already known to fail, report that before asking the user for a verification code.
             let request = records.ownRequest(of: subscription.caller)
             let trial = await dryRunNumbers.allocate(

@@ -57,7 +57,7 @@ public final class Accounts: Sendable {
         let answer: Answer<Versioned<AccountRecord>> = await records.deciding(for: draft.ocn ?? nil) {
             if let customer = draft.customer { _ = try await customers.id(of: .id(customer), at: customer.ocn) }
             let put = put(mail, draft, over: nil, records.context(request))
-            return await records.run(RegisterKeys.key(mail)) { current, version in
+            let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
                 let decision = put.decide(current: current, version: version)
                 guard current != nil else { return decision }
                 switch decision {
@@ -68,6 +68,7 @@ public final class Accounts: Sendable {
                     return .refuse(.addressInUse)
                 }
             }
+            return await records.run(command, orPropose: .addAccount(mail, draft), request)
         }
         if case .rejected(.addressInUse) = answer { adviseHolder(of: mail, invitedBy: request.caller) }
         return answer
@@ -92,7 +93,7 @@ public final class Accounts: Sendable {
         let context = records.context(request)
         if let denial = denial(of: request.caller) { return .rejected(denial) }
         return await records.deciding(for: draft.ocn ?? nil) {
-            await manage(mail, by: request.caller) { current, version in
+            await manage(mail, orPropose: .updateAccount(mail, draft), request) { current, version in
                 var put = self.put(mail, draft, over: current, context)
                 put.edit = draft.values
                 return put.decide(current: current, version: version)
@@ -104,16 +105,16 @@ public final class Accounts: Sendable {
     /// is reported as not found.
     func manage(
         _ mail: MailAddress,
-        by caller: Caller,
+        orPropose change: ProposedChange?,
+        _ request: RegistryRequest,
         _ decide: @escaping @Sendable (AccountRecord?, UInt64) -> Decision<AccountRecord>
     ) async -> Answer<Versioned<AccountRecord>> {
-        if let denial = denial(of: caller) { return .rejected(denial) }
-        return await records.run(
-            Command<AccountRecord>(key: RegisterKeys.key(mail)) { [records] current, version in
-                guard let current, records.administers(current, caller) else { return .refuse(.notFound) }
-                return decide(current, version)
-            }
-        )
+        if let denial = denial(of: request.caller) { return .rejected(denial) }
+        let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { [records] current, version in
+            guard let current, records.administers(current, request.caller) else { return .refuse(.notFound) }
+            return decide(current, version)
+        }
+        return await records.run(command, orPropose: change, request)
     }
 
     private func put(
@@ -143,7 +144,7 @@ public final class Accounts: Sendable {
         Versioned<AccountRecord>
     > {
         let remove = RemovePasskeys(context: records.context(request), id: nil)
-        return await manage(mail, by: request.caller, remove.decide)
+        return await manage(mail, orPropose: .removePasskeys(mail), request, remove.decide)
     }
 
     /// Unlinks an account from its user at the identity provider. Use this method when the person's identity at the
@@ -152,7 +153,7 @@ public final class Accounts: Sendable {
         Versioned<AccountRecord>
     > {
         let forget = ForgetIdentity(context: records.context(request))
-        return await manage(mail, by: request.caller, forget.decide)
+        return await manage(mail, orPropose: .removeIdentity(mail), request, forget.decide)
     }
 
     /// Lists the accounts that the caller manages, sorted by email address.

@@ -1,20 +1,4 @@
 import Numbering
-import Paxos
-import Replication
-
-/// The reason that a membership change failed or has an unknown outcome.
-public enum MembershipFailure: Error, Sendable {
-    case denied(Refusal)
-    case notPossible(MembershipError)
-    /// Too few of the new voters are available, so the change would stop all writes and could not be undone.
-    case noMajority(MembershipOutlook)
-    /// A competing membership change was chosen for this epoch.
-    case overtaken(epoch: UInt32)
-    /// This node could not attempt the change.
-    case unavailable
-    /// The change may have taken effect, or may still do so.
-    case unknown
-}
 
 /// Cluster membership, health and replica consistency.
 public final class Cluster: Sendable {
@@ -27,53 +11,6 @@ public final class Cluster: Sendable {
         self.records = records
         self.audit = audit
         self.backup = backup
-    }
-
-    /// Proposes the next epoch's membership, based on the current one. If two operators propose changes at the same
-    /// time, only one change succeeds.
-    public func changeMembership(
-        _ change: MembershipChange,
-        caller: Caller
-    ) async -> Result<MembershipOutlook, MembershipFailure> {
-        if let denial = records.denial(of: .changeMembership, caller: caller, resource: .common) {
-            return .failure(.denied(denial))
-        }
-        let status = records.registers.status
-        guard status.next == nil else { return .failure(.unavailable) }
-        let next: Membership
-        do {
-            next = try status.membership.applying(change)
-        } catch {
-            return .failure(.notPossible(error))
-        }
-        let level = next.largestNode.featureLevel
-        if level > status.membership.largestNode.featureLevel, let refusal = records.upgradeNeeded(for: level) {
-            return .failure(.denied(refusal))
-        }
-        guard status.canChange else { return .failure(.unavailable) }
-        let outlook = await outlook(for: next)
-        // If this node has been cut off in the meantime, another node may see a majority.
-        guard outlook.hasMajority else {
-            return .failure(records.status.canChange ? .noMajority(outlook) : .unavailable)
-        }
-        switch await records.registers.propose(
-            Membership.key(next.epoch),
-            next.change,
-            timeout: records.limits.deactivationStep
-        ) {
-        case .chosen:
-            return .success(outlook)
-        case .unchanged(let found):
-            // The membership change also counts as successful if another node completed this node's proposal.
-            guard found.flatMap({ Membership(content: $0.version.content) }) == next else {
-                return .failure(.overtaken(epoch: next.epoch))
-            }
-            return .success(outlook)
-        case .refused:
-            return .failure(.unavailable)
-        case .unknown:
-            return .failure(.unknown)
-        }
     }
 
     /// Starts an anti-entropy run.

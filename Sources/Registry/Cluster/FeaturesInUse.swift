@@ -36,6 +36,7 @@ public struct FeaturesInUse: Hashable, Sendable {
         if hasRows(IndexPrefix.erasedNotes.bytes) { found.append(("erased notes of former carriers", .fifth)) }
         if hasRows(IndexPrefix.resolvedFork.bytes) { found.append(("resolved forks", .fifth)) }
         if has(RegisterKeys.prefix(.fieldCatalog)) { found.append(("custom fields", .fifth)) }
+        if has(RegisterKeys.prefix(.charter)) { found.append(("member companies", .fifth)) }
         found.append(
             (
                 "carriers that decline ports",

@@ -29,6 +29,14 @@ public struct MembershipOutlook: Hashable, Sendable {
     public var hasMajority: Bool {
         membership.quorum.voters.count { obstacles[$0] == nil } >= membership.quorum.size
     }
+
+    /// Why there is no majority, as part of a sentence.
+    package var shortfall: String {
+        let voters = membership.quorum.voters
+        let reasons = voters.compactMap { node in obstacles[node].map { "node \(node.rawValue) \($0)" } }
+        return "writes would need \(membership.quorum.size) of the voters (\(voters.map(\.rawValue).listed)), but "
+            + reasons.joined(separator: " and ")
+    }
 }
 
 extension Cluster {

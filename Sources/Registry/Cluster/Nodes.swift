@@ -61,7 +61,9 @@ public final class Nodes: Sendable {
         guard let member = roster.members.first(where: { RegisterKeys.key(node: $0.node) == key }) else { return nil }
         let isSelf = member.node == records.registers.node
         guard let program = isSelf ? roster.programs.own : roster.programs.program(of: member.node) else { return nil }
-        let update: Update = { current in
+        var file = file
+        if let key = roster.programs.publicKey { file?.publicKey = key }
+        let update: Update = { [file] current in
             // A peer's description of its file is out of date once the peer runs another program.
             let file = isSelf ? file : current?.program == program ? current?.file : nil
             return NodeRecord(node: member.node.rawValue, store: member.store.rawValue, program: program, file: file)

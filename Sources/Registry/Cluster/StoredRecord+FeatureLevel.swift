@@ -19,12 +19,14 @@ extension StoredRecord {
         case let block as BlockRecord: block.prefix.isRange ? .fourth : .first
         case let country as CountryRecord: country.plan.featureLevel
         case let carrier as OCNRecord where carrier.declinesSubscriberPorts: .fifth
-        case is AreaCodeRecord, is OCNRecord, is SessionRecord: .first
+        // An older node loses nothing by ignoring who changed the membership.
+        case is AreaCodeRecord, is OCNRecord, is SessionRecord, is MembershipAuthor: .first
         case is CustomerRecord, is BlockRequestRecord, is HookRecord, is CarrierCertificate: .second
-        case let record as PolicyRecord: record.policy.porting.requiresRoute ? .fifth : .third
+        case let record as PolicyRecord:
+            record.policy.porting.requiresRoute || record.policy.requiresApproval ? .fifth : .third
         case let reversal as PortReversalRecord: reversal.port.gaining == reversal.port.firstGaining ? .third : .fifth
         case is MergerRecord: .third
-        case is FieldCatalog: .fifth
+        case is FieldCatalog, is Charter, is Proposal: .fifth
         default: .current
         }
     }

@@ -93,6 +93,9 @@ public struct Redaction: Sendable {
         case .policy: return PolicyRecord.self
         case .country: return CountryRecord.self
         case .fieldCatalog: return FieldCatalog.self
+        case .charter: return Charter.self
+        case .proposal: return Proposal.self
+        case .membershipAuthor: return MembershipAuthor.self
         }
     }
 }

@@ -63,13 +63,14 @@ public final class IdentityProviders: Sendable {
         return await run(ocn, edit, request)
     }
 
-    private func run(
+    func run(
         _ ocn: OCN,
         _ edit: IdentityProviderEdit,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<IdentityProviderRecord>> {
         let put = PutIdentityProvider(context: records.context(request), ocn: ocn, edit: edit)
-        return await records.run(RegisterKeys.key(identityProviderOf: ocn), put.decide)
+        let command = Command(key: RegisterKeys.key(identityProviderOf: ocn), decide: put.decide)
+        return await records.run(command, orPropose: .updateIdentityProvider(ocn, edit), request)
     }
 
     private func refusal(of draft: IdentityProviderDraft, _ ocn: OCN, _ caller: Caller) -> Refusal? {

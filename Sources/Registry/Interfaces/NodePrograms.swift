@@ -5,8 +5,15 @@ import Paxos
 public protocol NodePrograms: Sendable {
     var own: NodeProgram { get }
 
+    /// The fingerprint of the key that this node presents to its peers.
+    var publicKey: String? { get }
+
     /// Returns the program of a peer, or `nil` if the peer is not connected.
     func program(of peer: NodeID) -> NodeProgram?
+}
+
+extension NodePrograms {
+    public var publicKey: String? { nil }
 }
 
 /// A cluster in which every node runs this program.

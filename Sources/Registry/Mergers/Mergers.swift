@@ -64,7 +64,7 @@ public final class Mergers: Sendable {
             guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
             (start.planned, start.conflicts) = (survey.counts, survey.conflicts)
             if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
-            let started = await records.run(key, start.decide)
+            let started = await records.run(Command(key: key, decide: start.decide), orPropose: .merge(scope), request)
             guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
             // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
             // the run repeats it.

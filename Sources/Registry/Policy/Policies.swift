@@ -21,6 +21,14 @@ public final class Policies: Sendable {
     /// How often, and how far apart, the first change looks for the file of a node that has just started.
     private static let retries = (attempts: 30, pause: Duration.milliseconds(100))
 
+    private static let tooFewCompanies = Refusal.field(
+        FieldError(
+            field: PolicySetting.approval.name,
+            value: "true",
+            rule: "needs \(Charter.fewestForApprovals) member companies, so that the loss of one can't block the others"
+        )
+    )
+
     init(records: Records) {
         self.records = records
     }
@@ -62,7 +70,18 @@ public final class Policies: Sendable {
             files[records.node] = configured.settings
         }
         let set = SetPolicy(context: records.context(request), changes: changes, files: files)
-        return await records.run(RegisterKeys.policy, set.decide).map { report($0.record.policy, $0) }
+        return await .of { [changes] in
+            let isChanged = changes.keys.contains {
+                (try? PolicySetting.named($0))?.name == PolicySetting.approval.name
+            }
+            let companies = isChanged ? try await records.charter()?.companies.count ?? 0 : .max
+            let command = Command(key: RegisterKeys.policy, decide: set.decide).refusing { current, next in
+                let isTurnedOn = next.policy.requiresApproval && current?.policy.requiresApproval != true
+                return isTurnedOn && companies < Charter.fewestForApprovals ? Self.tooFewCompanies : nil
+            }
+            let answer = await records.run(command, orPropose: .updatePolicy(changes), request)
+            return answer.map { report($0.record.policy, $0) }
+        }
     }
 
     public func history(_ window: HistoryWindow = .first, caller: Caller) async -> Answer<TableHistory> {

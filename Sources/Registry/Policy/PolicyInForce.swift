@@ -18,6 +18,7 @@ public final class PolicyInForce: Sendable {
     public var numbering: NumberingPolicy { state.withLock { $0.policy.numbering } }
     public var porting: PortingPolicy { state.withLock { $0.policy.porting } }
     public var sessions: SessionPolicy { state.withLock { $0.policy.sessions } }
+    package var requiresApproval: Bool { state.withLock { $0.policy.requiresApproval } }
     var routesByBlock: Bool { isRoutingByBlock.load(ordering: .relaxed) }
 
     /// The whole policy, and the record that it comes from, if any.

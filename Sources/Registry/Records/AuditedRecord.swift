@@ -95,6 +95,7 @@ extension APIKeyRecord: AuditedRecord {
             ("id", id), ("name", name), ("role", role.rawValue), ("ocn", ocn?.description),
             ("scopes", scopes.map(\.rawValue).joined(separator: ",")), ("expiresAt", expiresAt?.description),
             ("revokedAt", revokedAt?.description), ("owner", owner?.text), ("lastUsedAt", lastUsedAt?.description),
+            ("company", company),
         ]
     }
 }
@@ -109,6 +110,7 @@ extension AccountRecord: AuditedRecord {
             ("lockedUntil", passwordAttempts.lockedUntil?.description),
             // Incrementing the session generation ends all earlier sessions.
             ("sessionGeneration", "\(sessionGeneration)"), ("identityProvider", providerName?.issuer),
+            ("company", company),
         ]
     }
 

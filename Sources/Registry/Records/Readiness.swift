@@ -46,6 +46,7 @@ public struct Readiness: Hashable, Sendable {
 
     /// The membership doesn't say which node a learner replaces, but it is usually the one voter that is down.
     private static func promotionAdvice(_ status: ReplicaStatus) -> String {
+        guard !status.latest.isShared else { return "wait, because the voters promote an admitted node by themselves" }
         let command = "e164 cluster promote \(status.node.rawValue)"
         let down = status.latest.members.filter { $0.isVoter && !status.reachablePeers.contains($0.node) }
         guard down.count == 1, let old = down.first?.node.rawValue else {

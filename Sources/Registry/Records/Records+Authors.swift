@@ -23,7 +23,8 @@ extension Records {
         provenance.visible(to: reader, author: author(named: provenance.actor))
     }
 
-    private func author(named actor: String) -> Caller? {
+    /// Returns the API key or account that an actor names, even if it no longer works.
+    func author(named actor: String) -> Caller? {
         let prefix = APIKeyRecord.actorPrefix
         if actor.hasPrefix(prefix) { return tables.apiKey(String(actor.dropFirst(prefix.count)))?.record.caller }
         return MailAddress(actor).flatMap { tables.account($0)?.record.caller }

@@ -49,10 +49,11 @@ extension Records {
         )
     }
 
-    private static func changes(from old: (some AuditedRecord)?, to new: some AuditedRecord) -> [TableChange] {
-        let before = old?.auditedFields.map(\.value) ?? []
-        let changes = new.auditedFields.enumerated().compactMap { index, field in
-            let value = index < before.count ? before[index] : nil
+    static func changes(from old: (any AuditedRecord)?, to new: any AuditedRecord) -> [TableChange] {
+        let (before, after) = (old?.auditedFields ?? [], new.auditedFields)
+        let gone = before.filter { field in !after.contains { $0.name == field.name } }
+        let changes = (after + gone.map { (name: $0.name, value: nil) }).compactMap { field in
+            let value = before.first { $0.name == field.name }?.value
             return value == field.value ? nil : TableChange(field: field.name, old: value, new: field.value)
         }
         let secrets = old?.auditedSecrets.map(\.hash) ?? []

@@ -89,15 +89,26 @@ extension Records {
     /// They never change a forked record.
     private func restricted<Record>(_ asked: [Command<Record>]) -> [Command<Record>] {
         let commands = forks.isEmpty ? asked : asked.map { forks.guarding($0) }
-        let timely = isTimeCertain ? commands : commands.map(\.endingNothing)
+        let timely = isTimeCertain ? commands : commands.map(untimely)
         let older = roster.recentOlderMembers
         return older.levels.isEmpty ? timely : timely.map { $0.readable(by: older) }
     }
 
     private func restricted<Record>(_ command: Command<Record>) -> Command<Record> {
-        let timely = forks.guarding(isTimeCertain ? command : command.endingNothing)
+        let timely = forks.guarding(isTimeCertain ? command : untimely(command))
         let older = roster.recentOlderMembers
         return older.levels.isEmpty ? timely : timely.readable(by: older)
+    }
+
+    /// In a shared cluster, an operator must not use its clock to lock others out for years, to approve an expired
+    /// proposal, or to move its administrators' acts out of the log.
+    private func untimely<Record>(_ command: Command<Record>) -> Command<Record> {
+        guard knownCharter != nil else { return command.endingNothing }
+        return command.endingNothing.refusing { _, next in
+            let author = next.provenance
+            let isAdministrator = author.role == .systemAdministrator && !author.isByNode
+            return isAdministrator || next is AccountRecord || author.trailingAttempts > 0 ? .clockOff : nil
+        }
     }
 
     func outcomes<Record>(of commands: [Command<Record>]) async -> [Outcome] {

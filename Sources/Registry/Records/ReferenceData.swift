@@ -15,12 +15,14 @@ public final class ReferenceData: Sendable {
         RegisterKind.areaCode.rawValue, RegisterKind.ocn.rawValue, RegisterKind.apiKey.rawValue,
         RegisterKind.account.rawValue, RegisterKind.session.rawValue, RegisterKind.hook.rawValue,
         RegisterKind.certificate.rawValue, RegisterKind.identityProvider.rawValue, RegisterKind.policy.rawValue,
-        RegisterKind.country.rawValue, RegisterKind.fieldCatalog.rawValue,
+        RegisterKind.country.rawValue, RegisterKind.fieldCatalog.rawValue, RegisterKind.charter.rawValue,
+        RegisterKind.proposal.rawValue,
     ]
 
     public let policy: PolicyInForce
     let blocks = BlockDirectory()
     let fields = FieldCatalogs()
+    let companies = CompanyTables()
     let defaultLRNUsers = LRNUsers()
     private let tables: Mutex<Tables>
 
@@ -229,6 +231,8 @@ public final class ReferenceData: Sendable {
                 blocks.note($0, version: version.number)
             }
         case .fieldCatalog: fields.note(FieldCatalog(content: version.content), version.number)
+        case .charter: companies.note(Charter(content: version.content), version.number)
+        case .proposal: companies.note(Proposal(content: version.content), version.number)
         case .policy: policy.note(PolicyRecord(content: version.content), version.number)
         default: break
         }

@@ -9,6 +9,8 @@ public struct RegistryRequest: Hashable, Sendable {
     public var expectedVersion: UInt64?
     /// Whether a system administrator has chosen to erase data that is under a legal hold.
     package var overridesHold = false
+    /// Whether the request carries out a change that the member companies have approved.
+    var isApproved = false
 
     public init(id: RequestID, caller: Caller, expectedVersion: UInt64? = nil) {
         self.id = id

@@ -48,6 +48,9 @@ extension Sessions {
     ) async -> Answer<Result<String, ProviderProblem>?> {
         if let until = secrets.refuseOften(.logIn, from: origin) { return .rejected(.rateLimited(until: until)) }
         guard let provider = identityProviders.provider(for: mail) else { return .done(nil, isReplay: false) }
+        do {
+            if let problem = try await otherCompany(of: provider) { return .done(.failure(problem), isReplay: false) }
+        } catch { return Answer(error) }
         let slot = trip.slots(at: records.now)[0]
         switch await identityProviders.logIn(provider, trip, slot: slot) {
         case .failure(let problem): return .done(.failure(problem), isReplay: false)
@@ -68,12 +71,23 @@ extension Sessions {
             let slot = trip.slots(at: records.now).first(where: { trip.state(ocn, $0) == answer.state }),
             let provider = records.tables.identityProvider(of: ocn)?.record, let issuer = provider.issuer
         else { return .done(.failure(.outOfDate), isReplay: false) }
+        do {
+            if let problem = try await otherCompany(of: provider) {
+                return .done(.failure(.problem(problem)), isReplay: false)
+            }
+        } catch { return Answer(error) }
         let identity: ProvidedIdentity
         switch await self.identity(answer, provider, issuer, trip, slot) {
         case .success(let found): identity = found
         case .failure(let problem): return .done(.failure(.problem(problem)), isReplay: false)
         }
         return await open(identity, provider, origin)
+    }
+
+    private func otherCompany(of provider: IdentityProviderRecord) async throws(RequestFailure) -> ProviderProblem? {
+        try await records.custody().otherCompany(of: provider.ocn).map {
+            ProviderProblem("Single sign-on for this carrier works only at the nodes of \($0). Log in there.")
+        }
     }
 
     private func identity(

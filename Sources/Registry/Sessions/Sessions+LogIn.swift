@@ -44,6 +44,8 @@ extension Sessions {
         from origin: RequestOrigin
     ) async -> Answer<LogInStep> {
         if let until = secrets.refuseOften(.logIn, name, origin) { return .rejected(.rateLimited(until: until)) }
+        // The attempt could not be counted, and its refusal would look like that of a wrong password.
+        if !records.isTimeCertain, records.knownCharter != nil { return .rejected(.clockOff) }
         switch name {
         case .account(let mail):
             return await logIn(

@@ -129,7 +129,7 @@ extension World {
             "/v1/session", "/v1/sessions", "/v1/ocns", "/v1/blocks", "/v1/area-codes", "/v1/outbox", "/v1/messages",
             "/v1/messages/services", "/v1/cluster", "/v1/cluster/verification", "/v1/cluster/backup",
             "/v1/cluster/file-check", "/v1/cluster/forks", "/rdap/help",
-            "/v1/orders", "/v1/legal-holds", "/v1/policy", "/v1/policy/history",
+            "/v1/orders", "/v1/legal-holds", "/v1/policy", "/v1/policy/history", "/v1/companies", "/v1/proposals",
         ]
         return paths.map { Request("GET " + $0) } + [
             Request("GET /v1/available", query: ["areaCode=212"]),

@@ -5,6 +5,7 @@ extension World {
             Action(4) { try await $0.changeBlock() },
             Action(2) { try await $0.requestBlock() },
             Action(3) { try await $0.administer() },
+            Action(1) { try await $0.share() },
         ]
     }
 
@@ -61,6 +62,21 @@ extension World {
             // The oracle assumes the default rules, so this changes a setting that no world depends on.
             Request("PATCH /v1/policy", body: ["settings": ["porting.holidays": "2040-12-24"]]),
             Request("POST /v1/cluster/recovery", body: ["cluster": "other", "key": "", "signature": ""]),
+        ]
+        try await send(pick(requests), as: administrator)
+    }
+
+    /// A cluster with one operator refuses all of these.
+    private func share() async throws {
+        let requests = [
+            Request("POST /v1/companies", body: ["name": "alpha"]),
+            Request("PATCH /v1/companies/{name}", "alpha", body: ["carriers": [pick(carriers)]]),
+            Request("DELETE /v1/companies/{name}", "alpha"),
+            Request("POST /v1/admissions", body: ["request": "company: beta", "fingerprint": "0000"]),
+            Request("GET /v1/admissions/{key}", "00"),
+            Request("GET /v1/proposals/{id}", "00000000"),
+            Request("POST /v1/proposals/{id}/approve", "00000000"),
+            Request("POST /v1/proposals/{id}/reject", "00000000"),
         ]
         try await send(pick(requests), as: administrator)
     }

@@ -2529,6 +2529,202 @@ nonisolated struct WireFieldCatalog: Sendable {
   fileprivate var _provenance: WireProvenance? = nil
 }
 
+/// Register "h": the companies that share the cluster.
+nonisolated struct WireCharter: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var provenance: WireProvenance {
+    get {_provenance ?? WireProvenance()}
+    set {_provenance = newValue}
+  }
+  /// Returns true if `provenance` has been explicitly set.
+  var hasProvenance: Bool {self._provenance != nil}
+  /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
+  mutating func clearProvenance() {self._provenance = nil}
+
+  var requests: [WireRequest] = []
+
+  var founder: String = String()
+
+  var companies: [WireCharter.Company] = []
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  nonisolated struct Company: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var name: String = String()
+
+    var carriers: [UInt32] = []
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
+  }
+
+  init() {}
+
+  fileprivate var _provenance: WireProvenance? = nil
+}
+
+/// Register "t" and the ID: a change that needs the approval of a majority of the companies.
+// Its storage is a class, which is copied before it is written while anybody else has it.
+nonisolated struct WireProposal: @unchecked Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var provenance: WireProvenance {
+    get {_storage._provenance ?? WireProvenance()}
+    set {_uniqueStorage()._provenance = newValue}
+  }
+  /// Returns true if `provenance` has been explicitly set.
+  var hasProvenance: Bool {_storage._provenance != nil}
+  /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
+  mutating func clearProvenance() {_uniqueStorage()._provenance = nil}
+
+  var requests: [WireRequest] {
+    get {_storage._requests}
+    set {_uniqueStorage()._requests = newValue}
+  }
+
+  var id: String {
+    get {_storage._id}
+    set {_uniqueStorage()._id = newValue}
+  }
+
+  var action: String {
+    get {_storage._action}
+    set {_uniqueStorage()._action = newValue}
+  }
+
+  var arguments: [WireSetting] {
+    get {_storage._arguments}
+    set {_uniqueStorage()._arguments = newValue}
+  }
+
+  var summary: String {
+    get {_storage._summary}
+    set {_uniqueStorage()._summary = newValue}
+  }
+
+  var preview: [WireProposal.Change] {
+    get {_storage._preview}
+    set {_uniqueStorage()._preview = newValue}
+  }
+
+  var author: String {
+    get {_storage._author}
+    set {_uniqueStorage()._author = newValue}
+  }
+
+  var company: String {
+    get {_storage._company}
+    set {_uniqueStorage()._company = newValue}
+  }
+
+  var requestID: String {
+    get {_storage._requestID}
+    set {_uniqueStorage()._requestID = newValue}
+  }
+
+  var createdAt: UInt64 {
+    get {_storage._createdAt}
+    set {_uniqueStorage()._createdAt = newValue}
+  }
+
+  var approvals: [String] {
+    get {_storage._approvals}
+    set {_uniqueStorage()._approvals = newValue}
+  }
+
+  var rejections: [String] {
+    get {_storage._rejections}
+    set {_uniqueStorage()._rejections = newValue}
+  }
+
+  var state: String {
+    get {_storage._state}
+    set {_uniqueStorage()._state = newValue}
+  }
+
+  var failure: String {
+    get {_storage._failure ?? String()}
+    set {_uniqueStorage()._failure = newValue}
+  }
+  /// Returns true if `failure` has been explicitly set.
+  var hasFailure: Bool {_storage._failure != nil}
+  /// Clears the value of `failure`. Subsequent reads from it will return its default value.
+  mutating func clearFailure() {_uniqueStorage()._failure = nil}
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  nonisolated struct Change: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var field: String = String()
+
+    var old: String {
+      get {_old ?? String()}
+      set {_old = newValue}
+    }
+    /// Returns true if `old` has been explicitly set.
+    var hasOld: Bool {self._old != nil}
+    /// Clears the value of `old`. Subsequent reads from it will return its default value.
+    mutating func clearOld() {self._old = nil}
+
+    var new: String {
+      get {_new ?? String()}
+      set {_new = newValue}
+    }
+    /// Returns true if `new` has been explicitly set.
+    var hasNew: Bool {self._new != nil}
+    /// Clears the value of `new`. Subsequent reads from it will return its default value.
+    mutating func clearNew() {self._new = nil}
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
+
+    fileprivate var _old: String? = nil
+    fileprivate var _new: String? = nil
+  }
+
+  init() {}
+
+  fileprivate var _storage = _StorageClass.defaultInstance
+}
+
+/// Register "l" and a hash of a membership: who proposed that membership.
+nonisolated struct WireMembershipAuthor: Sendable {
+  // SwiftProtobuf.Message conformance is added in an extension below. See the
+  // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+  // methods supported on all messages.
+
+  var provenance: WireProvenance {
+    get {_provenance ?? WireProvenance()}
+    set {_provenance = newValue}
+  }
+  /// Returns true if `provenance` has been explicitly set.
+  var hasProvenance: Bool {self._provenance != nil}
+  /// Clears the value of `provenance`. Subsequent reads from it will return its default value.
+  mutating func clearProvenance() {self._provenance = nil}
+
+  var requests: [WireRequest] = []
+
+  var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  init() {}
+
+  fileprivate var _provenance: WireProvenance? = nil
+}
+
 /// A value of a plan file: text, a map, or otherwise a list.
 nonisolated struct WirePlanValue: Sendable {
   // SwiftProtobuf.Message conformance is added in an extension below. See the
@@ -3542,6 +3738,16 @@ nonisolated struct WireAPIKey: @unchecked Sendable {
     set {_uniqueStorage()._withheldScopes = newValue}
   }
 
+  /// The member company of a key without an OCN. Absent for the founder's.
+  var company: String {
+    get {_storage._company ?? String()}
+    set {_uniqueStorage()._company = newValue}
+  }
+  /// Returns true if `company` has been explicitly set.
+  var hasCompany: Bool {_storage._company != nil}
+  /// Clears the value of `company`. Subsequent reads from it will return its default value.
+  mutating func clearCompany() {_uniqueStorage()._company = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -3685,6 +3891,16 @@ nonisolated struct WireAccount: @unchecked Sendable {
     get {_storage._linkedCustomers}
     set {_uniqueStorage()._linkedCustomers = newValue}
   }
+
+  /// The member company of an account without an OCN. Absent for the founder's.
+  var company: String {
+    get {_storage._company ?? String()}
+    set {_uniqueStorage()._company = newValue}
+  }
+  /// Returns true if `company` has been explicitly set.
+  var hasCompany: Bool {_storage._company != nil}
+  /// Clears the value of `company`. Subsequent reads from it will return its default value.
+  mutating func clearCompany() {_uniqueStorage()._company = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -4275,11 +4491,22 @@ nonisolated struct WireNode: Sendable {
 
   var settings: [WireSetting] = []
 
+  /// The fingerprint of the key in the node's certificate.
+  var publicKey: String {
+    get {_publicKey ?? String()}
+    set {_publicKey = newValue}
+  }
+  /// Returns true if `publicKey` has been explicitly set.
+  var hasPublicKey: Bool {self._publicKey != nil}
+  /// Clears the value of `publicKey`. Subsequent reads from it will return its default value.
+  mutating func clearPublicKey() {self._publicKey = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
 
   fileprivate var _version: String? = nil
+  fileprivate var _publicKey: String? = nil
 }
 
 /// A version of a forked record that the record continued without.
@@ -6591,6 +6818,341 @@ nonisolated extension WireFieldCatalog.Field: SwiftProtobuf.Message, SwiftProtob
   }
 }
 
+nonisolated extension WireCharter: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Charter"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}founder\0\u{1}companies\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._provenance) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.founder) }()
+      case 4: try { try decoder.decodeRepeatedMessageField(value: &self.companies) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._provenance {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if !self.requests.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.requests, fieldNumber: 2)
+    }
+    if !self.founder.isEmpty {
+      try visitor.visitSingularStringField(value: self.founder, fieldNumber: 3)
+    }
+    if !self.companies.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.companies, fieldNumber: 4)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireCharter, rhs: WireCharter) -> Bool {
+    if lhs._provenance != rhs._provenance {return false}
+    if lhs.requests != rhs.requests {return false}
+    if lhs.founder != rhs.founder {return false}
+    if lhs.companies != rhs.companies {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireCharter.Company: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireCharter.protoMessageName + ".Company"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{1}carriers\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.name) }()
+      case 2: try { try decoder.decodeRepeatedFixed32Field(value: &self.carriers) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.name.isEmpty {
+      try visitor.visitSingularStringField(value: self.name, fieldNumber: 1)
+    }
+    if !self.carriers.isEmpty {
+      try visitor.visitRepeatedFixed32Field(value: self.carriers, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireCharter.Company, rhs: WireCharter.Company) -> Bool {
+    if lhs.name != rhs.name {return false}
+    if lhs.carriers != rhs.carriers {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireProposal: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".Proposal"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}action\0\u{1}arguments\0\u{1}summary\0\u{1}preview\0\u{1}author\0\u{1}company\0\u{3}request_id\0\u{3}created_at\0\u{1}approvals\0\u{1}rejections\0\u{1}state\0\u{1}failure\0")
+
+  fileprivate class _StorageClass {
+    var _provenance: WireProvenance? = nil
+    var _requests: [WireRequest] = []
+    var _id: String = String()
+    var _action: String = String()
+    var _arguments: [WireSetting] = []
+    var _summary: String = String()
+    var _preview: [WireProposal.Change] = []
+    var _author: String = String()
+    var _company: String = String()
+    var _requestID: String = String()
+    var _createdAt: UInt64 = 0
+    var _approvals: [String] = []
+    var _rejections: [String] = []
+    var _state: String = String()
+    var _failure: String? = nil
+
+      // This property is used as the initial default value for new instances of the type.
+      // The type itself is protecting the reference to its storage via CoW semantics.
+      // This will force a copy to be made of this reference when the first mutation occurs;
+      // hence, it is safe to mark this as `nonisolated(unsafe)`.
+      static nonisolated(unsafe) let defaultInstance = _StorageClass()
+
+    private init() {}
+
+    init(copying source: _StorageClass) {
+      _provenance = source._provenance
+      _requests = source._requests
+      _id = source._id
+      _action = source._action
+      _arguments = source._arguments
+      _summary = source._summary
+      _preview = source._preview
+      _author = source._author
+      _company = source._company
+      _requestID = source._requestID
+      _createdAt = source._createdAt
+      _approvals = source._approvals
+      _rejections = source._rejections
+      _state = source._state
+      _failure = source._failure
+    }
+  }
+
+  fileprivate mutating func _uniqueStorage() -> _StorageClass {
+    if !isKnownUniquelyReferenced(&_storage) {
+      _storage = _StorageClass(copying: _storage)
+    }
+    return _storage
+  }
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    _ = _uniqueStorage()
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      while let fieldNumber = try decoder.nextFieldNumber() {
+        // The use of inline closures is to circumvent an issue where the compiler
+        // allocates stack space for every case branch when no optimizations are
+        // enabled. https://github.com/apple/swift-protobuf/issues/1034
+        switch fieldNumber {
+        case 1: try { try decoder.decodeSingularMessageField(value: &_storage._provenance) }()
+        case 2: try { try decoder.decodeRepeatedMessageField(value: &_storage._requests) }()
+        case 3: try { try decoder.decodeSingularStringField(value: &_storage._id) }()
+        case 4: try { try decoder.decodeSingularStringField(value: &_storage._action) }()
+        case 5: try { try decoder.decodeRepeatedMessageField(value: &_storage._arguments) }()
+        case 6: try { try decoder.decodeSingularStringField(value: &_storage._summary) }()
+        case 7: try { try decoder.decodeRepeatedMessageField(value: &_storage._preview) }()
+        case 8: try { try decoder.decodeSingularStringField(value: &_storage._author) }()
+        case 9: try { try decoder.decodeSingularStringField(value: &_storage._company) }()
+        case 10: try { try decoder.decodeSingularStringField(value: &_storage._requestID) }()
+        case 11: try { try decoder.decodeSingularUInt64Field(value: &_storage._createdAt) }()
+        case 12: try { try decoder.decodeRepeatedStringField(value: &_storage._approvals) }()
+        case 13: try { try decoder.decodeRepeatedStringField(value: &_storage._rejections) }()
+        case 14: try { try decoder.decodeSingularStringField(value: &_storage._state) }()
+        case 15: try { try decoder.decodeSingularStringField(value: &_storage._failure) }()
+        default: break
+        }
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    try withExtendedLifetime(_storage) { (_storage: _StorageClass) in
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every if/case branch local when no optimizations
+      // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+      // https://github.com/apple/swift-protobuf/issues/1182
+      try { if let v = _storage._provenance {
+        try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+      } }()
+      if !_storage._requests.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._requests, fieldNumber: 2)
+      }
+      if !_storage._id.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._id, fieldNumber: 3)
+      }
+      if !_storage._action.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._action, fieldNumber: 4)
+      }
+      if !_storage._arguments.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._arguments, fieldNumber: 5)
+      }
+      if !_storage._summary.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._summary, fieldNumber: 6)
+      }
+      if !_storage._preview.isEmpty {
+        try visitor.visitRepeatedMessageField(value: _storage._preview, fieldNumber: 7)
+      }
+      if !_storage._author.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._author, fieldNumber: 8)
+      }
+      if !_storage._company.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._company, fieldNumber: 9)
+      }
+      if !_storage._requestID.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._requestID, fieldNumber: 10)
+      }
+      if _storage._createdAt != 0 {
+        try visitor.visitSingularUInt64Field(value: _storage._createdAt, fieldNumber: 11)
+      }
+      if !_storage._approvals.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._approvals, fieldNumber: 12)
+      }
+      if !_storage._rejections.isEmpty {
+        try visitor.visitRepeatedStringField(value: _storage._rejections, fieldNumber: 13)
+      }
+      if !_storage._state.isEmpty {
+        try visitor.visitSingularStringField(value: _storage._state, fieldNumber: 14)
+      }
+      try { if let v = _storage._failure {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 15)
+      } }()
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireProposal, rhs: WireProposal) -> Bool {
+    if lhs._storage !== rhs._storage {
+      let storagesAreEqual: Bool = withExtendedLifetime((lhs._storage, rhs._storage)) { (_args: (_StorageClass, _StorageClass)) in
+        let _storage = _args.0
+        let rhs_storage = _args.1
+        if _storage._provenance != rhs_storage._provenance {return false}
+        if _storage._requests != rhs_storage._requests {return false}
+        if _storage._id != rhs_storage._id {return false}
+        if _storage._action != rhs_storage._action {return false}
+        if _storage._arguments != rhs_storage._arguments {return false}
+        if _storage._summary != rhs_storage._summary {return false}
+        if _storage._preview != rhs_storage._preview {return false}
+        if _storage._author != rhs_storage._author {return false}
+        if _storage._company != rhs_storage._company {return false}
+        if _storage._requestID != rhs_storage._requestID {return false}
+        if _storage._createdAt != rhs_storage._createdAt {return false}
+        if _storage._approvals != rhs_storage._approvals {return false}
+        if _storage._rejections != rhs_storage._rejections {return false}
+        if _storage._state != rhs_storage._state {return false}
+        if _storage._failure != rhs_storage._failure {return false}
+        return true
+      }
+      if !storagesAreEqual {return false}
+    }
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireProposal.Change: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireProposal.protoMessageName + ".Change"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}field\0\u{1}old\0\u{1}new\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.field) }()
+      case 2: try { try decoder.decodeSingularStringField(value: &self._old) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self._new) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if !self.field.isEmpty {
+      try visitor.visitSingularStringField(value: self.field, fieldNumber: 1)
+    }
+    try { if let v = self._old {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 2)
+    } }()
+    try { if let v = self._new {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 3)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireProposal.Change, rhs: WireProposal.Change) -> Bool {
+    if lhs.field != rhs.field {return false}
+    if lhs._old != rhs._old {return false}
+    if lhs._new != rhs._new {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireMembershipAuthor: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = _protobuf_package + ".MembershipAuthor"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularMessageField(value: &self._provenance) }()
+      case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    try { if let v = self._provenance {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 1)
+    } }()
+    if !self.requests.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.requests, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireMembershipAuthor, rhs: WireMembershipAuthor) -> Bool {
+    if lhs._provenance != rhs._provenance {return false}
+    if lhs.requests != rhs.requests {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
 nonisolated extension WirePlanValue: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PlanValue"
   static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}key\0\u{1}text\0\u{3}is_map\0\u{1}items\0")
@@ -7933,7 +8495,7 @@ nonisolated extension WireContact: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".APIKey"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{1}salt\0\u{3}secret_hash\0\u{1}scopes\0\u{3}created_at\0\u{3}expires_at\0\u{3}revoked_at\0\u{1}owner\0\u{3}last_used_at\0\u{1}makers\0\u{3}withheld_scopes\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{1}salt\0\u{3}secret_hash\0\u{1}scopes\0\u{3}created_at\0\u{3}expires_at\0\u{3}revoked_at\0\u{1}owner\0\u{3}last_used_at\0\u{1}makers\0\u{3}withheld_scopes\0\u{1}company\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -7952,6 +8514,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _lastUsedAt: UInt64? = nil
     var _makers: [String] = []
     var _withheldScopes: [WireOperation] = []
+    var _company: String? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -7978,6 +8541,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _lastUsedAt = source._lastUsedAt
       _makers = source._makers
       _withheldScopes = source._withheldScopes
+      _company = source._company
     }
   }
 
@@ -8012,6 +8576,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 14: try { try decoder.decodeSingularUInt64Field(value: &_storage._lastUsedAt) }()
         case 15: try { try decoder.decodeRepeatedStringField(value: &_storage._makers) }()
         case 16: try { try decoder.decodeRepeatedEnumField(value: &_storage._withheldScopes) }()
+        case 17: try { try decoder.decodeSingularStringField(value: &_storage._company) }()
         default: break
         }
       }
@@ -8072,6 +8637,9 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       if !_storage._withheldScopes.isEmpty {
         try visitor.visitPackedEnumField(value: _storage._withheldScopes, fieldNumber: 16)
       }
+      try { if let v = _storage._company {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 17)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -8097,6 +8665,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._lastUsedAt != rhs_storage._lastUsedAt {return false}
         if _storage._makers != rhs_storage._makers {return false}
         if _storage._withheldScopes != rhs_storage._withheldScopes {return false}
+        if _storage._company != rhs_storage._company {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -8108,7 +8677,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Account"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0\u{3}recovery_code\0\u{3}linked_customers\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0\u{3}recovery_code\0\u{3}linked_customers\0\u{1}company\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -8130,6 +8699,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _passwordResetAt: UInt64? = nil
     var _recoveryCode: Data? = nil
     var _linkedCustomers: [String] = []
+    var _company: String? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -8159,6 +8729,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       _passwordResetAt = source._passwordResetAt
       _recoveryCode = source._recoveryCode
       _linkedCustomers = source._linkedCustomers
+      _company = source._company
     }
   }
 
@@ -8196,6 +8767,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         case 17: try { try decoder.decodeSingularUInt64Field(value: &_storage._passwordResetAt) }()
         case 18: try { try decoder.decodeSingularBytesField(value: &_storage._recoveryCode) }()
         case 19: try { try decoder.decodeRepeatedStringField(value: &_storage._linkedCustomers) }()
+        case 20: try { try decoder.decodeSingularStringField(value: &_storage._company) }()
         default: break
         }
       }
@@ -8265,6 +8837,9 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       if !_storage._linkedCustomers.isEmpty {
         try visitor.visitRepeatedStringField(value: _storage._linkedCustomers, fieldNumber: 19)
       }
+      try { if let v = _storage._company {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 20)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -8293,6 +8868,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._passwordResetAt != rhs_storage._passwordResetAt {return false}
         if _storage._recoveryCode != rhs_storage._recoveryCode {return false}
         if _storage._linkedCustomers != rhs_storage._linkedCustomers {return false}
+        if _storage._company != rhs_storage._company {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -9089,7 +9665,7 @@ nonisolated extension WirePolicy: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Node"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}node\0\u{1}store\0\u{1}version\0\u{3}feature_level\0\u{3}has_file\0\u{1}policy\0\u{1}settings\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}node\0\u{1}store\0\u{1}version\0\u{3}feature_level\0\u{3}has_file\0\u{1}policy\0\u{1}settings\0\u{3}public_key\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -9104,6 +9680,7 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       case 5: try { try decoder.decodeSingularBoolField(value: &self.hasFile_p) }()
       case 6: try { try decoder.decodeRepeatedMessageField(value: &self.policy) }()
       case 7: try { try decoder.decodeRepeatedMessageField(value: &self.settings) }()
+      case 8: try { try decoder.decodeSingularStringField(value: &self._publicKey) }()
       default: break
       }
     }
@@ -9135,6 +9712,9 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     if !self.settings.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.settings, fieldNumber: 7)
     }
+    try { if let v = self._publicKey {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 8)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -9146,6 +9726,7 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     if lhs.hasFile_p != rhs.hasFile_p {return false}
     if lhs.policy != rhs.policy {return false}
     if lhs.settings != rhs.settings {return false}
+    if lhs._publicKey != rhs._publicKey {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -11,6 +11,8 @@ public struct CertificateSummary: Hashable, Sendable {
     public let notBefore: Date
     public let notAfter: Date
     public let isAuthority: Bool
+    /// The fingerprint of the certificate's public key.
+    package let key: String
 
     /// Reads the first certificate of a PEM text.
     public static func inspect(pem: String) throws -> CertificateSummary {
@@ -28,6 +30,7 @@ public struct CertificateSummary: Hashable, Sendable {
     init(_ certificate: Certificate) {
         subject = certificate.subject.description
         identity = PeerIdentity(certificate)
+        key = certificate.publicKey.fingerprint
         notBefore = certificate.notValidBefore
         notAfter = certificate.notValidAfter
         if case .isCertificateAuthority? = try? certificate.extensions.basicConstraints {

@@ -155,7 +155,7 @@ public struct ClusterAuthority: Sendable {
         Array(try privateKey.signature(for: statement).derRepresentation)
     }
 
-    /// Creates a key and a certificate for a node.
+    /// Creates a certificate for a node, by default with a new key.
     ///
     /// `hosts` lists the DNS names and IP addresses to include in the certificate, for tools that verify hostnames.
     /// Peers check only the node identity in the certificate, not its hostnames. The certificate expires no later than
@@ -163,13 +163,13 @@ public struct ClusterAuthority: Sendable {
     public func issueNodeCertificate(
         node: NodeID,
         hosts: [String],
+        key: NodeKey = NodeKey(),
         now: Date,
         validity: Duration
     ) throws -> NodeCertificate {
         let identity = PeerIdentity(clusterID: clusterID, node: node)
-        let leafKey = P256.Signing.PrivateKey()
         let leaf = try certify(
-            Certificate.PublicKey(leafKey.publicKey),
+            key.publicKey,
             of: node,
             names: hosts.map(GeneralName.init(host:)) + [.uniformResourceIdentifier(identity.uri)],
             now: now,
@@ -178,7 +178,7 @@ public struct ClusterAuthority: Sendable {
         return NodeCertificate(
             identity: identity,
             certificatePEM: try leaf.serializeAsPEM().pemString + "\n",
-            privateKeyPEM: leafKey.pemRepresentation + "\n"
+            privateKeyPEM: key.pem
         )
     }
 

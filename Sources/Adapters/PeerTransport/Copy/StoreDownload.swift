@@ -47,13 +47,13 @@ extension PeerTransportConfiguration {
     private func connect(
         to address: PeerAddress
     ) async throws -> NIOAsyncChannel<HTTPClientResponsePart, HTTPClientRequestPart> {
-        let context = try PeerCredentials(credentials, identity: identity).clientContext
+        let credentials = try CredentialStore(self).current
         return try await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .connectTimeout(limits.hello)
             .connect(host: address.host, port: address.port) { channel in
                 channel.eventLoop.makeCompletedFuture {
                     let pipeline = channel.pipeline.syncOperations
-                    try pipeline.addHandler(NIOSSLClientHandler(context: context, serverHostname: nil))
+                    try pipeline.addHandler(credentials.clientHandler())
                     try pipeline.addHandlers(IdleStateHandler(readTimeout: limits.copyPause), IdleCloser())
                     try pipeline.addHTTPClientHandlers()
                     return try NIOAsyncChannel(wrappingChannelSynchronously: channel)

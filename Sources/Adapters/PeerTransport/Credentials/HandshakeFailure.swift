@@ -18,7 +18,7 @@ enum HandshakeFailure {
     static func describe(
         _ error: any Error,
         certificate: NIOSSLCertificate?,
-        authorities: [Certificate],
+        credentials: PeerCredentials,
         now: Date
     ) -> String {
         guard let error = error as? NIOSSLError, case .handshakeFailed = error else { return "\(error)" }
@@ -26,7 +26,10 @@ enum HandshakeFailure {
             return "\(error)"
         }
         let who = PeerIdentity(shown)?.uri ?? shown.subject.description
-        let isOurs = authorities.contains { authority in
+        if let keys = credentials.memberKeys {
+            return keys.admits(shown) ? "\(error)" : "the membership doesn't name the key in the certificate of \(who)"
+        }
+        let isOurs = credentials.authorities.contains { authority in
             shown.issuer == authority.subject && authority.publicKey.isValidSignature(shown.signature, for: shown)
         }
         if !isOurs { return "the certificate of \(who) was not issued by this cluster's CA" }

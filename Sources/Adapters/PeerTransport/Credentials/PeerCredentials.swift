@@ -10,10 +10,12 @@ struct PeerCredentials: Sendable {
     /// How long a peer has to respond to the TLS shutdown before the connection is closed anyway.
     static let farewell = TimeAmount.milliseconds(250)
 
-    let serverContext: NIOSSLContext
-    let clientContext: NIOSSLContext
+    private let serverContext: NIOSSLContext
+    private let clientContext: NIOSSLContext
     let summary: CertificateSummary
     let authorities: [Certificate]
+    /// `nil` while the CA vouches for peers.
+    var memberKeys: MemberKeys?
     /// The trusted CA that issued the node's certificate.
     private let issuer: Certificate?
 
@@ -51,6 +53,20 @@ struct PeerCredentials: Sendable {
             let found = summary.identity?.uri ?? "no node"
             throw PeerTransportError(.wrongIdentity, "\(files.certificate) belongs to \(found), not to \(identity)")
         }
+    }
+
+    func serverHandler() -> NIOSSLServerHandler {
+        guard let memberKeys else { return NIOSSLServerHandler(context: serverContext) }
+        return NIOSSLServerHandler(context: serverContext, customVerificationCallback: memberKeys.verify)
+    }
+
+    func clientHandler() throws -> NIOSSLClientHandler {
+        guard let memberKeys else { return try NIOSSLClientHandler(context: clientContext, serverHostname: nil) }
+        return try NIOSSLClientHandler(
+            context: clientContext,
+            serverHostname: nil,
+            customVerificationCallback: memberKeys.verify
+        )
     }
 
     /// Whether the CA that issued the node's certificate signed a statement. A previous CA that is still trusted

@@ -98,7 +98,7 @@ final class LinkDriver {
     private func setUp(_ channel: any Channel, _ address: PeerAddress, _ credentials: PeerCredentials) throws {
         self.channel = channel
         let pipeline = channel.pipeline.syncOperations
-        try pipeline.addHandler(NIOSSLClientHandler(context: credentials.clientContext, serverHostname: nil))
+        try pipeline.addHandler(credentials.clientHandler())
         try pipeline.addHTTPClientHandlers()
         var hello = hello
         hello.epoch = epoch()

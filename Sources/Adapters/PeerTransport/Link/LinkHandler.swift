@@ -174,7 +174,7 @@ final class LinkHandler: ChannelInboundHandler {
         let reason = HandshakeFailure.describe(
             error,
             certificate: (try? context.pipeline.syncOperations.nioSSL_peerCertificate()) ?? nil,
-            authorities: credentials.authorities,
+            credentials: credentials,
             now: Date()
         )
         end(.failed(reason))

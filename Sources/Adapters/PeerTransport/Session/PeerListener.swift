@@ -50,7 +50,7 @@ struct PeerListener: Sendable {
         }
         let current = credentials.current
         let pipeline = channel.pipeline.syncOperations
-        try pipeline.addHandler(NIOSSLServerHandler(context: current.serverContext))
+        try pipeline.addHandler(current.serverHandler())
         try pipeline.configureHTTPServerPipeline(
             withPipeliningAssistance: false,
             withErrorHandling: true,

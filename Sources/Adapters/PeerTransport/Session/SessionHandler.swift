@@ -97,7 +97,7 @@ final class SessionHandler: ChannelInboundHandler {
             let reason = HandshakeFailure.describe(
                 error,
                 certificate: certificate ?? nil,
-                authorities: credentials.authorities,
+                credentials: credentials,
                 now: Date()
             )
             fail(reason, context)

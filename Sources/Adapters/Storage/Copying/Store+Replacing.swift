@@ -52,6 +52,7 @@ extension Store {
         for key in [MetaKey.roundBound, MetaKey.membership, MetaKey.sealed, MetaKey.commitSequence] {
             batch.delete(.meta, key)
         }
+        if let own = recover().membership { batch.put(.meta, MetaKey.membership, own.content) }
         batch.put(.meta, MetaKey.identity, [UInt8](identity.text.utf8))
         batch.put(.meta, MetaKey.cursor(source.store), settled)
         batch.put(.meta, MetaKey.origin, [UInt8](ordered: UInt64(source.node.rawValue)) + settled)

@@ -24,6 +24,7 @@ extension ProtobufReader {
             case .varint(17): fields.passwordResetAt = try time("password_reset_at")
             case .bytes(18): fields.recoveryCode = try byteArray()
             case .bytes(19): fields.linkedCustomers.append(try customerID("linked_customers"))
+            case .bytes(20): fields.company = try string()
             default: try skip(tag)
             }
         }
@@ -139,6 +140,7 @@ private struct AccountFields {
     var recoveryCode: [UInt8]?
     var customer: CustomerID?
     var linkedCustomers: [CustomerID] = []
+    var company: String?
     var providerName: ProviderName?
     var passwordResetAt: Timestamp?
 
@@ -165,6 +167,7 @@ private struct AccountFields {
         record.providerName = providerName
         record.passwordResetAt = passwordResetAt
         record.linkedCustomers = linkedCustomers
+        record.company = company
         return record
     }
 }

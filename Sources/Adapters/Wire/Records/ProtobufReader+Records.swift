@@ -179,6 +179,7 @@ extension ProtobufReader {
             case .bytes(15): fields.makers.append(try string())
             case .bytes(16): try appendScopes(to: &fields.withheldScopes)
             case .varint(16): fields.withheldScopes.append(try code("withheld_scopes"))
+            case .bytes(17): fields.company = try string()
             default: try skip(tag)
             }
         }
@@ -364,6 +365,7 @@ private struct APIKeyFields {
     var lastUsedAt: Timestamp?
     var makers: [String] = []
     var withheldScopes: [Operation] = []
+    var company: String?
 
     func record(_ head: RecordHead) throws(WireError) -> APIKeyRecord {
         guard !id.isEmpty else { throw .missing("id") }
@@ -385,6 +387,7 @@ private struct APIKeyFields {
         )
         record.makers = makers
         record.withheldScopes = withheldScopes
+        record.company = company
         return record
     }
 }

@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastAccountField: UInt32 = 19
+    static let lastAccountField: UInt32 = 20
     static let lastSessionField: UInt32 = 17
 
     mutating func write(_ record: AccountRecord) {
@@ -28,6 +28,7 @@ extension ProtobufWriter {
         time(17, record.passwordResetAt)
         if let hash = record.recoveryCode { presentBytes(18, hash) }
         for customer in record.linkedCustomers { presentString(19, customer.description) }
+        optionalString(20, record.company)
     }
 
     mutating func write(_ passkey: Passkey) {

@@ -40,6 +40,7 @@ extension ProtobufReader {
             case .varint(5): hasFile = try flag()
             case .bytes(6): try setting(into: &file.policy)
             case .bytes(7): try setting(into: &file.settings)
+            case .bytes(8): file.publicKey = try string()
             default: try skip(tag)
             }
         }
@@ -62,6 +63,7 @@ extension RecordCodec {
         writer.flag(5, record.file != nil)
         writer.settings(6, record.file?.policy ?? [:])
         writer.settings(7, record.file?.settings ?? [:])
+        writer.optionalString(8, record.file?.publicKey)
         return writer.bytes
     }
 

@@ -10,6 +10,8 @@ public struct AccountRecord: LogInRecord {
     public var role: Role
     /// The carrier that the person acts for, or `nil` for system administrators and auditors.
     public var ocn: OCN?
+    /// The member company of a system administrator or an auditor, or `nil` for the founder. `Charter` resolves it.
+    package var company: String?
     /// The customer that the user belongs to, or `nil` if the role is not `.customer`.
     public var customer: CustomerID?
     /// The IDs that mergers have given the user's customer at other carriers. See `customers`.
@@ -68,6 +70,7 @@ public struct AccountRecord: LogInRecord {
     public var caller: Caller {
         var caller = Caller(role: role, ocn: ocn, actor: mail.text, account: mail, customer: customer)
         caller.credential.passwordResetAt = passwordResetAt
+        caller.credential.company = company
         caller.credential.linkedCustomers = Array(customers.dropFirst())
         return caller
     }

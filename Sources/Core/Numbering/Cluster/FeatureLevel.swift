@@ -21,7 +21,7 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
     public static let fourth = FeatureLevel(4)
     /// Adds the lock `legal_hold`, the policy that ports need a route, the erasure of a former carrier's notes,
     /// reversals in which a buyer answers for the gaining carrier, resolved forks, node IDs above 63, custom fields,
-    /// jobs that select a range, and carriers that decline subscribers' ports.
+    /// jobs that select a range, carriers that decline subscribers' ports, and member companies.
     package static let fifth = FeatureLevel(5)
     /// This program's level.
     public static let current = fifth

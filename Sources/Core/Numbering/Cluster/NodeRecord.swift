@@ -37,6 +37,8 @@ public struct NodeFile: Hashable, Sendable {
     /// The node's own settings by key, such as `backup.everyHours`. The value of a key that may hold a secret is
     /// `(set)`.
     public var settings: [String: String]
+    /// The fingerprint of the key in the node's certificate.
+    package var publicKey: String?
 
     public init(policy: [String: String] = [:], settings: [String: String] = [:]) {
         self.policy = policy

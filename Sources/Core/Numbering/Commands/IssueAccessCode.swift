@@ -17,6 +17,7 @@ public struct IssueAccessCode: Sendable {
     /// Whether a message can be delivered to the user. If no message can be delivered, an invitation works only if its
     /// code is shown to the inviter.
     public var isDeliverable = true
+    package var custody = Custody.unlimited
 
     public init(context: CommandContext, purpose: OneTimeCode.Purpose, hash: [UInt8]) {
         self.context = context
@@ -33,7 +34,8 @@ public struct IssueAccessCode: Sendable {
             guard purpose != .invitation || context.caller.role.mayAdminister(record.role) else {
                 return .denied(.roleNotPermitted(context.caller.role, operation))
             }
-            return record.isDisabled ? .disabled : refusalOfDelivery(mayShow: mayShowCode(of: record))
+            guard !record.isDisabled else { return .disabled }
+            return refusalOfDelivery(mayShow: mayShowCode(of: record), custody.otherCompany(of: record))
         }
     }
 
@@ -43,6 +45,9 @@ public struct IssueAccessCode: Sendable {
             guard record.admitsLogIn(at: context.now) else {
                 return .state(record.effectiveState(at: context.now))
             }
+            // This comes first, because it is the one refusal of a reset that a stranger is told.
+            let otherCompany = custody.otherCompany(of: record.ocn)
+            if purpose == .passwordReset, let otherCompany { return .otherCompany(otherCompany) }
             guard contact.map({ record.contacts[$0] != nil }) ?? true else {
                 return .notFound
             }
@@ -53,7 +58,7 @@ public struct IssueAccessCode: Sendable {
             {
                 return .notFound
             }
-            return refusalOfDelivery(mayShow: mayShowCode(of: record))
+            return refusalOfDelivery(mayShow: mayShowCode(of: record), otherCompany)
         }
     }
 
@@ -71,8 +76,9 @@ public struct IssueAccessCode: Sendable {
         return (!record.isInUse || isRecovery) && context.caller.refusalOfGranting(record.role) == nil
     }
 
-    private func refusalOfDelivery(mayShow: Bool) -> Refusal? {
-        purpose != .invitation || isDeliverable || mayShow ? nil : .codeUndeliverable
+    private func refusalOfDelivery(mayShow: Bool, _ otherCompany: String?) -> Refusal? {
+        if purpose == .invitation, mayShow { return nil }
+        return otherCompany.map { .otherCompany($0) } ?? (isDeliverable ? nil : .codeUndeliverable)
     }
 
     private func operation(invitation: Operation) -> Operation {

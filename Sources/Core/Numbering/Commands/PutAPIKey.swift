@@ -75,6 +75,7 @@ public struct PutAPIKey: Sendable {
             provenance: provenance,
             requests: current?.requests ?? RequestRing()
         )
+        if role.isForAllCarriers { record.company = current.map(\.company) ?? context.caller.credential.company }
         record.makers = current?.makers ?? makers
         record.withheldScopes = withheldScopes(after: current)
         context.sign(

@@ -63,6 +63,9 @@ public struct PutAccount: Sendable {
                 createdAt: provenance.time,
                 provenance: provenance
             )
+        if current?.role.isForAllCarriers != role.isForAllCarriers {
+            record.company = role.isForAllCarriers ? context.caller.credential.company : nil
+        }
         record.name = name
         record.role = role
         record.ocn = ocn

@@ -105,6 +105,14 @@ public enum Refusal: Error, Hashable, Sendable {
     case addressInUse
     /// The invitation code cannot be delivered to the invited user, and the inviter is not allowed to see it. HTTP 403.
     case codeUndeliverable
+    /// Only the nodes of this member company send the user a code. HTTP 403.
+    case otherCompany(String)
+    /// The change needs a majority of the member companies, and was stored as a proposal. HTTP 409.
+    case approvalNeeded(proposal: String)
+    /// The membership can't change, for the given reason. HTTP 409.
+    case membership(String)
+    /// The proposal can no longer be answered. HTTP 409.
+    case proposalClosed(ProposalState)
 
     /// A stable, machine-readable name for the reason.
     public var code: String {
@@ -157,6 +165,10 @@ public enum Refusal: Error, Hashable, Sendable {
         case .keyExpires: "key-expires"
         case .addressInUse: "address-in-use"
         case .codeUndeliverable: "code-undeliverable"
+        case .otherCompany: "other-company"
+        case .approvalNeeded: "approval-needed"
+        case .membership: "membership"
+        case .proposalClosed: "proposal-closed"
         }
     }
 }

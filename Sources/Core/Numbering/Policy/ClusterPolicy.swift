@@ -5,6 +5,8 @@ public struct ClusterPolicy: Hashable, Sendable {
     public var sessions: SessionPolicy
     /// How many days personal data is kept after it becomes erasable, or `nil` to erase it only on request.
     public var retentionDays: Int?
+    /// Whether changes to who is in charge need a majority of the member companies.
+    package var requiresApproval = false
 
     public init(
         numbering: NumberingPolicy = NumberingPolicy(),

@@ -8,6 +8,7 @@ extension PolicySetting {
     /// The settings by subject.
     public static let sections: [(title: String, settings: [PolicySetting])] = [
         ("Porting", porting), ("Numbering", numbering), ("Logging in", logIn), ("Personal data", [retention]),
+        ("Member companies", [approval]),
     ]
 
     private static let porting: [PolicySetting] = [
@@ -116,6 +117,12 @@ extension PolicySetting {
         ),
         .time("logIn.sessionHours", \.sessions.absolute, 1...168, ("Session lifetime", "Hours until any session ends")),
     ]
+
+    package static let approval = PolicySetting.flag(
+        "companies.requireApproval",
+        \.requiresApproval,
+        ("Required approvals", "Changes to who is in charge need a majority of the member companies")
+    )
 
     public static let retention = PolicySetting.limit(
         "erasure.afterDays",

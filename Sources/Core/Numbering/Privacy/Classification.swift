@@ -124,6 +124,7 @@ extension AccountRecord: ClassifiedRecord {
         [
             "mail", "name", "role", "ocn", "customer", "isVerified", "isDisabled", "createdAt", "passwordAttempts",
             "sessionGeneration", "passkeys", "recoveryCode", "providerName", "passwordResetAt", "linkedCustomers",
+            "company",
         ]
     )
     public static let secrets = ["password", "accessCode"]
@@ -155,7 +156,7 @@ extension APIKeyRecord: ClassifiedRecord {
         .managed,
         [
             "id", "name", "role", "ocn", "scopes", "withheldScopes", "createdAt", "expiresAt", "revokedAt", "owner",
-            "makers", "lastUsedAt",
+            "makers", "lastUsedAt", "company",
         ]
     )
     public static let secrets = ["salt", "secretHash"]

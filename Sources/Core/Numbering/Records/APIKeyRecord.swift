@@ -7,6 +7,8 @@ public struct APIKeyRecord: RegistryRecord {
     public var role: Role
     /// The carrier that the API key acts for, or `nil` if the key's role is not tied to a carrier.
     public var ocn: OCN?
+    /// See `AccountRecord.company`.
+    package var company: String?
     /// A random salt of at least 16 bytes.
     public var salt: [UInt8]
     /// The 32-byte SHA-256 hash of the salt and the API key's secret. The secret has 256 random bits, so a fast hash is
@@ -87,6 +89,7 @@ public struct APIKeyRecord: RegistryRecord {
     public var caller: Caller {
         var caller = Caller(role: role, ocn: ocn, actor: Self.actorPrefix + id, scopes: scopes, account: owner)
         caller.credential = Credential(expiresAt: expiresAt, makers: makers, withheldScopes: withheldScopes)
+        caller.credential.company = company
         return caller
     }
 }

@@ -11,6 +11,8 @@ public struct Credential: Emptiable, Hashable, Sendable {
     public var passwordResetAt: Timestamp?
     /// The IDs of the user's customer at other carriers. See `AccountRecord.customers`.
     public var linkedCustomers: [CustomerID] = []
+    /// See `AccountRecord.company`.
+    package var company: String?
 
     /// A credential with no details.
     public static let none = Credential()

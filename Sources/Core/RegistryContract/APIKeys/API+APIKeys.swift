@@ -19,6 +19,9 @@ extension API {
             "token", nullable: .text, "The bearer token, which is returned only once, when the API key is created."
         )
         public let note = Member("note", optional: .text, "Why a new API key's token is null.")
+        public let proposal = Member(
+            "proposal", optional: .text, "With status 202, the proposal that must be approved before the new key works."
+        )
         public let makers = Member(
             "makers", optional: .list(.text),
             "The IDs of the API keys that this key ends with: the key that created it, that key's creator, and so on."

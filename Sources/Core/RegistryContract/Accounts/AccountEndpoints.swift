@@ -2,27 +2,32 @@
 public struct AccountEndpoints: EndpointGroup {
     public let list = Endpoint<Void, API.AccountQuery, API.Page<API.Account>>(.get, "/v1/accounts", "List accounts")
     public let create = Endpoint<Void, API.AccountDraft, API.Account>(
-        .post, "/v1/accounts", "Create an account", .versioned, statuses: [201], problems: [.exists, .ocnUnknown]
+        .post, "/v1/accounts", "Create an account", .versioned, statuses: [201],
+        problems: [.approvalNeeded, .exists, .ocnUnknown]
     )
     public let show = Endpoint<String, API.NoQuery, API.Account>(
         .get, "/v1/accounts/{mail}", "Show an account", .returnsVersion
     )
     public let update = Endpoint<String, API.AccountChange, API.Account>(
-        .patch, "/v1/accounts/{mail}", "Update an account", .versioned, problems: [.ocnUnknown]
+        .patch, "/v1/accounts/{mail}", "Update an account", .versioned, problems: [.approvalNeeded, .ocnUnknown]
     )
     public let history = API.HistoryEndpoint(.get, "/v1/accounts/{mail}/history", "Show an account's history")
     public let disable = Endpoint<String, API.Nothing, API.Account>(
-        .post, "/v1/accounts/{mail}/disable", "Disable an account and end its sessions", .versioned
+        .post, "/v1/accounts/{mail}/disable", "Disable an account and end its sessions", .versioned,
+        problems: [.approvalNeeded]
     )
     public let enable = Endpoint<String, API.Nothing, API.Account>(
-        .post, "/v1/accounts/{mail}/enable", "Enable an account", .versioned
+        .post, "/v1/accounts/{mail}/enable", "Enable an account", .versioned,
+        problems: [.approvalNeeded]
     )
     public let removePasskeys = Endpoint<String, API.Unparsed, API.Account>(
-        .delete, "/v1/accounts/{mail}/passkeys", "Remove an account's lost passkeys and end its sessions", .versioned
+        .delete, "/v1/accounts/{mail}/passkeys", "Remove an account's lost passkeys and end its sessions", .versioned,
+        problems: [.approvalNeeded]
     )
     public let forgetIdentity = Endpoint<String, API.Unparsed, API.Account>(
         .delete, "/v1/accounts/{mail}/identity",
-        "Unlink an account from its identity provider user and end its sessions", .versioned
+        "Unlink an account from its identity provider user and end its sessions", .versioned,
+        problems: [.approvalNeeded]
     )
     public let invite = Endpoint<String, API.Nothing, API.IssuedCode>(
         .post, "/v1/accounts/{mail}/invite", "Send a code for setting a password",

@@ -105,7 +105,9 @@ extension API {
         public static let shape = Shape(Self())
         public let id = Member("id", .count)
         public let name = Member("name", nullable: .text)
-        public let api = Member("api", nullable: .text)
+        public let api = Member(
+            "api", nullable: .text, "Null for another company's node. Don't send credentials there.")
+        public let company = Member("company", optional: .text, "In a shared cluster, the company that runs the node.")
         public let isSelf = Member("isSelf", .boolean)
         public let isVoter = Member("isVoter", .boolean)
         public let version = Member(

@@ -37,11 +37,14 @@ extension API {
         )
         public let peer = Member("peer", .text)
         public let api = Member("api", .text)
+        public let company = Member("company", optional: .text, "In a shared cluster, the company that runs the node.")
+        public let key = Member(
+            "key", optional: .text, "In a shared cluster, the SHA-256 hash of the node's public key.")
     }
 }
 
 extension ValueType where Value == Int {
-    fileprivate static let nodeID = string(
+    static let nodeID = string(
         "must be a node ID from 1 to 65534, as a string",
         schema: ["pattern": "^([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-4])$"],
         parse: { Int($0).flatMap { (1...65_534).contains($0) ? $0 : nil } }

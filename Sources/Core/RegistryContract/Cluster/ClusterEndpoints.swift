@@ -39,11 +39,13 @@ public struct ClusterEndpoints: EndpointGroup {
         .post, "/v1/cluster/backup", "Start a backup on this node"
     )
     public let changeMembership = Endpoint<Void, API.MembershipChange, API.Membership>(
-        .post, "/v1/cluster/membership", "Add, promote or remove a node", .dryRun, problems: [.membership]
+        .post, "/v1/cluster/membership", "Add, promote or remove a node", .dryRun,
+        problems: [.membership, .approvalNeeded]
     )
     public let recoverAccess = Endpoint<Void, API.Recovery, API.APIKey>(
         .post, "/v1/cluster/recovery", "Create a system administrator API key with the cluster's CA key",
-        access: .ignored, statuses: [201], problems: ProblemSets.open + [.forbidden]
+        access: .ignored, statuses: [201, 202],
+        problems: ProblemSets.open + [.forbidden, .proposalClosed, .rateLimited]
     )
     public let openAPIDocument = Endpoint<Void, API.Unparsed, API.Document>(
         .get, "/v1/openapi.json", "Get the OpenAPI 3.1 document", access: .ignored

@@ -5,11 +5,12 @@ public struct IdentityProviderEndpoints: EndpointGroup {
     )
     public let update = Endpoint<String, API.IdentityProviderChange, API.IdentityProvider>(
         .patch, "/v1/ocns/{ocn}/identity-provider", "Set or update a carrier's identity provider", .versioned,
-        problems: [.ocnUnknown]
+        problems: [.approvalNeeded, .ocnUnknown]
     )
     public let remove = Endpoint<String, API.Unparsed, API.IdentityProvider>(
         .delete, "/v1/ocns/{ocn}/identity-provider",
-        "Remove a carrier's identity provider and end the sessions created through it", .versioned
+        "Remove a carrier's identity provider and end the sessions created through it", .versioned,
+        problems: [.approvalNeeded]
     )
     public let test = Endpoint<String, API.Nothing, API.IdentityProviderTest>(
         .post, "/v1/ocns/{ocn}/identity-provider/test", "Test the configuration of a carrier's identity provider"

@@ -4,7 +4,7 @@ import Numbering
 public struct MergerEndpoints: EndpointGroup {
     public let start = Endpoint<Void, API.MergerRequest, API.Merger>(
         .post, "/v1/mergers", "Move all or part of a carrier's blocks, numbers, customers and pending ports to another",
-        [.dryRun, .bulk], statuses: [202, 200], problems: [.ocnUnknown, .ocnInactive]
+        [.dryRun, .bulk], statuses: [202, 200], problems: [.approvalNeeded, .ocnUnknown, .ocnInactive]
     )
     public let list = Endpoint<Void, API.MergerQuery, API.Page<API.Merger>>(
         .get, "/v1/mergers", "List carrier mergers"

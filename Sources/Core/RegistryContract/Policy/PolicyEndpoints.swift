@@ -4,7 +4,8 @@ public struct PolicyEndpoints: EndpointGroup {
         .get, "/v1/policy", "Show the cluster's policy", .returnsVersion
     )
     public let update = Endpoint<Void, API.PolicyChange, API.Policy>(
-        .patch, "/v1/policy", "Change settings of the cluster's policy", .versioned
+        .patch, "/v1/policy", "Change settings of the cluster's policy", .versioned,
+        problems: [.approvalNeeded]
     )
     public let history = Endpoint<Void, API.HistoryQuery, API.History>(
         .get, "/v1/policy/history", "List the history of the cluster's policy"

@@ -55,6 +55,8 @@ public enum ProblemCode: String, CaseIterable, Sendable {
     case hasNumbers = "has-numbers"
     case poolLimit = "pool-limit"
     case membership
+    case approvalNeeded = "approval-needed"
+    case proposalClosed = "proposal-closed"
     case forked
     case upgradeNeeded = "upgrade-needed"
     // Errors caused by the state of the node

@@ -1,3 +1,4 @@
+import HTTPTypes
 import Numbering
 import Registry
 import RegistryContract
@@ -49,12 +50,16 @@ struct APIKeyController: Controller {
         )
         let answer = await apiKeys.make(draft, command)
         let made = try answer.get(command.id)
-        var key = Model<API.APIKey>(made.key)
-        key.token = made.token?.text
+        var key = Model<API.APIKey>(made)
         if made.token == nil {
             key.note = "The token was returned to an earlier attempt of this request. If it was lost, create a new key."
         }
-        return Reply(key, version: made.key.version, isReplay: answer.isReplay)
+        return Reply(
+            key,
+            status: made.proposal == nil ? nil : .accepted,
+            version: made.key.version,
+            isReplay: answer.isReplay
+        )
     }
 
     private func update(_ call: APIRequest, _ body: Model<API.APIKeyChange>) async throws(Problem) -> Reply<API.APIKey>
@@ -113,6 +118,12 @@ extension Model<API.DescendantKey> {
 }
 
 extension Model<API.APIKey> {
+    init(_ made: NewAPIKey) {
+        self.init(made.key)
+        if let token = made.token { self.token = token.text }
+        if let proposal = made.proposal { self.proposal = proposal }
+    }
+
     init(_ entry: Versioned<APIKeyRecord>) {
         let record = entry.record
         self.init {

@@ -53,6 +53,7 @@ struct PasswordController: Controller {
         // The response is the same whether or not the user exists.
         let contact = address.flatMap { ContactKind(rawValue: $0.rawValue) }
         try await accounts.requestReset(of: name, to: contact, id: call.requestID, from: call.origin).get()
-        return Reply(status: .accepted) { $0.detail = "If this user exists, a code is on its way." }
+        let condition = if case .account = name { records.resetCondition } else { "" }
+        return Reply(status: .accepted) { $0.detail = "If this user exists\(condition), a code is on its way." }
     }
 }

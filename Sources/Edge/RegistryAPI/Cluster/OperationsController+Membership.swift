@@ -12,19 +12,29 @@ extension OperationsController {
         _ call: APIRequest,
         _ body: Model<API.MembershipChange>
     ) async throws(Problem) -> Reply<API.Membership> {
-        let result = await cluster.changeMembership(try MembershipChange(body), caller: try call.identifiedCaller())
-        let outlook = try result.mapError { Problem($0) }.get()
-        let membership = outlook.membership
-        return Reply {
+        let request = RegistryRequest(
+            id: call.requestID ?? records.identifiers.requestID(),
+            caller: try call.identifiedCaller()
+        )
+        let outlook = try await cluster.changeMembership(try MembershipChange(body), request).mapError { Problem($0) }
+            .get()
+        return Reply(Model(outlook.membership, obstacles: outlook.obstacles))
+    }
+}
+
+extension Model<API.Membership> {
+    init(_ membership: Membership, obstacles: [NodeID: String]? = nil) {
+        self.init {
             $0.epoch = Int(membership.epoch)
             $0.members = membership.members.map { member in
-                Model {
+                Model<API.MembershipNode> {
                     $0.id = Int(member.node.rawValue)
                     $0.store = member.store.description
                     $0.isVoter = member.isVoter
-                    $0.isAvailable = outlook.obstacles[member.node] == nil
+                    if let obstacles { $0.isAvailable = obstacles[member.node] == nil }
                     $0.peer = member.peer
                     $0.api = member.api
+                    if let owner = member.owner { ($0.company, $0.key) = (owner.company, owner.key) }
                 }
             }
         }
@@ -77,33 +87,17 @@ extension MembershipChange {
     }
 }
 
-extension String {
-    /// Whether the string ends with a colon and a TCP port number.
-    fileprivate var hasPort: Bool {
-        guard let colon = lastIndex(of: ":"), colon != startIndex, let port = Int(self[index(after: colon)...]) else {
-            return false
-        }
-        return (1...65_535).contains(port)
-    }
-}
-
 extension Problem {
     fileprivate init(_ failure: MembershipFailure) {
         switch failure {
         case .denied(let refusal): self.init(refused: refusal)
         case .notPossible(let error): self.init(.membership, "\(error)")
         case .noMajority(let outlook):
-            let quorum = outlook.membership.quorum
-            let voters = quorum.voters.map { "\($0.rawValue)" }.joined(separator: ", ")
-            let obstacles = quorum.voters.compactMap { node in
-                outlook.obstacles[node].map { "node \(node.rawValue) \($0)" }
-            }
             self.init(
                 .membership,
                 """
-                The change would stop all writes, so nothing was changed. Writes would need \(quorum.size) of the \
-                voters (\(voters)), but \(obstacles.joined(separator: " and ")). First repair, replace or remove the \
-                nodes that are unavailable.
+                The change would stop all writes, so nothing was changed. Afterward, \(outlook.shortfall). First repair, \
+                replace or remove the nodes that are unavailable.
                 """
             )
         case .overtaken(let epoch):

@@ -12,7 +12,7 @@ extension OperationsController {
             let request = AccessRecovery(cluster: body.cluster, key: key, time: body.signedAt)
         else { throw .field("key", "must have the form id:salt:hash, with an ID that starts with recovery") }
         guard let signature = Data(base64Encoded: body.signature) else { throw .field("signature", "must be base64") }
-        let answer: Answer<Versioned<APIKeyRecord>>
+        let answer: Answer<NewAPIKey>
         do throws(AccessRecovery.Failure) {
             answer = try await apiKeys.recover(request, in: configuration.cluster) {
                 configuration.isSignedByCA($0, Array(signature))
@@ -20,7 +20,8 @@ extension OperationsController {
         } catch {
             throw Problem(.forbidden, Self.explanation(error))
         }
-        return Reply(Model(try answer.get()))
+        let made = try answer.get()
+        return Reply(Model(made), status: made.proposal == nil ? nil : .accepted)
     }
 
     private static func explanation(_ failure: AccessRecovery.Failure) -> String {
@@ -30,7 +31,7 @@ extension OperationsController {
         case .wrongSignature:
             """
             The request is not signed by the CA that issued this node's certificate. If you created a new CA, renew \
-            the node's certificate first.
+            the node's certificate first. In a shared cluster, use your own company's node.
             """
         case .stale:
             """

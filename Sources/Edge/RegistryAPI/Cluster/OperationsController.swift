@@ -127,6 +127,7 @@ struct OperationsController: Controller {
             $0.id = Int(member.id.rawValue)
             $0.name = member.name
             $0.api = member.api
+            if let company = status.latest.member(member.id)?.owner?.company { $0.company = company }
             $0.isSelf = member.id == status.node
             $0.isVoter = member.isVoter
             let program = registry.nodes.program(of: member.id)

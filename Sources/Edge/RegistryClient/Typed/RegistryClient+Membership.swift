@@ -13,11 +13,14 @@ extension RegistryClient {
     /// - Returns: Whether a majority entered the epoch in time.
     package func isInEffect(_ membership: Model<API.Membership>, within timeout: Duration) async -> Bool {
         let voters = membership.members.filter(\.isVoter)
-        let isInEffect = await asking(voters.map(\.api)) { client in
+        // The API key must not go to other companies' nodes. The others can copy from one voter that is in the epoch.
+        let isShared = voters.contains { $0.company != nil }
+        let needed = isShared ? 1 : voters.count / 2 + 1
+        let isInEffect = await asking(isShared ? configuration.nodes : voters.map(\.api)) { client in
             let end = ContinuousClock.now + timeout
             while ContinuousClock.now < end, !Task.isCancelled {
                 let epochs = await client.v1.cluster.status.answers().compactMap { try? $0.answer.get().epoch }
-                if epochs.count(where: { $0 >= membership.epoch }) > voters.count / 2 { return true }
+                if epochs.count(where: { $0 >= membership.epoch }) >= needed { return true }
                 try? await Task.sleep(for: .milliseconds(50))
             }
             return false

@@ -187,6 +187,22 @@ extension Problem {
                 to a system administrator, and never to a limited API key.
                 """
             )
+        case .otherCompany(let company):
+            self.init(
+                .forbidden,
+                "This user belongs to the member company \(company), and only its nodes send the code. Use one of them.",
+                [.init("company", .string(company))]
+            )
+        case .approvalNeeded(let id):
+            self.init(
+                .approvalNeeded,
+                "It was stored as proposal \(id), and runs when a majority of the member companies has approved it.",
+                [.init("proposal", .string(id))]
+            )
+        case .membership(let reason):
+            self.init(.membership, reason)
+        case .proposalClosed(let state):
+            self.init(.proposalClosed, "Its state is \(state.rawValue).", [.init("state", .string(state.rawValue))])
         }
         self.refusal = refusal
     }

@@ -68,6 +68,12 @@ extension ProblemCode {
             The record has had too many recent changes to detect retries safely. Wait, or send If-Match with the \
             version that you want to change.
             """
+        case .approvalNeeded:
+            """
+            Nothing has changed yet. The request was stored as the given `proposal`, and runs when a majority of the member \
+            companies has approved it.
+            """
+        case .proposalClosed: "The proposal has been decided or has expired. To try again, repeat the original request."
         case .forked:
             """
             A node voted after it had lost data. The record accepts no changes until a system administrator picks one of \

@@ -12,7 +12,8 @@ extension ProblemCode {
         case .methodNotAllowed: .methodNotAllowed
         case .taken, .reserved, .aging, .state, .locked, .blockHeld, .blockChanging, .blockNotHeld, .contaminated,
             .revoked, .exists, .disabled, .hasNumbers, .poolLimit, .portLock, .portPending, .portState, .portTooEarly,
-            .portTooLate, .portOrdered, .otherCarrier, .membership, .forked, .upgradeNeeded:
+            .portTooLate, .portOrdered, .otherCarrier, .membership, .approvalNeeded, .proposalClosed, .forked,
+            .upgradeNeeded:
             .conflict
         case .tooManyChanges: .tooManyRequests
         case .versionMismatch: .preconditionFailed
@@ -82,6 +83,8 @@ extension ProblemCode {
         case .poolLimit: "The carrier has reached its open pool limit"
         case .hasNumbers: "The customer still has numbers"
         case .membership: "The membership change is not possible"
+        case .approvalNeeded: "The change needs approval"
+        case .proposalClosed: "The proposal is closed"
         case .forked: "The record has two conflicting values"
         case .upgradeNeeded: "A node must be upgraded first"
         case .noQuorum: "Too few nodes are reachable"

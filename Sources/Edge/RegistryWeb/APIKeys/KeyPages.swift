@@ -90,7 +90,7 @@ struct KeyPages: Sendable {
                 title: "New API key",
                 [
                     "secret": made.token?.text ?? "", "isShown": made.token != nil, "what": "API key",
-                    "name": made.key.record.name,
+                    "name": made.key.record.name, "proposal": made.proposal ?? "",
                     "back": "/keys",
                 ]
             )

@@ -36,9 +36,10 @@ struct PasswordPages: Sendable {
             let contact = isSubscriber(request) ? request.form["to"].flatMap { ContactKind(rawValue: $0) } : nil
             try await accounts.requestReset(of: name, to: contact, from: request.origin).value(request.site)
             let role = isSubscriber(request) ? "as=subscriber&" : ""
+            let condition = isSubscriber(request) ? "" : request.records.resetCondition
             return request.redirect(
                 "/register?\(role)reset=1&name=" + text.percentEncoded,
-                notice: "If this account exists, a code is on its way."
+                notice: "If this account exists\(condition), a code is on its way."
             )
         } catch let explanation as Explanation {
             return forgot(request, problem: explanation)

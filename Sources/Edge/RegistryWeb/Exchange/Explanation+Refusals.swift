@@ -1,6 +1,7 @@
 import Numbering
 import Registry
 import RegistryHTTP
+import Replication
 
 extension Explanation {
     /// Explains a refusal by the registry. `reader` is needed to say "yours", and a port's times are shown in `zone`.
@@ -46,6 +47,12 @@ extension Explanation {
                 "We can't send you a code, because this node has no email or SMS service.",
                 "Ask your carrier or an administrator for an invitation."
             )
+        case .otherCompany(let company):
+            let address = site.records.status.latest.members.first { $0.owner?.company == company }?.api
+            say("Only the nodes of \(company) can send this code.", address.map { "Continue at \($0)." } ?? "")
+        case .approvalNeeded(let id):
+            say("This change needs a majority of the member companies.", "It was saved as proposal \(id).")
+            advice = "It runs by itself once they approve. Follow it under Settings, Companies."
         case .wrongCredentials:
             say("Incorrect email, phone number or password.", "Check what you entered and try again.")
             advice = "Five wrong passwords in a row temporarily lock the account."

@@ -125,7 +125,7 @@ extension PortOutcome {
 
 extension Numbering.Operation {
     /// The operation as a history entry, such as `Port requested`.
-    fileprivate var eventName: String {
+    var eventName: String {
         switch self {
         case .allocateNumber: "Allocated"
         case .updateNumber: "Updated"

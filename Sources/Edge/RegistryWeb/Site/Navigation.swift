@@ -128,6 +128,13 @@ enum Navigation {
                 Page(text: "Your company", address: "/ocns/{ocn}", isShown: { $0.caller?.carrier != nil }),
                 Page(text: "Cluster", address: "/cluster", isShown: may(.showCluster)),
                 Page(text: "Policy", address: "/policy", isShown: may(.showCluster)),
+                Page(
+                    text: "Companies",
+                    address: "/companies",
+                    isShown: { $0.records.knownCharter != nil && may(.showCluster)($0) },
+                    badge: CompanyPages.badge
+                ),
+                Page(text: "Administration log", address: "/administration", isShown: may(.showCluster)),
                 Page(text: "People", address: "/people", isShown: may(.manageAccounts)),
                 Page(text: "Custom fields", address: "/fields", isShown: may(.importNumbers)),
                 Page(text: "API keys", address: "/keys", isShown: may(.manageAPIKeys)),

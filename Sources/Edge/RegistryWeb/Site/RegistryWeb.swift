@@ -115,6 +115,8 @@ public enum RegistryWeb {
             MigrationPages(orders: registry.orders).routes,
             ClusterPages(changes: registry.changes, nodes: registry.nodes, forks: registry.forks).routes,
             PolicyPages(policies: registry.policies, dryRun: registry.dryRun().policies).routes,
+            CompanyPages(companies: registry.companies, proposals: registry.proposals).routes,
+            AdministrationPages(log: registry.administration).routes,
             MessagePages(messages: registry.messages).routes,
             OutboxPages(messages: registry.messages).routes,
             ExperimentPages(numbers: registry.numbers, freeNumbers: registry.freeNumbers).routes,

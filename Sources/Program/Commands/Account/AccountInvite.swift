@@ -1,4 +1,5 @@
 import ArgumentParser
+import Formats
 import RegistryClient
 import RegistryContract
 
@@ -119,9 +120,7 @@ struct AccountPassword: AsyncParsableCommand {
     func run() async throws {
         try await client.run(change: { if code != nil || forgotten { $0.apiKey = nil } }) { client in
             if forgotten {
-                try await requestCode(client)
-                Terminal.say("If that user exists, a code has been sent.")
-                return
+                return Terminal.say(try await requestCode(client))
             }
             if let code {
                 let password = try SecretInput.readNew("New password", file: passwordFile)
@@ -141,17 +140,17 @@ struct AccountPassword: AsyncParsableCommand {
         }
     }
 
-    /// Only the node that takes the request sends the code, so a node without a provider is not the last word.
-    private func requestCode(_ client: RegistryClient) async throws {
+    /// Returns the node's answer. Only the node that takes the request sends the code, so a node without a provider is not
+    /// the last word.
+    private func requestCode(_ client: RegistryClient) async throws -> String {
         do {
             return try await reset(client) { _ in }
         } catch ClientError.refused(let problem) where problem.code == ProblemCode.forbidden.rawValue {
             for node in client.configuration.nodes {
-                let isSent = await client.asking([node], timeout: .seconds(3)) { one in
-                    (try? await reset(one) { _ in }) != nil
-                }
-                if isSent == true { return }
+                let answer = await client.asking([node], timeout: .seconds(3)) { one in try? await reset(one) { _ in } }
+                if let detail = answer ?? nil { return detail }
             }
+            if problem.members["company"] != nil { throw ClientError.refused(problem) }
         }
         Terminal.complain("No code was sent, because none of the nodes can send this kind of message.")
         Terminal.say("Ask a system administrator for a code: e164 account invite \(mail ?? "--number \(number ?? "")")")
@@ -159,14 +158,14 @@ struct AccountPassword: AsyncParsableCommand {
         throw ExitStatus.refused.code
     }
 
-    private func reset(_ client: RegistryClient, _ fill: (inout Model<API.PasswordReset>) -> Void) async throws {
-        if let mail {
-            _ = try await client.v1.accounts.reset(mail, fill)
-        } else {
-            _ = try await client.v1.accounts.resetSubscriber(number ?? "") {
-                fill(&$0.reset)
-                $0[text: \.to] = to == "email" ? "mail" : to
-            }
-        }
+    @discardableResult
+    private func reset(_ client: RegistryClient, _ fill: (inout Model<API.PasswordReset>) -> Void) async throws
+        -> String
+    {
+        if let mail { return try await client.v1.accounts.reset(mail, fill).detail }
+        return try await client.v1.accounts.resetSubscriber(number ?? "") {
+            fill(&$0.reset)
+            $0[text: \.to] = to == "email" ? "mail" : to
+        }.detail
     }
 }

@@ -73,6 +73,7 @@ struct KeyAdd: AsyncParsableCommand {
                 Terminal.say("API key \(key.id) (\(key[text: \.role] ?? "")\(whom)), shown only once:")
             }
             StandardOutput.write(line: token)
+            key.sayIfPending()
         }
     }
 }

@@ -16,29 +16,6 @@ extension ClusterFiles {
             self.node = node
             store = StoreID(UInt64.random(in: 1...UInt64.max)).description
         }
-
-        public var peer: String { PeerAddress(host: node.host, port: node.peerPort).description }
-
-        public func api(usesPlainHTTP: Bool) -> String {
-            "\(usesPlainHTTP ? "http" : "https")://\(PeerAddress(host: node.host, port: node.apiPort))"
-        }
-    }
-
-    /// An existing member, as reported by the cluster.
-    public struct KnownMember: Sendable {
-        public var node: Int
-        public var store: String
-        public var isVoter: Bool
-        public var peer: String
-        public var api: String
-
-        public init(node: Int, store: String, isVoter: Bool, peer: String, api: String) {
-            self.node = node
-            self.store = store
-            self.isVoter = isVoter
-            self.peer = peer
-            self.api = api
-        }
     }
 
     /// Whether a new node would serve plain HTTP, judging by the configuration that it is modeled on.
@@ -76,19 +53,13 @@ extension ClusterFiles {
     public static func add(
         to directory: String,
         _ addition: Addition,
-        members: [KnownMember],
+        members: [NodeConfiguration.Member],
         epoch: Int,
         replacing predecessor: Int? = nil
     ) throws -> String {
         let folder = NodeFolders(in: directory).folder(of: addition.node.number)
         var (configuration, source) = try sample(in: directory, preferring: predecessor)
         let authority = try ClusterCertificates(in: directory).authority()
-        let certificate = try authority.issueNodeCertificate(
-            node: NodeID(UInt16(addition.node.number)),
-            hosts: addition.node.certificateHosts,
-            now: Date(),
-            validity: certificateValidity
-        )
         configuration.node = addition.node.number
         configuration.epoch = epoch
         configuration.data = "data"
@@ -98,33 +69,11 @@ extension ClusterFiles {
             configuration.api.certificate = "node.pem"
             configuration.api.privateKey = "node.key"
         }
-        configuration.peer = NodeConfiguration.Peer(
-            host: addition.node.listeningHost,
-            port: addition.node.peerPort,
-            authority: "ca.pem",
-            certificate: "node.pem",
-            privateKey: "node.key"
-        )
-        configuration.members = members.map { member in
-            NodeConfiguration.Member(
-                node: member.node,
-                store: member.store,
-                peer: member.peer,
-                api: member.api,
-                learner: member.isVoter ? nil : true
-            )
-        }
+        configuration.peer = addition.node.peerSettings
+        configuration.members = members
         try configuration.check()
-        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: false)
-        try SecretFile.createPublic(authority.certificatePEM, at: folder + "/ca.pem")
-        try SecretFile.createPublic(certificate.certificatePEM, at: folder + "/node.pem")
-        try SecretFile.create(certificate.privateKeyPEM, at: folder + "/node.key")
-        let identity = StoreIdentity(
-            clusterID: configuration.cluster,
-            node: configuration.nodeID,
-            store: try configuration.ownStore()
-        )
-        try Store.format(at: folder + "/data", identity)
+        try addition.node.createFolder(folder, issuedBy: authority)
+        try configuration.formatStore(in: folder)
         for file in configuration.sharedFiles { try copy(file, from: source, to: folder, SecretFile.createPublic) }
         for file in configuration.sharedSecretFiles { try copy(file, from: source, to: folder, SecretFile.create) }
         let create = configuration.hasSecrets ? SecretFile.create(_:at:) : SecretFile.createPublic(_:at:)
@@ -167,6 +116,29 @@ extension ClusterFiles {
         }
         throw ConfigurationError(
             "\(directory) contains no node configuration: use the directory that `e164 cluster create` wrote"
+        )
+    }
+}
+
+extension NodeConfiguration {
+    func formatStore(in folder: String) throws {
+        let (identity, first) = (
+            StoreIdentity(clusterID: cluster, node: nodeID, store: try ownStore()), try membership()
+        )
+        try Store.format(at: folder + "/data", identity, membership: first.isShared ? first : nil)
+    }
+}
+
+extension NodeConfiguration.Member {
+    package init(node: Int, store: String, isVoter: Bool, peer: String, api: String, company: String?, key: String?) {
+        self.init(
+            node: node,
+            store: store,
+            peer: peer,
+            api: api,
+            learner: isVoter ? nil : true,
+            company: company,
+            key: key
         )
     }
 }

@@ -69,8 +69,8 @@ public enum ClusterFiles {
             NodeConfiguration.Member(
                 node: node.number,
                 store: StoreID(UInt64.random(in: 1...UInt64.max)).description,
-                peer: PeerAddress(host: node.host, port: node.peerPort).description,
-                api: "\(plan.usesPlainHTTP ? "http" : "https")://\(PeerAddress(host: node.host, port: node.apiPort))"
+                peer: node.peer,
+                api: node.api(usesPlainHTTP: plan.usesPlainHTTP)
             )
         }
         let identities = try zip(plan.nodes, members).map { node, member in
@@ -83,35 +83,15 @@ public enum ClusterFiles {
         var configurations: [(path: String, text: String)] = []
         for (node, identity) in zip(plan.nodes, identities) {
             let folder = "\(directory)/node-\(node.number)"
-            try files.createDirectory(atPath: folder, withIntermediateDirectories: false)
-            let certificate = try authority.issueNodeCertificate(
-                node: NodeID(UInt16(node.number)),
-                hosts: node.certificateHosts,
-                now: now,
-                validity: certificateValidity
-            )
-            try SecretFile.createPublic(authority.certificatePEM, at: folder + "/ca.pem")
-            try SecretFile.createPublic(certificate.certificatePEM, at: folder + "/node.pem")
-            try SecretFile.create(certificate.privateKeyPEM, at: folder + "/node.key")
+            try node.createFolder(folder, issuedBy: authority)
             let configuration = NodeConfiguration(
                 cluster: clusterID,
                 node: node.number,
                 epoch: 1,
                 data: "data",
                 logLevel: "notice",
-                api: NodeConfiguration.API(
-                    host: node.listeningHost,
-                    port: node.apiPort,
-                    certificate: plan.usesPlainHTTP ? nil : "node.pem",
-                    privateKey: plan.usesPlainHTTP ? nil : "node.key"
-                ),
-                peer: NodeConfiguration.Peer(
-                    host: node.listeningHost,
-                    port: node.peerPort,
-                    authority: "ca.pem",
-                    certificate: "node.pem",
-                    privateKey: "node.key"
-                ),
+                api: node.apiSettings(usesPlainHTTP: plan.usesPlainHTTP),
+                peer: node.peerSettings,
                 members: members,
                 firstKey: firstKey.description,
                 firstAccount: fill == nil ? firstAccount.description : nil,

@@ -34,7 +34,7 @@ extension NodeConfiguration {
             throw ConfigurationError("'cluster' must consist of 1 to 64 letters, digits or hyphens")
         }
         guard epoch > 0, epoch <= Int(UInt32.max) else { throw ConfigurationError("'epoch' must be 1 or more") }
-        guard BootstrapKey(firstKey) != nil else {
+        guard firstKey.map({ BootstrapKey($0) != nil }) ?? (epoch > 1) else {
             throw ConfigurationError("'firstKey' must have the form id:salt:hash")
         }
         guard firstAccount.map({ BootstrapAccount($0) != nil }) ?? true else {
@@ -121,13 +121,17 @@ extension NodeConfiguration {
                         "the store ID of member \(member.node) must be hexadecimal, not '\(member.store)'"
                     )
                 }
-                return Membership.Member(
+                var result = Membership.Member(
                     node: NodeID(UInt16(member.node)),
                     store: StoreID(store),
                     isVoter: member.learner != true,
                     peer: member.peer,
                     api: member.api
                 )
+                if let company = member.company, let key = member.key {
+                    result.owner = .init(company: company, key: key)
+                }
+                return result
             }
         )
     }

@@ -55,14 +55,19 @@ extension NodeConfiguration {
 
                 """
             if member.learner == true { text += "    learner: true\n" }
+            if let company = member.company, let key = member.key {
+                text += "    company: \"\(company)\"\n    key: \"\(key)\"\n"
+            }
         }
-        text += """
+        if let firstKey {
+            text += """
 
-            # The first system administrator's API key, as a salted hash; the key itself was shown when the cluster was
-            # created.
-            firstKey: "\(firstKey)"
+                # The first system administrator's API key, as a salted hash; the key itself was shown when the cluster was
+                # created.
+                firstKey: "\(firstKey)"
 
-            """
+                """
+        }
         if let firstAccount {
             text += """
 

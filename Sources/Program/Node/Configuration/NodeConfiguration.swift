@@ -38,6 +38,9 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         public var api: String
         /// `true` for a node that was added and has no vote yet.
         public var learner: Bool?
+        /// In a shared cluster, the company that runs the node and the fingerprint of the node's public key.
+        package var company: String?
+        package var key: String?
     }
 
     /// A member's new addresses.
@@ -256,7 +259,7 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
     package var moved: [Moved]?
     /// The first system administrator's API key, as `id:salt:hash`. The first node to start proposes this key to the
     /// cluster.
-    public var firstKey: String
+    public var firstKey: String?
     /// The email address and password hash of the first system administrator's account. The first node to start
     /// proposes this account to the cluster.
     public var firstAccount: String?

@@ -50,7 +50,10 @@ public struct NodeExamination: Sendable {
             )
         }
         let others = membership.members.filter { $0.node != node.nodeID }
-        nodes = ([membership.member(node.nodeID)].compactMap(\.self) + others).map(\.api)
+        // The API key must not go to another company's node.
+        let own = membership.member(node.nodeID) ?? membership.previous.first { $0.node == node.nodeID }
+        nodes = ([membership.member(node.nodeID)].compactMap(\.self) + others)
+            .filter { $0.owner?.company == own?.owner?.company }.map(\.api)
         if membership.member(node.nodeID) == nil {
             findings.append(
                 .wrong(

@@ -12,7 +12,7 @@ struct ClusterAdd: AsyncParsableCommand {
             Creates a directory for the new node inside the directory from `e164 cluster create`, and adds the node to \
             the cluster. Move the new directory to the node's machine and start the node there. The new node copies \
             all data from its peers, and becomes a voting member once it has caught up. The membership change pauses \
-            client requests for a few milliseconds.
+            client requests for a few milliseconds. In a shared cluster, use `e164 cluster join` instead.
 
             Example:
               e164 cluster add my-cluster d.example.net
@@ -34,7 +34,8 @@ struct ClusterReplace: AsyncParsableCommand {
         abstract: "Replace a node that has lost its disk or is in quarantine.",
         discussion: """
             This command works like `e164 cluster add`, but also removes the old node at the moment the new node \
-            becomes a voting member. The old node doesn't need to be running, and must never be started again.
+            becomes a voting member. The old node doesn't need to be running, and must never be started again. In a \
+            shared cluster, use `e164 cluster join` and `e164 cluster admit --replace` instead.
 
             Example:
               e164 cluster replace 3 my-cluster d.example.net

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Commands
 
 /// `e164 cluster`.
 struct ClusterCommand: AsyncParsableCommand {
@@ -7,7 +8,8 @@ struct ClusterCommand: AsyncParsableCommand {
         abstract: "Create and manage a cluster.",
         subcommands: [
             ClusterCreate.self, ClusterStatus.self, ClusterAdd.self, ClusterReplace.self, ClusterPromote.self,
-            ClusterRemove.self, ClusterVerify.self, ClusterFork.self, ClusterBackup.self, ClusterRestore.self,
+            ClusterRemove.self, ClusterJoin.self, ClusterAdmit.self, ClusterVerify.self, ClusterFork.self,
+            ClusterBackup.self, ClusterRestore.self,
             ClusterCertificateCommand.self, ClusterRecoverAccess.self,
         ]
     )

@@ -52,6 +52,7 @@ struct ClusterRecoverAccess: AsyncParsableCommand {
                 Terminal.say("Every node logs this recovery. System administrator API key \(key.id), shown only once:")
             }
             StandardOutput.write(line: recovery.token)
+            key.sayIfPending()
         }
     }
 }

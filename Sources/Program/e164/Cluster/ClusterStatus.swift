@@ -61,6 +61,15 @@ struct ClusterStatus: AsyncParsableCommand {
                 about: statuses.max { $0.policyVersion ?? 0 < $1.policyVersion ?? 0 }?.policyDifferences ?? []
             )
             if output.format == .table {
+                let others = views.compactMap(\.status).max { $0.epoch < $1.epoch }?.members ?? []
+                for member in others where !views.contains(where: { $0.id == member.id }) {
+                    guard let company = member.company else { continue }
+                    let standing = (member.isVoter ? "a voter" : "joining") + " and "
+                    let health =
+                        member.isQuarantined == true
+                        ? "quarantined" : member.isReachable == true ? "reachable" : "unreachable"
+                    Terminal.say("Node \(member.id) of \(company) is \(standing)\(health).")
+                }
                 for line in DowngradeNotes.lines(views.filter { !$0.isFormer }.compactMap(\.status)) {
                     Terminal.say(line)
                 }

@@ -18,6 +18,8 @@ extension RegistryClient {
                 damaged.append(report)
             } else if report?.state == .done {
                 intact.append("\(member.id)")
+            } else if member.api == nil, let company = member.company {
+                Terminal.say("The files of node \(member.id) were not checked, because \(company) runs it.")
             } else {
                 let reason = report?.problem ?? "it didn't respond, refused the request or runs an older release"
                 Terminal.say("The files of node \(member.id) were not checked: \(reason).")

@@ -30,6 +30,6 @@ struct FormerNodes {
     static func members(in views: Views) -> [Model<API.ClusterNode>] {
         let statuses = views.compactMap { try? $0.answer.get() }
         let latest = statuses.max { ($0.epoch, $0.largestNode ?? 0) < ($1.epoch, $1.largestNode ?? 0) }
-        return latest?.members.filter { $0.api != nil } ?? []
+        return latest?.members.filter { $0.api ?? $0.company != nil } ?? []
     }
 }

@@ -50,6 +50,11 @@ struct NodeArrival {
         guard let largest = status.largestNode else {
             throw UsageProblem("The nodes run a version that doesn't support adding nodes. Upgrade the nodes first.")
         }
+        guard status.members.allSatisfy({ $0.company == nil }) else {
+            throw UsageProblem(
+                "The cluster is shared, so a node joins with `e164 cluster join` and `e164 cluster admit`."
+            )
+        }
         let members = status.members.map(\.id)
         if let replaced, !members.contains(replaced) {
             Terminal.complain("Node \(replaced) is not a member of the cluster. Nothing was changed.")
@@ -57,23 +62,21 @@ struct NodeArrival {
         }
         let node = try options.place.node(options.host, number: largest + 1)
         let addition = ClusterFiles.Addition(node: node)
-        let api = addition.api(
+        let api = node.api(
             usesPlainHTTP: try ClusterFiles.usesPlainHTTP(in: options.directory, replacing: replaced)
         )
         let stores = status.members.reduce(into: [status.node: status.store]) { $0[$1.id] = $1.store ?? $0[$1.id] }
         try ClusterFiles.check(options.directory, matches: status.cluster, stores: stores)
         var change = Model<API.MembershipChange>(.add, node: node.number)
         change[text: \.store] = addition.store
-        change.peer = addition.peer
+        change.peer = node.peer
         change.api = api
         if let review, try await !review.review(change, removing: replaced, client) { return }
         let membership = try await client.v1.cluster.changeMembership { $0 = change }
         let configuration = try ClusterFiles.add(
             to: options.directory,
             addition,
-            members: membership.members.map {
-                ClusterFiles.KnownMember(node: $0.id, store: $0.store, isVoter: $0.isVoter, peer: $0.peer, api: $0.api)
-            },
+            members: membership.configuredMembers,
             epoch: membership.epoch,
             replacing: replaced
         )
@@ -83,9 +86,7 @@ struct NodeArrival {
             try sayMissingSettings(of: predecessor, in: configuration)
         }
         Terminal.say("Node \(node.number) was added as a non-voting member. Start it on its machine:")
-        Terminal.say("  e164 node --config \(configuration.shellWord)")
-        let folder = URL(fileURLWithPath: configuration).deletingLastPathComponent().relativePath
-        Terminal.say("or, as a service: e164-install-node \(folder.shellWord)")
+        Self.sayHowToStart(configuration)
         let promotion = "e164 cluster promote \(node.number)" + (replaced.map { " --replacing \($0)" } ?? "")
         guard !options.noWait else { return Terminal.say("When it has caught up, run: \(promotion)") }
         try await waitUntilInStep(node.number, advising: promotion)
@@ -94,6 +95,12 @@ struct NodeArrival {
         let leaving = replaced.map { ", and node \($0) was permanently removed" } ?? ""
         Terminal.say("Node \(node.number) is a voter as of epoch \(epoch)\(leaving).")
         Terminal.say(RegistryClient.addressReminder)
+    }
+
+    static func sayHowToStart(_ configuration: String) {
+        Terminal.say("  e164 node --config \(configuration.shellWord)")
+        let folder = URL(fileURLWithPath: configuration).deletingLastPathComponent().relativePath
+        Terminal.say("or, as a service: e164-install-node \(folder.shellWord)")
     }
 
     private func sayMissingSettings(of predecessor: Model<API.ClusterNode>, in configuration: String) throws {
@@ -135,5 +142,22 @@ struct NodeArrival {
         let answer = await client.asking([address], timeout: .seconds(2)) { try? await $0.v1.cluster.status() }
         guard let status = answer ?? nil else { return nil }
         return status.members.filter { !$0.isSelf && $0.store != nil && $0.isReachable == true }.compactMap(\.lag).max()
+    }
+}
+
+extension Model<API.Membership> {
+    /// The members as `node.yaml` lists them.
+    var configuredMembers: [NodeConfiguration.Member] {
+        self.members.map {
+            .init(
+                node: $0.id,
+                store: $0.store,
+                isVoter: $0.isVoter,
+                peer: $0.peer,
+                api: $0.api,
+                company: $0.company,
+                key: $0.key
+            )
+        }
     }
 }

@@ -1,0 +1,72 @@
+import Numbering
+
+/// Each encoder preserves the fields in `base` that a newer release wrote.
+extension RecordCodec {
+    package static func encode(_ record: Charter, over base: [UInt8]? = nil) -> [UInt8] {
+        var writer = ProtobufWriter(capacity: 512)
+        writer.write(record.provenance, record.requests)
+        writer.string(3, record.founder)
+        for company in record.companies {
+            writer.message(4) {
+                $0.string(1, company.name)
+                for ocn in company.carriers { $0.ocn(2, ocn) }
+            }
+        }
+        return finish(&writer, base, lastKnownField: 4)
+    }
+
+    package static func decodeCharter(_ bytes: [UInt8]) throws(WireError) -> Charter {
+        try decode(bytes, "charter") { (reader) throws(WireError) in try reader.charter() }
+    }
+
+    package static func encode(_ record: MembershipAuthor, over base: [UInt8]? = nil) -> [UInt8] {
+        var writer = ProtobufWriter(capacity: 128)
+        writer.write(record.provenance, record.requests)
+        return finish(&writer, base, lastKnownField: 2)
+    }
+
+    package static func decodeMembershipAuthor(_ bytes: [UInt8]) throws(WireError) -> MembershipAuthor {
+        try decode(bytes, "membership author") { (reader) throws(WireError) in try reader.membershipAuthor() }
+    }
+}
+
+extension ProtobufReader {
+    fileprivate mutating func charter() throws(WireError) -> Charter {
+        var (head, founder, companies) = (RecordHead(), "", [MemberCompany]())
+        while let tag = try tag() {
+            if try head.read(tag, &self) { continue }
+            switch tag {
+            case .bytes(3): founder = try string()
+            case .bytes(4): companies.append(try company())
+            default: try skip(tag)
+            }
+        }
+        return Charter(
+            founder: founder,
+            companies: companies,
+            provenance: try head.resolvedProvenance(),
+            requests: try head.resolvedRequests()
+        )
+    }
+
+    private mutating func company() throws(WireError) -> MemberCompany {
+        var reader = try message()
+        var (name, carriers) = ("", [OCN]())
+        while let tag = try reader.tag() {
+            switch tag {
+            case .bytes(1): name = try reader.string()
+            case .fixed32(2): carriers.append(try reader.ocn("carriers"))
+            default: try reader.skip(tag)
+            }
+        }
+        return MemberCompany(name: name, carriers: carriers)
+    }
+
+    fileprivate mutating func membershipAuthor() throws(WireError) -> MembershipAuthor {
+        var head = RecordHead()
+        while let tag = try tag() {
+            if try !head.read(tag, &self) { try skip(tag) }
+        }
+        return MembershipAuthor(provenance: try head.resolvedProvenance(), requests: try head.resolvedRequests())
+    }
+}

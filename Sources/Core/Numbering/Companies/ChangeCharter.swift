@@ -1,0 +1,97 @@
+/// Adds, changes or removes a member company.
+package struct ChangeCharter: Sendable {
+    package enum Change: Sendable {
+        /// Creates the charter with its first company.
+        case found(MemberCompany)
+        /// Adds a company, or adds carriers to one that is a member already.
+        case admit(MemberCompany)
+        /// Replaces a company's carriers.
+        case update(MemberCompany)
+        case remove(String)
+    }
+
+    private let context: CommandContext
+    private let change: Change
+
+    package init(context: CommandContext, change: Change) {
+        self.context = context
+        self.change = change
+    }
+
+    package func decide(current: Charter?, version: UInt64) -> Decision<Charter> {
+        var digest = context.digest(of: .changeMembership)
+        for word in words { digest.combine(word) }
+        if let answer = context.replay(of: .changeMembership, digest: digest, in: current) { return answer }
+        if let refusal = context.denial(of: .changeMembership, resource: .common) ?? context.mismatch(with: version) {
+            return .refuse(refusal)
+        }
+        let companies: [MemberCompany]
+        do throws(Refusal) { companies = try changed(current).sorted { $0.name < $1.name } } catch {
+            return .refuse(error)
+        }
+        if let current, current.companies == companies { return .repeated(current) }
+        var record = Charter(
+            founder: current?.founder ?? companies[0].name,
+            companies: companies,
+            provenance: context.provenance(of: .changeMembership, after: current?.provenance),
+            requests: current?.requests ?? RequestRing()
+        )
+        context.sign(
+            &record,
+            operation: .changeMembership,
+            digest: digest,
+            version: version,
+            previous: current?.provenance
+        )
+        return .write(record)
+    }
+
+    private var words: [String] {
+        switch change {
+        case .found(let company), .admit(let company): ["add", company.name] + company.carriers.map(\.description)
+        case .update(let company): ["update", company.name] + company.carriers.map(\.description)
+        case .remove(let name): ["remove", name]
+        }
+    }
+
+    private func changed(_ charter: Charter?) throws(Refusal) -> [MemberCompany] {
+        switch change {
+        case .found(let company):
+            guard let charter, charter.companies != [company] else { return try replacing(company, in: []) }
+            throw .membership(
+                "\(charter.founder) has founded the cluster, and other companies join with `e164 cluster join`"
+            )
+        case .admit(let company):
+            guard let charter else { throw .notFound }
+            let carriers = company.carriers + (charter[company.name]?.carriers ?? [])
+            return try replacing(MemberCompany(name: company.name, carriers: carriers), in: charter.companies)
+        case .update(let company):
+            guard let charter, charter[company.name] != nil else { throw Self.unknown(company.name) }
+            return try replacing(company, in: charter.companies)
+        case .remove(let name):
+            guard let charter, charter[name] != nil else { throw Self.unknown(name) }
+            guard charter.companies.count > 1 else { throw .membership("\(name) is the last company") }
+            return charter.companies.filter { $0.name != name }
+        }
+    }
+
+    private func replacing(_ company: MemberCompany, in all: [MemberCompany]) throws(Refusal) -> [MemberCompany] {
+        guard company.carriers.count <= MemberCompany.carrierLimit else {
+            throw Self.field("carriers", "", "must have at most \(MemberCompany.carrierLimit) entries")
+        }
+        let others = all.filter { $0.name != company.name }
+        for other in others {
+            guard let ocn = other.carriers.first(where: company.carriers.contains) else { continue }
+            throw Self.field("carriers", ocn.description, "must not include \(ocn), which belongs to \(other.name)")
+        }
+        return others + [company]
+    }
+
+    private static func unknown(_ name: String) -> Refusal {
+        field("company", name, "must be one that `e164 company list` shows")
+    }
+
+    private static func field(_ name: String, _ value: String, _ rule: String) -> Refusal {
+        .field(FieldError(field: name, value: value, rule: rule))
+    }
+}

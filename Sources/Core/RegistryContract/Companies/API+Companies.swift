@@ -1,0 +1,44 @@
+import Numbering
+
+extension API {
+    /// A company that shares the cluster.
+    public struct Company: ResponseBody {
+        public static let shape = Shape(Self())
+        public let name = Member("name", .text)
+        public let carriers = Member(
+            "carriers", .list(.ocn), "The carriers whose accounts and API keys are the company's.")
+        public let nodes = Member("nodes", .list(.count))
+        public let administrators = Member(
+            "administrators", optional: .list(.text),
+            "The accounts and API keys that can act for the company. Only system administrators see them."
+        )
+    }
+
+    public struct CompanyDraft: RequestBody {
+        public static let shape = Shape(Self())
+        public let name = Member("name", .text, "1 to 40 letters, digits and hyphens.")
+        public let carriers = Member("carriers", optional: .list(.ocn))
+    }
+
+    public struct CompanyChange: RequestBody {
+        public static let shape = Shape(Self())
+        public let carriers = Member("carriers", .list(.ocn), "All of the company's carriers.")
+    }
+
+    public struct AdmissionDraft: RequestBody {
+        public static let shape = Shape(Self())
+        public let request = Member("request", .text, "The file that `e164 cluster join` wrote.")
+        public let fingerprint = Member(
+            "fingerprint", .text, "The request's fingerprint, as the joining company told it.")
+        public let replacing = Member(
+            "replacing", optional: .nodeID, "A node to remove when the new one becomes a voter."
+        )
+    }
+
+    /// What a new node needs to know to start.
+    public struct Admission: ResponseBody {
+        public static let shape = Shape(Self())
+        public let cluster = Member("cluster", .text, "The cluster's ID.")
+        public let membership = Membership()
+    }
+}

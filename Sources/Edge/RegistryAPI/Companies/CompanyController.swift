@@ -1,0 +1,82 @@
+import HTTPTypes
+import Numbering
+import Paxos
+import Registry
+import RegistryContract
+import RegistryHTTP
+import Replication
+
+/// `/v1/companies` and `/v1/admissions`: the companies that share the cluster.
+struct CompanyController: Controller {
+    let registry: Registry
+    let configuration: APIConfiguration
+
+    private var companies: Companies { registry.companies }
+
+    var routes: [Route] {
+        let api = API.v1.companies
+        return [
+            Route(api.list, list), Route(api.create, create), Route(api.update, update), Route(api.remove, remove),
+            Route(api.admit, admit), Route(api.admission, admission),
+        ]
+    }
+
+    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) throws(Problem) -> Reply<API.Page<API.Company>>
+    {
+        let all = try companies.list(for: try call.identifiedCaller()).get()
+        return Reply(sorted: all, by: \.company.name, query, asOf: records.now, item: Self.model)
+    }
+
+    private func create(_ call: APIRequest, _ body: Model<API.CompanyDraft>) async throws(Problem) -> Reply<API.Company>
+    {
+        guard let name = MemberCompany.name(body.name) else {
+            throw .field("name", MemberCompany.nameRule, value: body.name)
+        }
+        let company = MemberCompany(name: name, carriers: body.carriers ?? [])
+        return Reply(Self.model(try await companies.found(company, try call.command()).get(call.requestID)))
+    }
+
+    private func update(_ call: APIRequest, _ body: Model<API.CompanyChange>) async throws(Problem) -> Reply<
+        API.Company
+    > {
+        let company = MemberCompany(name: try call.parameter("name").lowercased(), carriers: body.carriers)
+        return Reply(Self.model(try await companies.update(company, try call.command()).get(call.requestID)))
+    }
+
+    private func remove(_ call: APIRequest) async throws(Problem) -> Reply<API.Told> {
+        let name = try call.parameter("name").lowercased()
+        try await companies.remove(name, try call.command()).get(call.requestID)
+        return Reply { $0.detail = "The company \(name) was removed, and its administrators can no longer log in." }
+    }
+
+    private func admit(_ call: APIRequest, _ body: Model<API.AdmissionDraft>) async throws(Problem) -> Reply<
+        API.Proposal
+    > {
+        let join: JoinRequest
+        do throws(FieldError) { join = try JoinRequest(text: body.request) } catch { throw Problem(error) }
+        let answer = await registry.proposals.admit(
+            join,
+            fingerprint: body.fingerprint,
+            replacing: body.replacing.map { NodeID(UInt16($0)) },
+            try call.command()
+        )
+        return Reply(Model(try answer.get(call.requestID), records), isReplay: answer.isReplay)
+    }
+
+    private func admission(_ call: APIRequest) throws(Problem) -> Reply<API.Admission> {
+        let membership = try registry.admissions.membership(awaiting: try call.parameter("key")).get()
+        return Reply {
+            $0.cluster = configuration.cluster
+            $0.membership = Model(membership)
+        }
+    }
+
+    private static func model(_ overview: CompanyOverview) -> Model<API.Company> {
+        Model {
+            $0.name = overview.company.name
+            $0.carriers = overview.company.carriers
+            $0.nodes = overview.nodes.map { Int($0.node.rawValue) }
+            if let administrators = overview.administrators { $0.administrators = administrators }
+        }
+    }
+}

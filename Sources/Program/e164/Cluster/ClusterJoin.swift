@@ -1,0 +1,120 @@
+import ArgumentParser
+import Commands
+import Node
+import Numbering
+import RegistryClient
+import RegistryContract
+
+/// `e164 cluster join`.
+struct ClusterJoin: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "join",
+        abstract: "Ask to join a shared cluster with a node whose key only you have.",
+        discussion: """
+            Creates the node's key and a request with nothing secret in it. Send request.txt to a member, and tell \
+            them its fingerprint another way, such as by phone. The command waits until they have run `e164 cluster \
+            admit`, and then creates the node's directory. If it is interrupted, run it again.
+
+            Name a member's node with --node, and their ca.pem with --ca. The command sends that node no credential. \
+            With --administrator, it prints the new API key to standard output and the password to standard error. \
+            Both work as soon as the node is admitted.
+
+            Example:
+              e164 cluster join beta b.example.net --company beta --ocn 073H --administrator ops@b.example \\
+                  --node https://a.example.net:8441 --ca alpha-ca.pem > beta.key
+            """
+    )
+
+    @Argument(help: "Your company's directory. It is created if it doesn't exist, and gets a CA of your own.")
+    var directory: String
+
+    @Argument(
+        help: ArgumentHelp(
+            "The new node's host, optionally followed by its peer port (default 7441) and API port (default 8441).",
+            valueName: "host[:peer:api]"
+        )
+    )
+    var host: String
+
+    @Option(help: ArgumentHelp("Your company's name in the cluster, such as acme-telecom.", valueName: "name"))
+    var company: String
+
+    @OptionGroup var carriers: CarrierOptions
+
+    @Option(
+        help: ArgumentHelp(
+            "Create a system administrator of your company with this email address. A new company needs one.",
+            valueName: "email"
+        )
+    )
+    var administrator: String?
+
+    @OptionGroup var place: PlaceOptions
+
+    @Flag(help: "Serve clients over plain HTTP, which is allowed only on loopback addresses.")
+    var plainHTTP = false
+
+    @Flag(help: "Only write the request. Run the command again without this flag once the node is admitted.")
+    var noWait = false
+
+    @OptionGroup(title: "Cluster") var client: ClientOptions
+
+    func validate() throws {
+        guard MemberCompany.name(company) != nil else { throw ValidationError("--company \(MemberCompany.nameRule).") }
+        guard administrator.map({ MailAddress($0) != nil }) ?? true else {
+            throw ValidationError("--administrator \(MailAddress.rule).")
+        }
+    }
+
+    func run() async throws {
+        let node = try place.node(host, number: 1)
+        let company = MemberCompany(name: company.lowercased(), carriers: carriers.ocns)
+        try await client.run { configuration in
+            configuration.apiKey = nil
+        } _: { client in
+            let files = try JoiningDirectory(directory, node: node, usesPlainHTTP: plainHTTP)
+            let request = try files.request(for: company, administrator: administrator.flatMap { MailAddress($0) })
+            if let credentials = request.credentials {
+                Terminal.say(
+                    "Your system administrator's account and API key, which are not shown after the admission:"
+                )
+                Terminal.say("  \(administrator ?? "")   password \(credentials.password)")
+                StandardOutput.write(line: credentials.apiKey)
+            }
+            Terminal.say("Send \(files.requestFile) to a member, and tell them its fingerprint another way:")
+            Terminal.say("  \(request.fingerprint)")
+            guard !noWait else { return }
+            let admission = try await admission(of: request.nodeKey, client)
+            let configuration = try files.finish(
+                cluster: admission.cluster,
+                epoch: admission.membership.epoch,
+                members: admission.membership.configuredMembers
+            )
+            Terminal.say("The node was admitted, and becomes a voter once it has caught up. Start it on its machine:")
+            NodeArrival.sayHowToStart(configuration)
+            Terminal.say("Log in only at your own nodes, and give your clients \(directory)/ca.pem.")
+        }
+    }
+
+    /// An admission can take days, so only a first request that fails ends the wait.
+    private func admission(of key: String, _ client: RegistryClient) async throws -> Model<API.Admission> {
+        var said: String?
+        while true {
+            do throws(ClientError) {
+                return try await client.v1.companies.admission(key)
+            } catch {
+                let news: String? =
+                    switch ProblemCode(rawValue: error.problem?.code ?? "") {
+                    case .noSuchResource: "Waiting for the admission."
+                    case .proposalClosed:
+                        "The members have not admitted the node. Ask them why, or press Ctrl-C to give up."
+                    default: said
+                    }
+                guard let news else { throw error }
+                if news != said { Terminal.say(news) }
+                said = news
+            }
+            try await Task.sleep(for: .seconds(1))
+        }
+    }
+}

@@ -1,0 +1,76 @@
+import Numbering
+import Synchronization
+import Wire
+
+/// The newest charter and proposals that this node has seen.
+final class CompanyTables: Sendable {
+    private let knownCharter = Mutex<Versioned<Charter>?>(nil)
+    private let knownProposals = Mutex<[String: Versioned<Proposal>]>([:])
+
+    var charter: Versioned<Charter>? { knownCharter.withLock { $0 } }
+
+    /// In no particular order.
+    var proposals: [Versioned<Proposal>] { knownProposals.withLock { Array($0.values) } }
+
+    func proposal(_ id: String) -> Versioned<Proposal>? { knownProposals.withLock { $0[id] } }
+
+    func note(_ record: Charter?, _ version: UInt64) {
+        guard let record else { return }
+        knownCharter.withLock { if $0?.version ?? 0 < version { $0 = Versioned(record, version: version) } }
+    }
+
+    func note(_ record: Proposal?, _ version: UInt64) {
+        guard let record else { return }
+        knownProposals.withLock {
+            if $0[record.id]?.version ?? 0 < version { $0[record.id] = Versioned(record, version: version) }
+        }
+    }
+}
+
+extension Charter: AuditedRecord, PreviewedRecord {
+    init?(content: [UInt8]) {
+        guard let record = try? RecordCodec.decodeCharter(content) else { return nil }
+        self = record
+    }
+
+    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
+
+    func enter(_ tables: ReferenceData, version: UInt64) { tables.companies.note(self, version) }
+
+    var previewName: String { "member companies" }
+
+    var auditedFields: [(name: String, value: String?)] {
+        companies.map { ($0.name, $0.carriers.isEmpty ? "no carriers" : $0.carriers.listed) }
+    }
+
+    func facts(for caller: Caller, at now: Timestamp) -> [RecordFact] {
+        [
+            RecordFact(name: "companies", items: companies.map(\.name)),
+            RecordFact(name: "carriers", items: companies.flatMap(\.carriers).map(\.description)),
+        ]
+    }
+}
+
+extension Proposal: StoredRecord {
+    init?(content: [UInt8]) {
+        guard let record = try? RecordCodec.decodeProposal(content) else { return nil }
+        self = record
+    }
+
+    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
+
+    func enter(_ tables: ReferenceData, version: UInt64) { tables.companies.note(self, version) }
+}
+
+extension MembershipAuthor: StoredRecord {
+    init?(content: [UInt8]) {
+        guard let record = try? RecordCodec.decodeMembershipAuthor(content) else { return nil }
+        self = record
+    }
+
+    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
+}
+
+extension Sequence where Element: CustomStringConvertible {
+    var listed: String { map(\.description).joined(separator: ", ") }
+}

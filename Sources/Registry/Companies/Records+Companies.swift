@@ -1,0 +1,55 @@
+import Numbering
+import Replication
+import Wire
+
+extension Records {
+    /// The company that runs this node, or `nil` unless the cluster is shared.
+    package var nodeCompany: String? { status.latest.member(registers.node)?.owner?.company }
+
+    /// Completes "If this account exists", because a stranger is not told whose account it is.
+    package var resetCondition: String {
+        nodeCompany.map { " and belongs to no member company other than \($0)" } ?? ""
+    }
+
+    /// The charter as far as this node knows it, for pages.
+    package var knownCharter: Charter? { tables.companies.charter?.record }
+
+    /// Reads the charter from a quorum, because an operator can make its own node lag.
+    func charter() async throws(RequestFailure) -> Charter? {
+        guard let entry = try await latest(RegisterKeys.charter, as: Charter.self).value() else { return nil }
+        take(entry)
+        return entry.record
+    }
+
+    func custody() async throws(RequestFailure) -> Custody {
+        Custody(charter: try await charter(), nodeCompany: nodeCompany)
+    }
+
+    /// A mistyped OCN would leave the real carrier unprotected. Carriers are never deleted, so the answer stays true.
+    func checkCarriers(of company: MemberCompany) async throws(RequestFailure) {
+        for carrier in company.carriers where await ocn(carrier) == nil { throw .rejected(.ocnUnknown(carrier)) }
+    }
+
+    /// Tells those who decide about the credentials that others may have created for a company's new carriers.
+    func inheritance(of company: MemberCompany) -> [Proposal.Difference] {
+        let isNew = { (ocn: OCN?) in
+            ocn.map(company.carriers.contains) == true && self.knownCharter?.company(of: ocn) == nil
+        }
+        let keys = tables.apiKeys.map(\.record).filter { isNew($0.ocn) && $0.revokedAt == nil }.map(\.id)
+        let accounts = tables.accounts.count {
+            isNew($0.record.ocn) && !$0.record.isDisabled && !$0.record.role.isServed
+        }
+        guard keys.count + accounts > 0 else { return [] }
+        return [
+            .init(
+                "earlier credentials to review",
+                new: "staff accounts: \(accounts); API keys: \(RecordFact.text(keys) ?? "none")"
+            )
+        ]
+    }
+
+    /// Returns the company of a change's author, as far as this node knows it.
+    func company(ofAuthor provenance: Provenance) -> String? {
+        author(named: provenance.actor).flatMap { knownCharter?.company(of: $0) }
+    }
+}

@@ -1,0 +1,123 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Makes the changes that were approved.
+///
+/// A change is made with the ID of the request that proposed it. So if two nodes make it at once, or one crashes before it
+/// records the result, the second attempt is a retry and writes nothing. A membership has no request IDs, but node IDs are
+/// never reused, so its changes can't take effect twice either.
+extension Proposals {
+    var progress: BackgroundTask {
+        BackgroundTask(
+            "proposals",
+            on: records,
+            .init(every: .seconds(1), needsClock: false),
+            list: .keys { [records] in
+                records.tables.companies.proposals.filter { $0.record.state == .approved }
+                    .compactMap { RegisterKeys.key(proposal: $0.record.id) }.sorted()
+            },
+            due: { [admissions] item in
+                guard let proposal = item.record(as: Proposal.self), proposal.state == .approved else { return nil }
+                if case .admit(let join, _)? = try? ProposedChange(proposal.request), admissions.isWaiting(join) {
+                    return nil
+                }
+                return Due(since: proposal.updatedAt, by: .owner(proposal.provenance.node))
+            },
+            step: { [self] item in
+                guard let id = item.record(as: Proposal.self)?.id else { return nil }
+                return await carryOut(id)
+            }
+        )
+    }
+
+    func carryOut(_ id: String) async -> Setback? {
+        await .of {
+            guard let key = RegisterKeys.key(proposal: id),
+                let proposal = try await records.read(key, as: Proposal.self),
+                proposal.state == .approved, let charter = try await records.charter()
+            else { return }
+            let epoch = records.status.epoch
+            var failure: String?
+            do throws(RequestFailure) {
+                guard try await make(ProposedChange(proposal.request), request(of: proposal)) else { return }
+            } catch {
+                guard case .rejected(let refusal) = error, Answer<Void>(error).setback?.isTemporary == false else {
+                    throw error
+                }
+                // The company that a change is aimed at must not be able to make it fail with a flood of its own changes.
+                if case .tooManyChanges = refusal { throw RequestFailure.unknown }
+                // The refusal may rest on an old membership, such as the one before another node made this very change.
+                guard await companies.cluster.isLatest(epoch) else { throw RequestFailure.unknown }
+                failure = refusal.reason
+                if proposal.request.action == "admit" { failure? += " A company or administrator that it added stays." }
+            }
+            let finish = ChangeProposal(
+                context: records.context(records.ownRequest),
+                change: .finish(failure: failure),
+                charter: charter
+            )
+            try await records.run(key, finish.decide).value()
+        }
+    }
+
+    /// The author's credential was checked at the approval. By now, the change itself may have ended it.
+    private func request(of proposal: Proposal) async throws(RequestFailure) -> RegistryRequest {
+        let named = Caller(role: .systemAdministrator, actor: proposal.author)
+        _ = await records.present(named)
+        var author = records.author(named: proposal.author) ?? named
+        author.credential.company = proposal.company
+        var request = RegistryRequest(id: proposal.requestID, caller: author)
+        request.isApproved = true
+        return request
+    }
+
+    /// Returns whether the change is complete.
+    private func make(_ change: ProposedChange, _ request: RegistryRequest) async throws(RequestFailure) -> Bool {
+        let (cluster, apiKeys, accounts) = (companies.cluster, companies.apiKeys, companies.accounts)
+        switch change {
+        case .admit(let join, let replaced):
+            return try await admissions.advance(join, replacing: replaced, request)
+        case .promote(let node, let replaced):
+            let answer = await cluster.changeMembership(.promote(node, replacing: replaced), request).answer
+            let latest = records.status.latest
+            if latest.member(node)?.isVoter != true || replaced.flatMap(latest.member) != nil { try answer.value() }
+        case .removeNode(let node):
+            let answer = await cluster.changeMembership(.remove(node), request).answer
+            // A node that lags may not have heard of the member yet.
+            if node > records.status.latest.largestNode { throw .unavailable(.noQuorum) }
+            if records.status.latest.member(node) != nil { try answer.value() }
+        case .updateCompany(let company): try await companies.update(company, request).value()
+        case .removeCompany(let name): try await companies.remove(name, request).value()
+        case .addKey(let key, let draft): try await records.run(apiKeys.adding(key, draft, request)).value()
+        case .updateKey(let id, let name, let scopes, let expiresAt):
+            try await apiKeys.change(id, name: name, scopes: scopes, expiresAt: expiresAt, request).value()
+        case .revokeKey(let id, let keepingKeys):
+            try await apiKeys.revoke(id, keepingKeys: keepingKeys, request).value()
+        case .recoverAccess(let key, let company, let node):
+            try await records.run(apiKeys.recovering(key, for: company, at: node)).value()
+        case .addAccount(let mail, let draft): try await accounts.make(mail, draft, request).value()
+        case .updateAccount(let mail, let draft): try await accounts.change(mail, draft, request).value()
+        case .removePasskeys(let mail): try await accounts.removePasskeys(of: mail, request).value()
+        case .removeIdentity(let mail): try await accounts.forgetIdentity(of: mail, request).value()
+        case .updateIdentityProvider(let ocn, let edit): try await identityProviders.run(ocn, edit, request).value()
+        case .updatePolicy(let changes): try await policies.set(changes, request).value()
+        case .merge(let scope): try await mergers.start(scope, request).value()
+        }
+        return true
+    }
+}
+
+extension Refusal {
+    fileprivate var reason: String {
+        switch self {
+        case .field(let error): "The \(error.field) \(error.rule)."
+        case .membership(let reason): "The membership can't change: \(reason)."
+        case .notFound: "What it was to change no longer exists."
+        case .addressInUse: "The email address already has an account."
+        case .revoked: "The API key was already revoked."
+        default: "The change was refused (\(code))."
+        }
+    }
+}

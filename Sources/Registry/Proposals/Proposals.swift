@@ -1,0 +1,108 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Lists and answers the proposals of a shared cluster. `Records.approved` stores them.
+package struct Proposals: Sendable {
+    let records: Records
+    let admissions: Admissions
+    let companies: Companies
+    let identityProviders: IdentityProviders
+    let policies: Policies
+    let mergers: Mergers
+
+    /// Lists the proposals in the local replica, newest first.
+    package func list(for caller: Caller) -> Answer<[Versioned<Proposal>]> {
+        if let denial = denial(of: caller) { return .rejected(denial) }
+        let all = records.tables.companies.proposals.sorted {
+            ($1.record.createdAt, $0.record.id) < ($0.record.createdAt, $1.record.id)
+        }
+        return .done(all, isReplay: false)
+    }
+
+    package func show(_ id: String, to caller: Caller) async -> Answer<Versioned<Proposal>> {
+        if let denial = denial(of: caller) { return .rejected(denial) }
+        guard let key = RegisterKeys.key(proposal: id.lowercased()) else { return .rejected(.notFound) }
+        return await records.existing(key)
+    }
+
+    /// Proposes to admit a node. If the same request is being decided already, returns that proposal.
+    package func admit(
+        _ join: JoinRequest,
+        fingerprint: String,
+        replacing replaced: NodeID?,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<Proposal>> {
+        await .of {
+            if let denial = denial(of: request.caller) { return .rejected(denial) }
+            guard join.hasFingerprint(fingerprint) else {
+                let rule = "doesn't match the request. Check it with the joining company, or ask for the file again"
+                return .rejected(.field(FieldError(field: "fingerprint", value: fingerprint, rule: rule)))
+            }
+            guard let charter = try await records.charter() else { return .rejected(Refusal(.notShared)) }
+            let change = ProposedChange.admit(join, replacing: replaced)
+            let asked = change.stored(with: [])
+            let earlier = records.tables.companies.proposals.first {
+                $0.record.request.arguments == asked.arguments
+                    && [.open, .approved, .done].contains($0.record.state(at: records.now))
+            }
+            if let earlier { return .done(earlier, isReplay: true) }
+            let preview = try await admissions.preview(join, replacing: replaced, request)
+            let needsMajority = try await records.requiresApproval() && charter.majority > 1
+            let proposal = try await records.propose(
+                change.stored(with: preview),
+                needsMajority: needsMajority,
+                under: charter,
+                request
+            )
+            return .done(await carryingOut(proposal), isReplay: false)
+        }
+    }
+
+    /// Gives the answer of the caller's company, and makes the change if that completes a majority.
+    package func answer(_ id: String, approves: Bool, _ request: RegistryRequest) async -> Answer<Versioned<Proposal>> {
+        await .of {
+            let proposal = try await show(id, to: request.caller).value().record
+            guard let key = RegisterKeys.key(proposal: proposal.id), let charter = try await records.charter() else {
+                return .rejected(.notFound)
+            }
+            // A thief's proposals must end with the stolen credential.
+            let author = await records.present(Caller(role: .systemAdministrator, actor: proposal.author))
+            let isBacked =
+                author?.role == .systemAdministrator && proposal.author != MailAddress.erased.text
+                && charter[proposal.company] != nil
+            let rule = "can't be approved, because its author is no longer a system administrator of a member company"
+            let change = ChangeProposal(
+                context: records.context(request),
+                change: approves ? .approve : .reject,
+                charter: charter
+            )
+            let refusal: Refusal? =
+                approves && !isBacked ? .field(FieldError(field: "proposal", value: proposal.id, rule: rule)) : nil
+            let answer = await records.run(key, unless: refusal, change.decide)
+            return .done(await carryingOut(try answer.value()), isReplay: answer.isReplay)
+        }
+    }
+
+    /// Calls `handler` when this node learns of a new proposal that waits for answers.
+    package func observeNew(_ handler: @escaping @Sendable (Proposal) -> Void) {
+        records.registers.observe(kinds: [RegisterKind.proposal.rawValue]) { _, accepted in
+            guard accepted.version.number == 1, let proposal = Proposal(content: accepted.version.content),
+                proposal.state == .open
+            else { return }
+            handler(proposal)
+        }
+    }
+
+    /// Returns a proposal after a first attempt at its change. The background task repeats an attempt that fails.
+    private func carryingOut(_ proposal: Versioned<Proposal>) async -> Versioned<Proposal> {
+        guard proposal.record.state == .approved, !records.isDryRun else { return proposal }
+        _ = await carryOut(proposal.record.id)
+        return records.tables.companies.proposal(proposal.record.id) ?? proposal
+    }
+
+    private func denial(of caller: Caller) -> Refusal? {
+        records.denial(of: .changeMembership, caller: caller, resource: .common)
+    }
+}

@@ -1,0 +1,123 @@
+import Crypto
+import Numbering
+import Replication
+import Wire
+
+/// The one gate between a command and its write, for the changes that `AuthorizationTable.needsApproval` lists.
+extension Records {
+    /// Returns a command that the caller may run. If it needs approval, stores `change` as a proposal and throws instead.
+    ///
+    /// A `nil` change can't be proposed, because it would hand a secret to the caller later. `notes` are added to the
+    /// proposal's preview.
+    func approved<Record>(
+        _ command: Command<Record>,
+        or change: ProposedChange?,
+        noting notes: [Proposal.Difference] = [],
+        _ request: RegistryRequest
+    ) async throws(RequestFailure) -> Command<Record> {
+        // Any other role acts only for its own carrier.
+        guard request.caller.role == .systemAdministrator, !request.isApproved, !isDryRun,
+            let charter = try await charter(), charter.majority > 1, try await requiresApproval()
+        else { return command }
+        let company = charter.company(of: request.caller)
+        // Keys that the caller's company once created for another company end with their maker or owner.
+        let ended = tables.apiKeys.map(\.record).filter { $0.revokedAt == nil && change?.mayEnd($0) == true }
+        let endsOthers = ended.contains { ![nil, company].contains(charter.company(of: $0.caller)) }
+        let needsApproval: @Sendable (Record?, Record) -> Bool = {
+            endsOthers || AuthorizationTable.needsApproval(from: $0, to: $1, by: company, under: charter)
+        }
+        let current = try await latest(command.key, as: Record.self).value()
+        let decision = Record.guarding(command, at: now).decide(current?.record, current?.version ?? 0)
+        guard case .write(let next) = decision, needsApproval(current?.record, next) else {
+            // If the record changes meanwhile, the client starts over.
+            return command.refusing { needsApproval($0, $1) ? .secretReplaced : nil }
+        }
+        guard let change else {
+            let rule = "belongs to another member company, which must do this itself"
+            throw .rejected(.field(FieldError(field: "account", value: "", rule: rule)))
+        }
+        var preview = Self.preview(from: current?.record, to: next) + notes
+        if let keys = RecordFact.text(ended.map(\.id)) { preview.append(.init("keys that may end with it", new: keys)) }
+        let asked = change.pinned(to: next).stored(with: preview)
+        let proposal = try await propose(asked, under: charter, request).record
+        let state = proposal.state(at: now)
+        throw .rejected(
+            state == .open || state == .approved ? .approvalNeeded(proposal: proposal.id) : .proposalClosed(state)
+        )
+    }
+
+    /// Returns what changes, and whose credential it is.
+    private static func preview<Record>(from old: Record?, to new: Record) -> [Proposal.Difference] {
+        guard let new = new as? any AuditedRecord else { return [] }
+        var changes = Self.changes(from: old.flatMap { $0 as? any AuditedRecord }, to: new)
+            .filter { !["verified", "wrongPasswords", "sessionGeneration", "revokedAt"].contains($0.field) }
+        // Fifty names would hide what matters.
+        if let key = new as? APIKeyRecord, old == nil,
+            key.scopes == Numbering.Operation.allCases.filter({ $0.isDefaultScope(of: key.role) })
+        {
+            changes = changes.map {
+                $0.field == "scopes" ? TableChange(field: "scopes", old: nil, new: "the role's default scopes") : $0
+            }
+        }
+        let context = new.auditedFields.filter { field in
+            ["name", "role", "ocn", "company"].contains(field.name) && !(new is Charter) && field.value != nil
+                && !changes.contains { $0.field == field.name }
+        }
+        return context.map { .init($0.name, old: $0.value, new: $0.value) }
+            + changes.map { .init($0.field, old: $0.old, new: $0.new) }
+    }
+
+    /// Runs a command, or stores it as a proposal if it needs approval.
+    func run<Record>(
+        _ command: Command<Record>,
+        orPropose change: ProposedChange?,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<Record>> {
+        await .of { await run(try await approved(command, or: change, request)) }
+    }
+
+    /// Reads the policy from a quorum, because an operator can make its own node lag.
+    func requiresApproval() async throws(RequestFailure) -> Bool {
+        try await read(RegisterKeys.policy, as: PolicyRecord.self)?.policy.requiresApproval ?? false
+    }
+
+    /// Stores a proposal, whose ID follows from the request so that a retry finds it.
+    func propose(
+        _ asked: Proposal.Request,
+        needsMajority: Bool = true,
+        under charter: Charter,
+        _ request: RegistryRequest
+    ) async throws(RequestFailure) -> Versioned<Proposal> {
+        let id = Self.proposalID(asked.action, request)
+        guard let key = RegisterKeys.key(proposal: id) else { preconditionFailure("base 32 is letters and digits") }
+        // The count is local, so requests at several nodes at once can pass the limit by a few.
+        let company = charter.company(of: request.caller)
+        let open = tables.companies.proposals.map(\.record).filter {
+            $0.company == company && $0.state(at: now) == .open
+        }
+        let limit = open.count < Proposal.openLimit ? nil : open.map(\.expiresAt).min()
+        var context = context(request)
+        context.expectedVersion = nil
+        let make = ChangeProposal(
+            context: context,
+            change: .make(id: id, asked, needsMajority: needsMajority),
+            charter: charter
+        )
+        return try await run(key, unless: limit.map { .rateLimited(until: $0) }, make.decide).value()
+    }
+
+    /// How many open proposals the caller's company has yet to answer, as far as this node knows.
+    package func unansweredProposals(of caller: Caller) -> Int {
+        guard denial(of: .changeMembership, caller: caller, resource: .common) == nil,
+            let company = knownCharter?.company(of: caller)
+        else { return 0 }
+        return tables.companies.proposals.map(\.record).count {
+            $0.state(at: now) == .open && !($0.approvals + $0.rejections).contains(company)
+        }
+    }
+
+    private static func proposalID(_ action: String, _ request: RegistryRequest) -> String {
+        let seed = SHA256.hash(data: Array("proposal \(action) \(request.caller.principal) \(request.id)".utf8))
+        return Base32.encode(Array(seed).prefix(5))
+    }
+}
