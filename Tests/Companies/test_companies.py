@@ -1,0 +1,236 @@
+"""Follows docs/operating/COMPANIES.md with real nodes."""
+
+import json
+import os
+import re
+import tarfile
+import tempfile
+import threading
+import unittest
+import urllib.request
+from pathlib import Path
+
+from company import PROGRAM, Company, open_network, wait_for
+
+RELEASED_CLUSTER = Path(__file__).parent.parent / "Fixtures/released-cluster.tar.gz"
+
+
+def setUpModule():
+    open_network()
+
+
+class CompanyTest(unittest.TestCase):
+    def setUp(self):
+        self.root = self.enterContext(tempfile.TemporaryDirectory())
+
+
+class Competitors(CompanyTest):
+    def test_found_admit_and_replace(self):
+        names = ["alpha", "beta", "gamma", "delta"]
+        alpha, beta, gamma, delta = companies = [Company(self, self.root, name, n + 1) for n, name in enumerate(names)]
+        self.found(alpha, beta, gamma)
+        self.reset_stays_with_its_company(alpha, beta, gamma)
+        self.ca_key_cannot_pose_as_a_member(alpha, beta, gamma)
+
+        alpha.run("policy update requireApproval=true")
+        alone = alpha.attempt("cluster remove 2")
+        self.assertEqual(alone.returncode, 1)
+        removal = re.search(r"proposal (\w+)", alone.stderr)[1]
+        self.assertIn("Remove node 2", beta.run(f"proposal show {removal}").stdout)
+        beta.run(f"proposal reject {removal}")
+        self.assertEqual(gamma.json(f"proposal reject {removal}")["state"], "rejected")
+
+        # The founder vanishes with its CA key. The others admit a fourth company, and replace a node.
+        alpha.stop("node-1")
+        fingerprint = delta.ask_to_join(beta, delta.host, "--administrator ops@delta.example")
+        first_key = delta.key
+        delta.stop("join")
+        self.assertEqual(delta.ask_to_join(beta, delta.host, "--administrator ops@delta.example"), fingerprint)
+        self.assertEqual(delta.key, first_key)
+        admission = beta.json(f"cluster admit request.txt --fingerprint {fingerprint}")
+        self.assertEqual(admission["state"], "open")
+        self.assertIn(fingerprint, gamma.run(f"proposal approve --yes {admission['id']}").stdout)
+        self.start(delta, 4)
+        delta.wait_for_voters({1: "alpha", 2: "beta", 3: "gamma", 4: "delta"})
+
+        fingerprint = gamma.ask_to_join(gamma, f"{gamma.host}:7442:8442", "")
+        admission = gamma.json(f"cluster admit request.txt --fingerprint {fingerprint} --replace 3")
+        for company in (beta, delta):
+            company.run(f"proposal approve --yes {admission['id']}")
+        self.start(gamma, 5, port=8442)
+        voters = {1: "alpha", 2: "beta", 4: "delta", 5: "gamma"}
+        gamma.wait_for_voters(voters)
+        gamma.stop("node-3")
+
+        # The founder's node catches up, and logs what it missed.
+        alpha.start(1)
+        alpha.wait_for_voters(voters)
+        for company, node in [(alpha, 1), (beta, 2), (delta, 4), (gamma, 5)]:
+            pattern = r"author=key:\w+ .*made node 5 \(gamma\) a voter and removed node 3 \(gamma\).* company=gamma"
+            wait_for(
+                f"node {node} to log the change", lambda c=company, n=node, p=pattern: re.search(p, c.log(f"node-{n}"))
+            )
+        self.lost_credentials_are_recovered(delta, beta, gamma)
+        self.no_secret_was_handed_over(companies)
+
+    def found(self, alpha, beta, gamma):
+        created = alpha.run(f"cluster create cluster --node {alpha.host} --administrator ops@alpha.example")
+        alpha.note_secrets(created.stdout + created.stderr)
+        self.keep_messages(alpha, 1)
+        alpha.start(1)
+        alpha.log_in(f"https://{alpha.host}:8441")
+        for ocn in ("9104", "073H", "6529"):
+            alpha.run(f"ocn add {ocn} --company Carrier{ocn}")
+        wait_for(
+            "node 1 to publish its key", lambda: alpha.attempt("company add alpha --ocn 9104 --yes").returncode == 0
+        )
+        voters = {1: "alpha"}
+        for node, company, ocn in [(2, beta, "073H"), (3, gamma, "6529")]:
+            fingerprint = company.ask_to_join(
+                alpha, company.host, f"--ocn {ocn} --administrator ops@{company.name}.example"
+            )
+            mistyped = alpha.attempt(f"cluster admit request.txt --fingerprint {fingerprint[::-1]}")
+            self.assertIn("doesn't match", mistyped.stderr)
+            alpha.run(f"cluster admit request.txt --fingerprint {fingerprint}")
+            self.start(company, node)
+            voters[node] = company.name
+            company.wait_for_voters(voters)
+        # The command line takes its API key to no other company's node.
+        self.assertEqual([view["address"] for view in beta.json("cluster status")], [beta.url])
+
+    def start(self, company, node, port=8441):
+        company.finish_joining()
+        self.keep_messages(company, node)
+        if company.name == "gamma":
+            # This must have no effect, on a new store or after a restart.
+            file = company.folder / f"cluster/node-{node}/node.yaml"
+            edited = file.read_text().replace('company: "gamma"', 'company: "alpha"').replace("learner: true", "")
+            file.write_text(re.sub(r"epoch: \d+", "epoch: 99", edited))
+        company.start(node)
+        company.log_in(f"https://{company.host}:{port}")
+
+    def keep_messages(self, company, node):
+        """The outbox stands for a mail server that the node's operator has chosen."""
+        with open(company.folder / f"cluster/node-{node}/node.yaml", "a") as file:
+            file.write("development: {outbox: true}\n")
+
+    def codes(self, company):
+        request = ["curl", "--silent", "--cacert", "cluster/ca.pem", "--header", "@-", company.url + "/v1/outbox"]
+        outbox = json.loads(company.execute(*request, stdin=f"Authorization: Bearer {company.key}").stdout)
+        return re.findall(r"\b[0-9A-Z]{4}-[0-9A-Z]{4}\b", json.dumps(outbox["items"]))
+
+    def reset_stays_with_its_company(self, alpha, beta, gamma):
+        gamma.stop("node-3")
+        gamma.start(3)
+        gamma.wait_for_voters({1: "alpha", 2: "beta", 3: "gamma"})
+        self.assertIn("other than gamma", gamma.run("account password ops@alpha.example --forgotten").stderr)
+        self.assertEqual(self.codes(gamma), [])
+        alpha.run("account password ops@alpha.example --forgotten")
+        alpha.run(f"account password ops@alpha.example --code {self.codes(alpha)[0]}", "a new long password\n")
+        for node, company in enumerate([alpha, beta, gamma], 1):
+            wait_for("the reset's log line", lambda c=company, n=node: "password was reset" in c.log(f"node-{n}"))
+
+    def ca_key_cannot_pose_as_a_member(self, alpha, beta, gamma):
+        cluster = alpha.json("cluster status")[0]["status"]["cluster"]
+        forgery = (
+            "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout fake.key -out fake.pem"
+            f" -subj /CN=node -addext subjectAltName=URI:e164://{cluster}/node/2"
+        )
+        alpha.execute(*forgery.split()).check_returncode()
+        alpha.run("cluster certificate renew cluster fake.pem")
+
+        def connect(company, files):
+            peer = f"https://{gamma.host}:7441/"
+            return company.execute(
+                "curl", "--silent", "--insecure", "--cert", files + ".pem", "--key", files + ".key", peer
+            )
+
+        self.assertIn("not-found", connect(beta, "cluster/node-2/node").stdout)
+        self.assertEqual(connect(alpha, "fake").stdout, "")
+        wait_for("node 3 to say why", lambda: "doesn't name the key" in gamma.log("node-3"))
+
+    def lost_credentials_are_recovered(self, company, *others):
+        recovery = company.run("cluster recover-access cluster")
+        self.assertEqual(company.attempt(f"whoami --api-key {recovery.stdout}").returncode, 77)
+        for other in others:
+            other.run("proposal approve --yes " + re.search(r"proposal (\w+)", recovery.stderr)[1])
+        company.key = recovery.stdout.strip()
+        company.log_in(company.url)
+        (own,) = [entry for entry in company.json("company list") if entry["name"] == company.name]
+        self.assertIn("key:" + company.key.split("_")[1], own["administrators"])
+
+    def no_secret_was_handed_over(self, companies):
+        secrets = ["PRIVATE KEY"]
+        for company in companies:
+            keys = [key.read_text().splitlines()[1] for key in company.folder.glob("cluster/**/*.key")]
+            self.assertGreaterEqual(len(keys), 2)
+            secrets += company.secrets + keys
+        files = [text for company in companies for text in company.received]
+        self.assertEqual(len(files), 10)
+        self.assertEqual([secret for secret in secrets for text in files if secret in text], [])
+
+
+class Adoption(CompanyTest):
+    def test_a_released_cluster_is_shared_while_a_client_writes(self):
+        alpha, beta, gamma = (Company(self, self.root, name) for name in ["alpha", "beta", "gamma"])
+        with tarfile.open(RELEASED_CLUSTER) as archive:
+            archive.extractall(alpha.folder / "cluster")
+        alpha.key = (alpha.folder / "cluster/api-key").read_text().strip()
+        urls = re.findall(r'api: "(.*)"', (alpha.folder / "cluster/node-1/node.yaml").read_text())
+        released = os.environ.get("E164_RELEASED_PROGRAM")
+        for node in (1, 2, 3):
+            alpha.start(node, released or PROGRAM)
+        alpha.log_in(urls[0])
+        for node in (1, 2, 3):
+            self.wait_until_ready(urls[node - 1])
+        for node in (1, 2, 3) if released else ():
+            alpha.stop(f"node-{node}")
+            alpha.start(node)
+            self.wait_until_ready(urls[node - 1])
+
+        statuses, stop = [], threading.Event()
+        writer = threading.Thread(target=self.write, args=(alpha, statuses, stop))
+        writer.start()
+        try:
+            wait_for("every node's key", lambda: alpha.attempt("company add alpha --ocn 9104 --yes").returncode == 0)
+            voters = {1: "alpha", 2: "alpha", 3: "alpha"}
+            for old, new, company in [(2, 4, beta), (3, 5, gamma)]:
+                options = f"--plain-http --administrator ops@{company.name}.example"
+                fingerprint = company.ask_to_join(alpha, f"127.0.0.1:744{new}:844{new}", options)
+                alpha.run(f"cluster admit request.txt --fingerprint {fingerprint} --replace {old}")
+                company.finish_joining()
+                company.start(new)
+                company.log_in(f"http://127.0.0.1:844{new}")
+                del voters[old]
+                voters[new] = company.name
+                company.wait_for_voters(voters)
+                wait_for("the admission", lambda c=company: c.json("proposal list")[0]["state"] == "done")
+            beta.run("policy update requireApproval=true --from-node 1")
+        finally:
+            stop.set()
+            writer.join()
+        self.assertEqual(set(statuses), {200})
+        self.assertEqual(gamma.json("number show +12127361000")["cnam"], f"WRITE {len(statuses)}")
+        self.assertIn("proposal", alpha.attempt("cluster remove 4").stderr)
+
+    def wait_until_ready(self, url):
+        wait_for(url, lambda: self.status(urllib.request.Request(url + "/readyz?for=current")) == 200)
+
+    def status(self, request):
+        try:
+            with urllib.request.urlopen(request, timeout=30) as response:
+                return response.status
+        except OSError as error:
+            return getattr(error, "code", None)
+
+    def write(self, company, statuses, stop):
+        """Writes at one node and never retries, so that any refusal shows."""
+        url, version = company.url + "/v1/numbers/+12127361000", None
+        headers = {"Authorization": "Bearer " + company.key, "Content-Type": "application/json"}
+        while not stop.wait(0.02):
+            statuses.append(None)
+            version = version or urllib.request.urlopen(urllib.request.Request(url, headers=headers)).headers["ETag"]
+            body = json.dumps({"cnam": f"WRITE {len(statuses)}"}).encode()
+            change = urllib.request.Request(url, body, headers | {"If-Match": version}, method="PATCH")
+            with urllib.request.urlopen(change, timeout=30) as response:
+                statuses[-1], version = response.status, response.headers["ETag"]
