@@ -82,6 +82,31 @@ struct RefusalTests {
         await node.log.waitForLog("peer connection failed", "node/2 was not issued by this cluster's CA")
     }
 
+    @Test("Once the CA was changed, the old key neither certifies a peer nor signs a recovery")
+    func formerAuthority() async throws {
+        let cluster = try TestCluster()
+        let old = cluster.authority
+        let new = try ClusterAuthority.successor(of: old.certificatePEM, now: Date()).renewed(now: Date())
+        var own = try cluster.issue(NodeID(1), name: "n1", by: new)
+        own.authority = "\(cluster.folder)/new.pem"
+        try SecretFile.createPublic(new.certificatePEM, at: own.authority)
+        let node = try TestNode(NodeID(1), of: cluster, peers: [NodeID(2)], credentials: own)
+
+        let statement = Array("recovery".utf8)
+        let signatures = try [old, new].map { try $0.sign(statement) }
+        let verdicts = signatures.map { node.transport.isSignedByIssuer(statement, signature: $0) }
+        #expect(verdicts == [false, true])
+
+        // The peer trusts the new CA, so only the node can refuse the handshake.
+        var files = try cluster.issue(NodeID(2), name: "n2")
+        files.authority = own.authority
+        let answer = try await node.running {
+            try await RawPeer(port: node.transport.bind(), credentials: files).converse(RawPeer.request(RawPeer.hello))
+        }
+        #expect(!answer.contains("HTTP/1.1"))
+        await node.log.waitForLog("peer connection failed", "node/2 was not issued by this cluster's CA")
+    }
+
     @Test("An expired certificate fails the handshake")
     func expired() async throws {
         let (answer, node) = try await RefusalTests.converse(RawPeer.request(RawPeer.hello)) { cluster in
