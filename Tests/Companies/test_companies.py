@@ -213,6 +213,17 @@ class Adoption(CompanyTest):
         self.assertEqual(gamma.json("number show +12127361000")["cnam"], f"WRITE {len(statuses)}")
         self.assertIn("proposal", alpha.attempt("cluster remove 4").stderr)
 
+    def test_a_store_from_before_sharing_takes_no_owners_from_its_configuration(self):
+        founder = Company(self, self.root, "founder")
+        with tarfile.open(RELEASED_CLUSTER) as archive:
+            archive.extractall(founder.folder / "cluster")
+        file = founder.folder / "cluster/node-1/node.yaml"
+        owned = re.sub(r"- node: (\d)", r"\g<0>\n    company: founder\n    key: key\1", file.read_text())
+        file.write_text(owned.replace("epoch: 1", "epoch: 99"))
+        refusal = founder.attempt("node --config cluster/node-1/node.yaml")
+        self.assertEqual(refusal.returncode, 78)
+        self.assertIn("didn't join a shared cluster", refusal.stderr)
+
     def wait_until_ready(self, url):
         wait_for(url, lambda: self.status(urllib.request.Request(url + "/readyz?for=current")) == 200)
 

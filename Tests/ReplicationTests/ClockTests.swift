@@ -13,13 +13,15 @@ struct ClockTests {
 
     /// Returns node 1's comparison of clocks with these offsets. The first is its own, and `nil` means that a peer has
     /// not reported.
-    private static func comparison(_ clocks: [Int64?], roundTrip: UInt64 = 1_000) -> ClockComparison {
+    private static func comparison(_ clocks: [Int64?], roundTrip: UInt64 = 1_000, isShared: Bool = false)
+        -> ClockComparison
+    {
         var comparison = ClockComparison(node: NodeID(1))
         for (index, ahead) in clocks.enumerated().dropFirst() {
             guard let ahead else { continue }
             comparison.heard(reading(ahead), from: NodeID(UInt16(index + 1)), roundTrip: roundTrip, at: now)
         }
-        _ = comparison.read(reading(clocks[0] ?? 0), against: quorum(clocks.count), at: now)
+        _ = comparison.read(reading(clocks[0] ?? 0), against: quorum(clocks.count), isShared: isShared, at: now)
         return comparison
     }
 
@@ -55,6 +57,18 @@ struct ClockTests {
         #expect(comparison.off.nodes.map(\.rawValue) == one.off)
         #expect(comparison.time?.isCertain == one.isCertain)
         #expect(comparison.time?.reading(at: Self.now) == Self.reading(one.time))
+    }
+
+    @Test("In a shared cluster, a slow clock is uncertain even if too few peers have reported to call it skewed")
+    func slowInSharedCluster() {
+        func isCertain(_ clocks: [Int64?]) -> Bool? { Self.comparison(clocks, isShared: true).time?.isCertain }
+        #expect(isCertain([-Self.day, 0, nil]) == false)
+        #expect(isCertain([-Self.day, -Self.day, 0, 0, nil]) == false)
+        #expect(isCertain([Self.day, 0, nil]) == false)
+        #expect(isCertain([-9 * Self.second, 0, nil]) == true)
+        #expect(isCertain([0, 0, -Self.day]) == true)
+        #expect(isCertain([0, 0, Self.day]) == true)
+        #expect(isCertain([-Self.day]) == true)
     }
 
     @Test("A reading that may be stale does not mark a clock as skewed")

@@ -57,12 +57,15 @@ struct MembershipOwnerTests {
             hash: { _, _, _ in .none }
         )
         let recovered = RecoveredState(membership: stored)
-        let replica = Replica(
+        var replica = Replica(
             configuration: configuration,
             recovered: recovered,
             reader: NoRegisters(),
             now: Moment(microseconds: 0)
         )
+        #expect(replica.status.latest == stored)
+        // A peer whose store is from before sharing does announce its configuration.
+        replica.step(.received(.membership(configuration.membership), from: NodeID(2)), now: Moment(microseconds: 0))
         #expect(replica.status.latest == stored)
     }
 

@@ -71,8 +71,13 @@ public struct ClockComparison: Hashable, Sendable {
 
     /// Records a reading of the local wall clock and reevaluates all clocks.
     ///
+    /// If the cluster `isShared`, a slow clock is uncertain too. Its operator could otherwise backdate changes, by also
+    /// hiding enough peers that the clock is not found skewed.
+    ///
     /// - Returns: The nodes whose clocks became skewed or recovered, in ascending order.
-    package mutating func read(_ reading: UInt64, against quorum: Quorum, at now: Moment) -> [NodeID] {
+    package mutating func read(_ reading: UInt64, against quorum: Quorum, isShared: Bool = false, at now: Moment)
+        -> [NodeID]
+    {
         let lead = ClockComparison.lead(of: reading, at: now)
         if let own, abs(lead - own) < ClockComparison.step, !hasNews { return [] }
         own = lead
@@ -83,9 +88,11 @@ public struct ClockComparison: Hashable, Sendable {
             if isOff(node, quorum, at: now) { off.insert(node) } else { off.remove(node) }
         }
         let common = majority(of: quorum, at: now, \.least)
+        let isReached = common.map { lead - $0 <= ClockComparison.bound } ?? false
+        let isKeepingUp = majority(of: quorum, at: now) { lead - $0.least }.map { $0 >= -ClockComparison.bound }
         time = NodeTime(
             lead: off.contains(node) ? common ?? lead : lead,
-            isCertain: !off.contains(node) && common.map { lead - $0 <= ClockComparison.bound } ?? false
+            isCertain: !off.contains(node) && isReached && (!isShared || isKeepingUp == true)
         )
         return known.filter { off.contains($0) != before.contains($0) }
     }

@@ -49,6 +49,8 @@ extension Replica {
     /// Permanently stops voting in (seals) all earlier epochs after learning that `membership` is chosen.
     mutating func learn(_ membership: Membership) {
         guard membership.epoch > latestMembership.epoch else { return }
+        // No change takes the owners away. This one comes from an edited configuration on a store from before sharing.
+        guard membership.isShared || !latestMembership.isShared else { return }
         // A starting node must not raise its round bound until its peers confirm that its store has lost no data. The
         // node raises the bound later, once it is allowed to vote.
         if standing != .waiting { raiseBound() }

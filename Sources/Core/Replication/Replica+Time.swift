@@ -6,7 +6,8 @@ extension Replica {
     public var time: NodeTime? { clocks.time }
 
     mutating func readClock(_ reading: UInt64) {
-        let changed = clocks.read(reading, against: configuration.quorum, at: now)
+        let isShared = configuration.membership.isShared
+        let changed = clocks.read(reading, against: configuration.quorum, isShared: isShared, at: now)
         guard !changed.isEmpty else { return }
         let standings = clocks.standings(against: configuration.quorum, at: now)
         for node in changed {

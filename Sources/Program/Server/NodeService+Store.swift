@@ -33,6 +33,15 @@ extension NodeService {
     func openStore() async throws -> (Store, RecoveredState) {
         let store = try await openOrCopyStore()
         let recovered = store.recover()
+        // Otherwise a copy of a store from before sharing would announce any members that its operator lists.
+        if try configuration.membership().isShared, recovered.membership?.isShared != true {
+            throw ConfigurationError(
+                """
+                the configuration names the members' companies, but this node didn't join a shared cluster. Remove \
+                `company` and `key` from `members`, and the node will learn them from its peers
+                """
+            )
+        }
         logger.notice(
             "store open",
             metadata: [
