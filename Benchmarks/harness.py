@@ -19,12 +19,14 @@ import time
 import urllib.error
 import urllib.request
 
+import runs
+
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LUA = ROOT / "Benchmarks" / "wrk"
 SQL = ROOT / "Benchmarks" / "sysbench"
 DOCUMENT = ROOT / "docs" / "operating" / "PERFORMANCE.md"
 # What a script writes into the document stands between its own mark and the next end.
-MARK, END = "<!-- Benchmarks/{} --write{} -->\n", "<!-- end -->\n"
+MARK, END = "<!-- Benchmarks/{} --write -->\n", "<!-- end -->\n"
 # Records in one request. etcd's largest transaction has 128 operations.
 BULK = {"e164": 1000, "etcd": 100, "Galera": 1000, "indexed Galera": 1000}
 # Which records the load generators send (wrk/records.lua). The first kind is what carriers send, and the default.
@@ -93,16 +95,18 @@ def add_records_option(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--records", choices=list(RECORDS), default="typical", help=f"what to send (default: typical). {kinds}")
 
 
-def put_into_document(script: str, lines: list[str], binary: str | None, part: str | None = None,
-                      page: pathlib.Path = DOCUMENT) -> None:
+def put_into_document(script: str, lines: list[str], binary: str | None, page: pathlib.Path = DOCUMENT) -> None:
     """Replaces what the script wrote before, and names the build of `binary` below it.
 
-    `part` selects one of several places that the script writes to.
+    Earlier runs of that build with the same options count too.
     """
     if binary:
         version = subprocess.run([binary, "--version"], stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
-        lines = [*lines, "", f"Measured on {datetime.date.today()} with build {version}."]
-    mark = MARK.format(script, f": {part}" if part else "")
+        options = re.sub(r" --(write|(binary|json|blocks)[ =]\S+)", "", " ".join(["", *sys.argv[1:]]))
+        found = runs.remember(ROOT / ".build" / "benchmarks" / version / f"{script}{options}.json".replace("/", "-"), "\n".join(lines))
+        count = f"Medians of {len(found)} runs" if len(found) > 1 else "One run"
+        lines = [runs.combine(found), "", f"{count} of build {version}, on {datetime.date.today()}."]
+    mark = MARK.format(script)
     text = page.read_text()
     begin = text.index(mark)
     end = text.index(END, begin)
