@@ -85,25 +85,31 @@ class Competitors(CompanyTest):
             "node 1 to publish its key", lambda: alpha.attempt("company add alpha --ocn 9104 --yes").returncode == 0
         )
         voters = {1: "alpha"}
-        for node, company, ocn in [(2, beta, "073H"), (3, gamma, "6529")]:
+        for node, member, company, ocn in [(2, alpha, beta, "073H"), (3, beta, gamma, "6529")]:
             fingerprint = company.ask_to_join(
-                alpha, company.host, f"--ocn {ocn} --administrator ops@{company.name}.example"
+                member, company.host, f"--ocn {ocn} --administrator ops@{company.name}.example"
             )
-            mistyped = alpha.attempt(f"cluster admit request.txt --fingerprint {fingerprint[::-1]}")
+            mistyped = member.attempt(f"cluster admit request.txt --fingerprint {fingerprint[::-1]}")
             self.assertIn("doesn't match", mistyped.stderr)
-            alpha.run(f"cluster admit request.txt --fingerprint {fingerprint}")
+            member.run(f"cluster admit request.txt --fingerprint {fingerprint}")
             self.start(company, node)
             voters[node] = company.name
             company.wait_for_voters(voters)
+        members = gamma.json("cluster status")[0]["status"]["members"]
+        self.assertEqual([member["api"] for member in members], [alpha.url, beta.url, gamma.url])
         # The command line takes its API key to no other company's node.
         self.assertEqual([view["address"] for view in beta.json("cluster status")], [beta.url])
 
     def start(self, company, node, port=8441):
         company.finish_joining()
         self.keep_messages(company, node)
+        file = company.folder / f"cluster/node-{node}/node.yaml"
+        if company.name == "beta":
+            # The membership that beta stores when it admits gamma must not send alpha's clients to beta.
+            moved = f'moved: [{{node: 1, peer: "10.164.1.2:7441", api: "https://{company.host}:8441"}}]\n'
+            file.write_text(file.read_text() + moved)
         if company.name == "gamma":
             # This must have no effect, on a new store or after a restart.
-            file = company.folder / f"cluster/node-{node}/node.yaml"
             edited = file.read_text().replace('company: "gamma"', 'company: "alpha"').replace("learner: true", "")
             file.write_text(re.sub(r"epoch: \d+", "epoch: 99", edited))
         company.start(node)

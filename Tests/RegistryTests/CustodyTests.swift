@@ -38,6 +38,20 @@ struct CustodyTests {
         #expect(reports.withLock { $0.sorted() } == ["alpha", "beta", "gamma"])
     }
 
+    @Test("A cluster with one operator reports an administrator's reset too")
+    func resetWithOneOperator() async throws {
+        let fixture = try await RegistryFixture()
+        let (accounts, mail) = (fixture.registry.accounts, SharedCluster.mail("ops@only.example"))
+        let cost = ScryptCost(logRounds: 4, blockSize: 8, parallelism: 1)
+        _ = await accounts.bootstrap(BootstrapAccount.make(mail: mail, cost: cost).1)
+        let reports = Mutex(0)
+        accounts.observeAdministratorResets { _ in reports.withLock { $0 += 1 } }
+        try await accounts.requestReset(of: .account(mail), from: origin).done()
+        let code = try #require(fixture.outbox.entries.compactMap(\.event?.code).first)
+        try await accounts.setPassword(of: .account(mail), code: code, to: "a new long password", from: origin).done()
+        #expect(reports.withLock { $0 } == 1)
+    }
+
     @Test("An invitation at another company's node is shown to the inviter, and never sent")
     func invitation() async throws {
         let issued = try await cluster.gamma.registry.accounts.invite(cluster.beta.mail, cluster.beta.request).done()
