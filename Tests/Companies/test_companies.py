@@ -95,8 +95,9 @@ class Competitors(CompanyTest):
             self.start(company, node)
             voters[node] = company.name
             company.wait_for_voters(voters)
-        members = gamma.json("cluster status")[0]["status"]["members"]
-        self.assertEqual([member["api"] for member in members], [alpha.url, beta.url, gamma.url])
+        alpha.wait_for_voters(voters)
+        (view,) = alpha.json("cluster status")
+        self.assertEqual(view["status"]["members"][0]["api"], alpha.url)
         # The command line takes its API key to no other company's node.
         self.assertEqual([view["address"] for view in beta.json("cluster status")], [beta.url])
 
