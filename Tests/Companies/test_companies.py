@@ -228,7 +228,7 @@ class Adoption(CompanyTest):
         owned = re.sub(r"- node: (\d)", r"\g<0>\n    company: founder\n    key: key\1", file.read_text())
         file.write_text(owned.replace("epoch: 1", "epoch: 99"))
         refusal = founder.attempt("node --config cluster/node-1/node.yaml")
-        self.assertEqual(refusal.returncode, 78)
+        self.assertEqual(refusal.returncode, 69)
         self.assertIn("didn't join a shared cluster", refusal.stderr)
 
     def wait_until_ready(self, url):
