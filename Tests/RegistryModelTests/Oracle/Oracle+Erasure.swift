@@ -49,7 +49,6 @@ extension Oracle {
             return ([model.present.holder, returning].contains(version.holder) || waits) && !isVacant
                 || !isOwn(version.facts.carrier)
         }.map(\.element)
-        let keptValues = Mark.candidates(in: kept.flatMap(\.facts.values).joined(separator: " "))
         if let port = model.port, !model.facts.hasOpenPort, party == .carrier(port.gaining) {
             numbers[number]?.port?.routing.own = port.routing.own.filter { $0.key == "routingNumber" }
         }
@@ -57,6 +56,9 @@ extension Oracle {
         let waiting = numbers[number]?.port.flatMap {
             $0.routing.own.keys.contains { $0 != "routingNumber" } ? $0 : nil
         }
+        // A port of a released number keeps the versions that it is in, with the former subscriber's values.
+        let inPort = isVacant && (model.facts.hasOpenPort || waiting != nil) ? [model.facts] : []
+        let keptValues = Mark.candidates(in: (kept.map(\.facts) + inPort).flatMap(\.values).joined(separator: " "))
         erase { text, place in
             switch place {
             case .number(number, _): !keptValues.contains(text)
