@@ -4,7 +4,7 @@ import Wire
 
 /// Allocates, updates and reads numbers and their histories.
 ///
-/// The business rules are implemented by the commands in `Numbering/Commands`, one command per file. This type supplies
+/// The business rules are implemented by the commands in `Numbering`, one command per file. This type supplies
 /// the data that those commands need.
 public final class Numbers: Sendable {
     let records: Records
