@@ -60,15 +60,17 @@ func module(
 /// The tests of a module, or `nil` if they are not chosen. Optimize only tests that do long computations themselves.
 @MainActor
 func tests(
-    _ name: String,
+    _ folder: String,
     in tiers: [Tier],
     optimized: Optimization = .never,
     _ dependencies: [Target.Dependency]
 ) -> Target? {
+    let name = String(folder.drop { $0 != "/" }.dropFirst())
     guard chosenTests?.contains(where: ([name] + tiers.map(\.rawValue)).contains) ?? true else { return nil }
     return .testTarget(
         name: name,
-        dependencies: dependencies + ["CTestWidth"],
+        dependencies: dependencies + ["CTestWidth", "TestTiers"],
+        path: "Tests/\(folder)",
         packageAccess: build == nil,
         swiftSettings: settings(optimized)
     )
@@ -80,7 +82,7 @@ func testSupport(_ name: String, optimized: Optimization = .never, _ dependencie
     .target(
         name: name,
         dependencies: dependencies,
-        path: "Tests/\(name)",
+        path: "Tests/Support/\(name)",
         packageAccess: build == nil,
         swiftSettings: settings(optimized)
     )
@@ -157,22 +159,22 @@ let core: [Target?] = [
     module("RegistryContract", in: "Core", ["Formats", "Numbering"]),
     module("Routing", in: "Core", ["ENUM", "Formats", "Numbering"]),
     module("Simulation", in: "Core", optimized: .always, ["Paxos", "Replication", "Numbering"]),
-    .target(name: "CTestWidth", path: "Tests/CTestWidth", publicHeadersPath: "."),
+    .target(name: "CTestWidth", path: "Tests/Support/CTestWidth", publicHeadersPath: "."),
     testSupport("TestTiers", []),
-    tests("PaxosTests", in: [.first, .core], ["Paxos", "Replication", "Simulation"]),
-    tests("ReplicationTests", in: [.first, .core], ["Paxos", "Replication", "Simulation"]),
-    tests("NumberingTests", in: [.first, .core], ["Numbering", "Replication"]),
-    tests("FormatsTests", in: [.first, .core], ["Formats", "Replication"]),
-    tests("NumberingListsTests", in: [.first, .core], ["Formats", "Numbering", "NumberingLists"]),
-    tests("ENUMTests", in: [.first, .core], ["ENUM", "Formats", "Numbering"]),
-    tests("RegistryContractTests", in: [.first, .core], ["RegistryContract", "Formats", "Numbering"]),
-    tests("RoutingTests", in: [.first, .core], ["ENUM", "Numbering", "Replication", "Routing"]),
+    tests("Core/PaxosTests", in: [.first, .core], ["Paxos", "Replication", "Simulation"]),
+    tests("Core/ReplicationTests", in: [.first, .core], ["Paxos", "Replication", "Simulation"]),
+    tests("Core/NumberingTests", in: [.first, .core], ["Numbering", "Replication"]),
+    tests("Core/FormatsTests", in: [.first, .core], ["Formats", "Replication"]),
+    tests("Core/NumberingListsTests", in: [.first, .core], ["Formats", "Numbering", "NumberingLists"]),
+    tests("Core/ENUMTests", in: [.first, .core], ["ENUM", "Formats", "Numbering"]),
+    tests("Core/RegistryContractTests", in: [.first, .core], ["RegistryContract", "Formats", "Numbering"]),
+    tests("Core/RoutingTests", in: [.first, .core], ["ENUM", "Numbering", "Replication", "Routing"]),
     testSupport("ExhaustiveChecker", optimized: .always, ["Paxos", "Replication", "Simulation"]),
     tests(
-        "SimulationTests",
+        "Core/SimulationTests",
         in: [.first, .core, .deep],
         optimized: .inRelease,
-        ["ExhaustiveChecker", "Paxos", "Replication", "Numbering", "Simulation", "TestTiers"]
+        ["ExhaustiveChecker", "Paxos", "Replication", "Numbering", "Simulation"]
     ),
 ]
 
@@ -189,7 +191,7 @@ let registry: [Target?] = [
     // In-memory registers for the registry and API tests.
     testSupport("RegistryTestSupport", ["Paxos", "Replication", "Numbering", "Wire", "Registry", crypto, logging]),
     tests(
-        "RegistryTests",
+        "Registry/RegistryTests",
         in: [.first],
         ["Paxos", "Replication", "Numbering", "Wire", "Registry", "RegistryTestSupport", logging]
     ),
@@ -246,35 +248,39 @@ let adapters: [Target?] = [
     ),
     // A loopback server that returns the responses that a test specifies and records the requests.
     testSupport("HTTPTestSupport", [hummingbird, hummingbirdCore, httpTypes, logging, nioCore, serviceLifecycle]),
-    testSupport("ProcessTestSupport", []),
-    tests("WireTests", in: [.system], ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
-    tests("CompressionTests", in: [.system], ["Compression"]),
+    testSupport("ProcessTestSupport", ["TestTiers"]),
+    tests("Adapters/WireTests", in: [.system], ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
+    tests("Adapters/CompressionTests", in: [.system], ["Compression"]),
     tests(
-        "WorkbooksTests",
+        "Adapters/WorkbooksTests",
         in: [.system, .deep],
-        ["Compression", "Formats", "Replication", "TestTiers", "Workbooks"]
+        ["Compression", "Formats", "Replication", "Workbooks"]
     ),
-    tests("StorageTests", in: [.system], ["Storage"]),
+    tests("Adapters/StorageTests", in: [.system], ["Storage"]),
     tests(
-        "PeerTransportTests",
+        "Adapters/PeerTransportTests",
         in: [.system],
         [
             "PeerTransport", "Paxos", "ProcessTestSupport", "Replication", logging, nioCore, nioPosix, nioHTTP1, nioSSL,
             serviceLifecycle,
         ]
     ),
-    tests("PhoneNumbersTests", in: [.system], ["PhoneNumbers", "Replication"]),
-    tests("PlacesTests", in: [.system], ["Places", "Numbering", "HTTPTestSupport", asyncHTTPClient, httpTypes]),
+    tests("Adapters/PhoneNumbersTests", in: [.system], ["PhoneNumbers", "Replication"]),
     tests(
-        "NotificationTests",
+        "Adapters/PlacesTests",
+        in: [.system],
+        ["Places", "Numbering", "HTTPTestSupport", asyncHTTPClient, httpTypes]
+    ),
+    tests(
+        "Adapters/NotificationTests",
         in: [.system],
         [
-            "Notification", "Numbering", "GuardedHTTP", "HTTPTestSupport", "TestTiers", asyncHTTPClient, httpTypes,
+            "Notification", "Numbering", "GuardedHTTP", "HTTPTestSupport", asyncHTTPClient, httpTypes,
             nioCore, x509, swiftASN1, crypto,
         ]
     ),
     tests(
-        "OpenIDConnectTests",
+        "Adapters/OpenIDConnectTests",
         in: [.system],
         [
             "OpenIDConnect", "GuardedHTTP", "Numbering", "Formats", "HTTPTestSupport", httpTypes, crypto, cryptoExtras,
@@ -282,7 +288,7 @@ let adapters: [Target?] = [
         ]
     ),
     tests(
-        "NumberCertificatesTests",
+        "Adapters/NumberCertificatesTests",
         in: [.system],
         ["NumberCertificates", "Numbering", "Replication", x509, swiftASN1, crypto, cryptoExtras]
     ),
@@ -331,35 +337,35 @@ let edge: [Target?] = [
         ]
     ),
     tests(
-        "RegistryAPITests",
+        "Edge/RegistryAPITests",
         in: [.first],
         [
             "RegistryContract",
             "Compression", "Formats", "NumberingLists", "Paxos", "Replication", "Numbering", "Registry", "RegistryAPI",
-            "RegistryHTTP", "RegistryTestSupport", "TestTiers", "Workbooks",
+            "RegistryHTTP", "RegistryTestSupport", "Workbooks",
             hummingbird, hummingbirdTesting, httpTypes, nioCore, logging,
         ]
     ),
     tests(
-        "RegistryModelTests",
+        "Edge/RegistryModelTests",
         in: [.first, .deep],
         [
             "Compression", "Formats", "Notification", "Numbering", "Paxos", "Replication", "Registry", "RegistryAPI",
-            "RegistryHTTP", "RegistryTestSupport", "TestTiers", "Wire", hummingbird, httpTypes, nioCore, nioEmbedded,
+            "RegistryHTTP", "RegistryTestSupport", "Wire", hummingbird, httpTypes, nioCore, nioEmbedded,
             logging,
         ]
     ),
     tests(
-        "RegistryWebTests",
+        "Edge/RegistryWebTests",
         in: [.first, .deep],
         [
             "Formats", "Paxos", "Replication", "Numbering", "Registry", "RegistryAPI", "RegistryWeb", "Workbooks",
-            "RegistryHTTP", "RegistryTestSupport", "TestTiers", hummingbird, hummingbirdTesting, httpTypes, nioCore,
+            "RegistryHTTP", "RegistryTestSupport", hummingbird, hummingbirdTesting, httpTypes, nioCore,
             logging,
         ]
     ),
     tests(
-        "RegistryClientTests",
+        "Edge/RegistryClientTests",
         in: [.system],
         [
             "RegistryContract",
@@ -437,7 +443,7 @@ let program: [Target?] = [
         swiftSettings: settings(.never)
     ),
     tests(
-        "NodeTests",
+        "Program/NodeTests",
         in: [.system],
         [
             "Node", "Numbering", "Paxos", "Registry", "Replication", httpTypes, hummingbirdCore, logging, nioCore,
@@ -445,7 +451,7 @@ let program: [Target?] = [
         ]
     ),
     tests(
-        "ServerTests",
+        "Program/ServerTests",
         in: [.system],
         [
             "Server", "Node", "Paxos", "Registry", "RegistryAPI", "RegistryWeb", "RegistryTestSupport", "ENUM",
@@ -453,17 +459,17 @@ let program: [Target?] = [
             "RegistryHTTP", logging, nioCore, nioPosix,
         ]
     ),
-    tests("RouteServerTests", in: [.system], ["Numbering", "RouteServer", "Routing", nioCore]),
-    tests("BenchTests", in: [.system], ["Bench", "Formats", logging]),
+    tests("Program/RouteServerTests", in: [.system], ["Numbering", "RouteServer", "Routing", nioCore]),
+    tests("Program/BenchTests", in: [.system], ["Bench", "Formats", logging]),
     tests(
-        "ProcessTests",
+        "Program/ProcessTests",
         in: [.first, .system],
         [
-            "Compression", "Paxos", "ProcessTestSupport", "Replication", "Storage", "TestTiers", "Wire",
+            "Compression", "Paxos", "ProcessTestSupport", "Replication", "Storage", "Wire",
             asyncHTTPClient, nioCore, nioHTTP1,
         ]
     ),
-    tests("TidyTests", in: [.first], []),
+    tests("Project/TidyTests", in: [.first], []),
 ]
 
 let package = Package(

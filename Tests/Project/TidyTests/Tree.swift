@@ -1,10 +1,9 @@
 import Foundation
+import TestTiers
 
 /// The project's files, as the tidy tests see them.
 enum Tree {
-    /// The project's root, from where this file was compiled.
-    static let root = URL(fileURLWithPath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+    static let root = RepositoryFile.root
 
     /// The sorted paths under a folder that have the given suffix, relative to the root.
     static func files(_ folder: String, ending: String) -> [String] {

@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import TestTiers
 
 /// A real SMTP server, `scripts/smtp-server`, that runs as a separate process during a test.
 final class MailServer: Sendable {
@@ -20,9 +21,7 @@ final class MailServer: Sendable {
     private let input: Pipe
     private let output: Pipe
 
-    private static let script = URL(fileURLWithPath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-        .appendingPathComponent("scripts/smtp-server")
+    private static let script = RepositoryFile.root.appendingPathComponent("scripts/smtp-server")
 
     init(_ arguments: [String] = []) throws {
         process = Process()

@@ -13,7 +13,7 @@
 /// Fields may be added, to the records themselves and with the next free number: a node that does not know a field keeps
 /// it when it rewrites the record, if its number is above all that it knows. A field's number and meaning never change,
 /// and a removed number stays reserved. A new value of an enumeration is refused by nodes that do not know it, so all
-/// nodes are updated before one is used. The layout is pinned by Tests/WireTests.
+/// nodes are updated before one is used. The layout is pinned by WireTests.
 ///
 /// Sources/Adapters/Wire reads and writes this by hand, for speed; the tests compare it with generated code.
 ///

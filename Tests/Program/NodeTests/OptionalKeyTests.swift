@@ -1,5 +1,6 @@
 import Foundation
 import Node
+import TestTiers
 import Testing
 
 /// Checks the Default column of the configuration reference against what a node accepts.
@@ -11,8 +12,7 @@ struct OptionalKeyTests {
     private let values: [String: String]
 
     init() throws {
-        let root = URL(fileURLWithPath: #filePath).appendingPathComponent("../../..").standardized
-        let file = root.appendingPathComponent("docs/reference/CONFIGURATION.md")
+        let file = RepositoryFile.root.appendingPathComponent("docs/reference/CONFIGURATION.md")
         let rows = try String(contentsOf: file, encoding: .utf8).matches(of: /(?m)^\| `([a-z][\w.]*)` \| ([^|]+) \|/)
         defaults = Dictionary(uniqueKeysWithValues: rows.map { (String($0.1), String($0.2)) })
         let path = try ClusterFiles.create(in: folder.path, ConfigurationTests.plan).configurations[0]

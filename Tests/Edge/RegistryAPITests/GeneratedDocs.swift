@@ -1,10 +1,10 @@
 import Foundation
+import TestTiers
 import Testing
 
 /// Compares pages of the manual with what the code says. With `E164_WRITE_DOCS=1`, rewrites them instead.
 enum GeneratedDocs {
-    static let root = URL(fileURLWithPath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+    static let root = RepositoryFile.root
 
     static func read(_ path: String) throws -> String {
         try String(contentsOf: root.appendingPathComponent(path), encoding: .utf8)

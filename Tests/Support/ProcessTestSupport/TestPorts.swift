@@ -1,4 +1,5 @@
 import Glibc
+import TestTiers
 
 /// Hands out loopback ports to tests that run in several processes at once.
 package enum TestPorts {

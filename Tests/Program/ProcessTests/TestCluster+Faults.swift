@@ -1,5 +1,6 @@
 import Foundation
 import ProcessTestSupport
+import TestTiers
 
 /// Disk and clock faults for a node, injected by the library that `scripts/build-faults` builds from
 /// `Tests/Faults/faults.c`.

@@ -1,6 +1,7 @@
 import Foundation
 import Glibc
 import ProcessTestSupport
+import TestTiers
 import Testing
 
 /// A shell in its own directory, which runs a page's commands one after another as a reader would.

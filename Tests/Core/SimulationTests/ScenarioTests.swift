@@ -1,5 +1,6 @@
 import Foundation
 import Simulation
+import TestTiers
 import Testing
 
 /// Runs the scripted scenarios in `Tests/Scenarios` and compares each with its checked-in transcript.
@@ -7,8 +8,7 @@ import Testing
 /// `E164_REWRITE_SCENARIOS=1 scripts/test --filter ScenarioTests` regenerates the transcripts. Review the diff afterward.
 @Suite("Scenarios")
 struct ScenarioTests {
-    static let folder = URL(fileURLWithPath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("Scenarios")
+    static let folder = RepositoryFile.root.appendingPathComponent("Tests/Scenarios")
 
     static let names: [String] =
         ((try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []).filter { $0.hasSuffix(".txt") }

@@ -1,5 +1,6 @@
 import Foundation
 import ProcessTestSupport
+import TestTiers
 
 /// Three stopped nodes that a released program wrote. `scripts/generate-released-cluster` creates the archive.
 struct ReleasedCluster {

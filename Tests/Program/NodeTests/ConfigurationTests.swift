@@ -1,7 +1,8 @@
 import Foundation
 import Node
-import Registry
 import Numbering
+import Registry
+import TestTiers
 import Testing
 
 /// The configuration file: a node can read what `cluster create` writes, and mistakes are reported.
@@ -110,8 +111,7 @@ struct ConfigurationTests {
     func page() throws {
         let known = NodeConfiguration.keys.values.keys.sorted()
         try #require(known.count > 40)
-        let root = URL(fileURLWithPath: #filePath).appendingPathComponent("../../..").standardized
-        let file = root.appendingPathComponent("docs/reference/CONFIGURATION.md")
+        let file = RepositoryFile.root.appendingPathComponent("docs/reference/CONFIGURATION.md")
         let page = try String(contentsOf: file, encoding: .utf8)
         let rows = page.matches(of: /(?m)^\| `([a-z][\w.]*)` \|/).map { String($0.1) }
         #expect(Set(known).subtracting(rows).sorted() == [], "without a row")

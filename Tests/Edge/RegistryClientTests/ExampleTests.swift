@@ -1,10 +1,10 @@
 import Foundation
+import TestTiers
 import Testing
 
 @Suite("The client as a library for other packages")
 struct ExampleTests {
-    private static let root = URL(fileURLWithPath: #filePath)
-        .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent().path
+    private static let root = RepositoryFile.root.path
 
     private static func source(of target: String) -> String { root + "/Examples/Client/Sources/\(target)/main.swift" }
 

@@ -5,9 +5,11 @@ import Testing
 struct TierTests {
     /// Each test file, with the tiers of its target.
     private func files() throws -> [(path: String, tiers: Substring)] {
-        let targets = try Tree.text("Package.swift").matches(of: /tests\(\s*"(\w+)",\s*in: \[(.+?)\]/)
-        let folders = try FileManager.default.contentsOfDirectory(atPath: Tree.root.path + "/Tests")
-        #expect(Set(targets.map { String($0.1) }) == Set(folders.filter { $0.hasSuffix("Tests") }))
+        let targets = try Tree.text("Package.swift").matches(of: /tests\(\s*"(\w+\/\w+)",\s*in: \[(.+?)\]/)
+        let folders = Tree.files("Tests", ending: ".swift").map {
+            $0.split(separator: "/")[1...2].joined(separator: "/")
+        }
+        #expect(Set(targets.map { String($0.1) }) == Set(folders.filter { !$0.hasPrefix("Support/") }))
         return targets.flatMap { target in Tree.files("Tests/\(target.1)", ending: ".swift").map { ($0, target.2) } }
     }
 

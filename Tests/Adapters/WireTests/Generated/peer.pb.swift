@@ -11,7 +11,7 @@
 /// What nodes say to each other. One `Batch` is the body of one POST and of its answer.
 ///
 /// Fields may be added; a field's number and meaning never change, and a removed number stays reserved. The layout is
-/// pinned by Tests/WireTests. A message kind that a node does not know counts as lost.
+/// pinned by WireTests. A message kind that a node does not know counts as lost.
 ///
 /// Sources/Adapters/Wire reads and writes this by hand, for speed; the tests compare it with generated code.
 

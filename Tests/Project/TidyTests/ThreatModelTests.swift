@@ -84,9 +84,11 @@ struct ThreatModelTests {
         #expect(untested.isEmpty, "These claims have no test: \(untested)")
         #expect(unclaimed.isEmpty, "SECURITY.md doesn't make these claims: \(unclaimed)")
 
+        let files = Tree.files("Tests", ending: "")
         for entry in Self.tests.values.joined() {
             let words = entry.components(separatedBy: " ")
-            let text = try Tree.text("Tests/" + words[0])
+            let path = files.first { $0.hasSuffix("/" + words[0]) }
+            let text = try Tree.text(#require(path, "There is no \(words[0])"))
             let keyword = words[0].hasSuffix(".py") ? "def" : "func"
             let missing = words.dropFirst().filter { !text.contains("\(keyword) \($0)(") }
             #expect(words.count > 1 && missing.isEmpty, "\(words[0]) doesn't have \(missing)")

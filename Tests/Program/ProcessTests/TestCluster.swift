@@ -5,6 +5,7 @@ import NIOCore
 import NIOHTTP1
 import ProcessTestSupport
 import Synchronization
+import TestTiers
 
 /// Real nodes that run as processes of the built program on loopback. Stops every process that it started.
 final class TestCluster: Sendable {
