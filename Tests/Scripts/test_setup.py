@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-TOOLCHAIN = subprocess.check_output(["bash", "-c", 'source scripts/toolchain; printf %s "$toolchain"'], cwd=ROOT, text=True)
+TOOLCHAIN = subprocess.check_output(["bash", "-c", 'source scripts/lib/toolchain; printf %s "$toolchain"'], cwd=ROOT, text=True)
 
 # As swiftly's proxies do, this refuses a nested call, and a version that it has not installed.
 PROXY = f"""
@@ -117,7 +117,7 @@ class SetupTests(unittest.TestCase):
             tier=$1; broken() { false; true; }; beside() { step "one$tier" broken; step fine true; }
             side_by_side true beside; prepare "two$tier" false; step never false
         """
-        self.write("scripts/test", f"set -e; source scripts/steps; {steps}")
+        self.write("scripts/test", f"set -e; source scripts/lib/steps; {steps}")
         summary = self.shell(".ci/run 2>/dev/null", status=1)
         for tier in ("", "--system", "--deep"):
             self.assertIn(f"Failed: one{tier}\nFailed: two{tier}\nFailed: scripts/test", summary)

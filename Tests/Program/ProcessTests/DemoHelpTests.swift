@@ -19,7 +19,7 @@ struct DemoHelpTests {
         script.waitUntilExit()
         #expect(script.terminationStatus == 0)
         let (_, text) = try ProgramHelp.run(["demo", flag])
-        #expect(said == text, "put what `e164 demo --help` prints into scripts/demo.txt")
+        #expect(said == text, "put what `e164 demo --help` prints into scripts/lib/demo.txt")
     }
 
     @Test("e164 demo --help has all visible options of e164 demo run")

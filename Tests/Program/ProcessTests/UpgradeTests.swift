@@ -7,7 +7,7 @@ import Testing
 /// Upgrades from a release to the program under test, and downgrades, as UPGRADES describes.
 @Suite(.serialized, .system)
 struct UpgradeTests {
-    /// `scripts/skips` recognizes this reason.
+    /// `scripts/lib/skips` recognizes this reason.
     private static var needsRelease: ConditionTrait {
         .enabled(if: ReleasedCluster.program != nil, "It needs a released program: run scripts/test-upgrade")
     }

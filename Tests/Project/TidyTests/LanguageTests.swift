@@ -43,7 +43,7 @@ struct LanguageTests {
         )
         let web = "Sources/Edge/RegistryWeb/Files"
         let files =
-            Tree.sources.filter { !$0.hasSuffix("/LanguageTests.swift") } + Tree.pages + ["scripts/demo.txt"]
+            Tree.sources.filter { !$0.hasSuffix("/LanguageTests.swift") } + Tree.pages + ["scripts/lib/demo.txt"]
             + Tree.files(web, ending: ".mustache") + Tree.files(web, ending: ".txt")
         for file in files {
             for word in Self.matches(anyWord, in: try Self.prose(of: file)) {
