@@ -38,7 +38,7 @@ struct E164: AsyncParsableCommand {
             if let misspelled = MisspelledCommand.find(in: words, of: Self.self) {
                 throw UsageProblem(misspelled.sentence)
             }
-            await main(words)
+            await execute(words)
         } catch {
             Terminal.complain("\(error)")
             exit(withError: ExitStatus.usage.code)

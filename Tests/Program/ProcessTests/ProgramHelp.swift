@@ -12,10 +12,13 @@ struct ProgramHelp {
         let visibleOptions: Set<String>
         /// Other names for the command, which help shows.
         let aliases: [String]
+        let isGroup: Bool
     }
 
+    let commands: [Command]
+
     /// The commands that run something, as opposed to groups.
-    let leaves: [Command]
+    var leaves: [Command] { commands.filter { !$0.isGroup } }
 
     struct Unreadable: Error {}
 
@@ -28,16 +31,14 @@ struct ProgramHelp {
             let object = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any],
             let root = object["command"] as? [String: Any]
         else { throw Unreadable() }
-        return ProgramHelp(leaves: leaves(of: root, path: []))
+        return ProgramHelp(commands: commands(of: root, path: []))
     }
 
-    private static func leaves(of command: [String: Any], path: [String]) -> [Command] {
+    private static func commands(of command: [String: Any], path: [String]) -> [Command] {
         let inner = (command["subcommands"] as? [[String: Any]] ?? []).filter {
             $0["commandName"] as? String != "help" && $0["shouldDisplay"] as? Bool != false
         }
-        guard inner.isEmpty else {
-            return inner.flatMap { leaves(of: $0, path: path + [$0["commandName"] as? String ?? ""]) }
-        }
+        let below: [Command] = inner.flatMap { commands(of: $0, path: path + [$0["commandName"] as? String ?? ""]) }
         let arguments = command["arguments"] as? [[String: Any]] ?? []
         return [
             Command(
@@ -45,9 +46,10 @@ struct ProgramHelp {
                 discussion: command["discussion"] as? String ?? "",
                 options: names(of: arguments),
                 visibleOptions: names(of: arguments.filter { $0["shouldDisplay"] as? Bool != false }),
-                aliases: command["aliases"] as? [String] ?? []
+                aliases: command["aliases"] as? [String] ?? [],
+                isGroup: !inner.isEmpty
             )
-        ]
+        ] + below
     }
 
     private static func names(of arguments: [[String: Any]]) -> Set<String> {

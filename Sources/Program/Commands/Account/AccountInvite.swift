@@ -63,10 +63,13 @@ struct AccountPassword: AsyncParsableCommand {
             Prompts for the new password, or reads it from a file or standard input. Setting a password ends all of \
             the user's sessions.
 
+            Without arguments, the command changes your own password. Use --forgotten to get a reset code, and --code \
+            to enter that code or to accept an invitation.
+
             Examples:
-              e164 account password                                              changes your own password
-              e164 account password jane@carrier-a.example --code 7Q4M-K2XD      accepts an invitation
-              e164 account password jane@carrier-a.example --forgotten           sends a code
+              e164 account password
+              e164 account password jane@carrier-a.example --code 7Q4M-K2XD
+              e164 account password jane@carrier-a.example --forgotten
               e164 account password --number +12125550123 --forgotten --to email
               e164 account password --number +12125550123 --code 7Q4M-K2XD --password-file new.txt
             """

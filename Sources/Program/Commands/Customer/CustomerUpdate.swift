@@ -125,10 +125,11 @@ struct CustomerRemove: AsyncParsableCommand {
         commandName: "remove",
         abstract: "Remove a customer that has no numbers, and close its accounts.",
         discussion: """
-            Before you remove a customer, move its numbers to another customer, or clear their customer field:
-              e164 order place update --customer A-1077 --set customer=
+            Before you remove a customer, move its numbers to another customer, or clear their customer field, as \
+            the first command does.
 
             Example:
+              e164 order place update --customer A-1077 --set customer=
               e164 customer remove A-1077
             """
     )

@@ -1,9 +1,20 @@
 import Foundation
 
-/// Standard error, which gets all output other than results.
+/// The terminal. Standard error gets all output other than results.
 package enum Terminal {
     /// Whether standard error is a terminal that can show progress bars.
     package static var isInteractive: Bool { isatty(STDERR_FILENO) == 1 }
+
+    /// The width for help on standard output. In fewer than 30 columns, the parser has no room to describe options.
+    static var outputColumns: Int {
+        let chosen: Int? = ProcessInfo.processInfo.environment["COLUMNS"].flatMap { Int($0) }
+        return max(30, chosen ?? columns(of: STDOUT_FILENO))
+    }
+
+    static func columns(of descriptor: Int32) -> Int {
+        var size = winsize()
+        return ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : 80
+    }
 
     /// Writes a message. Control characters other than line feeds are escaped, because messages quote files, names and
     /// responses that someone else wrote.
