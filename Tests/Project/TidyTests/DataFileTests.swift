@@ -40,6 +40,17 @@ struct DataFileTests {
         }
     }
 
+    @Test("A basic plan gives each prefix one real time zone, so that every number has hours for calls")
+    func regions() throws {
+        for row in try Tree.text("Sources/Program/CPublishedTables/regions.tsv").split(separator: "\n").dropFirst() {
+            guard let cell = row.components(separatedBy: "\t").dropFirst(4).first else { continue }
+            let zones: [[String]] = cell.components(separatedBy: ",").map { $0.components(separatedBy: " ") }
+            let prefixes: [String] = zones.flatMap { $0.dropFirst() }
+            #expect(zones.allSatisfy { TimeZone(identifier: $0[0]) != nil }, "\(row)")
+            #expect(Set(prefixes).count == prefixes.count, "\(row)")
+        }
+    }
+
     @Test("Every row of the OCN table is valid")
     func ocns() throws {
         let types = "RBOC|ICO|CLEC|ULEC|CAP|WIRELESS|PCS|IPES|L RESELLER|W RESELLER|GENERAL|UNKNOWN"

@@ -1,6 +1,8 @@
+import Foundation
 import Numbering
 import Registry
 import RegistryTestSupport
+import TestTiers
 import Testing
 
 /// Business days in an area code's time zone.
@@ -55,6 +57,36 @@ struct TimeZoneTests {
         case .done(let entry, _): #expect(entry.record.timeZone == stored)
         case .rejected(.field(let error)): #expect(error.field == "timeZone" && stored == nil)
         default: Issue.record("\(answer)")
+        }
+    }
+
+    @Test("An area code has its real time zone until its record names another")
+    func withoutZone() async throws {
+        let fixture = try await RegistryFixture()
+        let number = RegistryFixture.number("+18087360001")
+        #expect(fixture.registry.ports.calendar(of: number).zone.name == "Pacific/Honolulu")
+        let zones: [String?] = [nil, "America/Denver", nil]
+        for (index, zone) in zones.enumerated() {
+            var draft = AreaCodeDraft()
+            draft.timeZone = .some(zone)
+            let request = RegistryFixture.request("zone-\(index)", fixture.administrator)
+            _ = await fixture.registry.areaCodes.put(AreaCode(nanp: 808), draft, request)
+            let expected: String = zone ?? "Pacific/Honolulu"
+            #expect(fixture.registry.ports.calendar(of: number).zone.name == expected)
+        }
+    }
+
+    @Test("The plan of +1 gives each area code the zone that an import of the built-in table gives it")
+    func builtInTable() throws {
+        let path: String = RepositoryFile.path("Sources/Program/CPublishedTables/area-codes.csv")
+        let time = try #require(Timestamp("2026-07-06T16:00:00Z"))
+        for line in try String(contentsOfFile: path, encoding: .utf8).split(separator: "\n").dropFirst() {
+            let cells: [String] = line.components(separatedBy: ",")
+            let imported: String = TimeZones.civilZone(cells[4], place: cells[2], around: time).name
+            let planned: String = NumberingPlan.northAmerica.timeZone(
+                of: RegistryFixture.number("+1\(cells[0])7360001")
+            )
+            #expect(planned == imported, "Run scripts/generate-regions for \(cells[0]).")
         }
     }
 }

@@ -12,6 +12,7 @@ extension NumberingPlan {
     static func northAmerica(reserving exchanges: [UInt16]) -> NumberingPlan {
         let document: PlanValue = [
             "country": "US", "name": "North America", "code": "1", "trunkPrefix": "1", "timeZone": "America/New_York",
+            "otherTimeZones": PlanValue(rows: areaCodeZones.split(separator: "\n")),
             "numbers": [
                 ["prefix": "X", "digits": "10", "kind": "geographic"],
                 ["prefix": areaCodes(in: .tollFree), "digits": "10", "kind": "tollFree"],

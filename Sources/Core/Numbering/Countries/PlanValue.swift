@@ -19,6 +19,15 @@ public enum PlanValue: Hashable, Sendable {
     /// The deepest nesting that a reader follows. A valid plan needs half of it.
     public static let maximumDepth = 8
 
+    /// Creates a map of lists from a generated table. Each row has a key and its items, separated by spaces.
+    package init(rows: [Substring]) {
+        let members: [Member] = rows.map { row in
+            let words: [String] = row.split(separator: " ").map { String($0) }
+            return Member(words[0], .list(words.dropFirst().map(PlanValue.text)))
+        }
+        self = .map(members)
+    }
+
     public subscript(key: String) -> PlanValue? {
         guard case .map(let members) = self else { return nil }
         return members.first { $0.key == key }?.value

@@ -27,7 +27,9 @@ struct AreaDetails: ParsableArguments {
     @Option(help: "The longitude in degrees. West is negative.")
     var longitude: Double?
 
-    @Option(help: "The time zone, such as America/New_York or E (for Eastern).")
+    @Option(
+        help: "The time zone, such as America/New_York or E (for Eastern). Without one, the country's plan supplies it."
+    )
     var timeZone: String?
 
     @Option(help: "All the area codes that serve the same region (an overlay), such as 212/332/646/917.")
@@ -58,7 +60,13 @@ struct AreaAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
         abstract: "Add an area code.",
-        example: "e164 area add 212 --place NY --country US --latitude 40.75 --longitude=-73.98"
+        discussion: """
+            The program knows the time zones of +1 area codes as of \(PublishedTables.areaCodesDate). \
+            Add a newer one with --time-zone, or its deadlines and calls follow Eastern time.
+
+            Example:
+              e164 area add 212 --place NY --country US --latitude 40.75 --longitude=-73.98
+            """
     )
 
     @Argument(help: "The area code, such as 212. For an area code outside +1, include the country code, as in 44-20.")

@@ -35,13 +35,15 @@ package enum KnownPlans {
         members.append(.init("code", "\(known.code)"))
         if let prefix = known.trunkPrefix { members.append(.init("trunkPrefix", .text(prefix))) }
         members.append(.init("timeZone", .text(facts.timeZone)))
+        var sources: [PlanValue] = [
+            "Lengths and dialing rules from \(CallingCode.source)", "Time zone from the tz database",
+        ]
+        if let zones = facts.otherTimeZones {
+            members.append(.init("otherTimeZones", zones))
+            sources.append("Other time zones from \(CallingCode.source), with corrections")
+        }
         members.append(.init("numbers", numbers))
-        members.append(
-            .init(
-                "sources",
-                ["Lengths and dialing rules from \(CallingCode.source)", "Time zone from the tz database"]
-            )
-        )
+        members.append(.init("sources", .list(sources)))
         return try NumberingPlan(.map(members))
     }
 
