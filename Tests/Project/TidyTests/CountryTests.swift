@@ -26,15 +26,22 @@ struct CountryTests {
             [
                 "NPACRecord", "InventoryParser", "BlockPlan", "ReleasedNames", "BlockRequestRecord", "RequestBlock",
                 "RecordCodec+BlockRequests", "AvailableCursor", "BenchSetup", "SampleRoutes",
+                "FieldEdit", "RoutingNumber", "ColumnMapping", "CountryBlockList", "ImportController", "AreaImport",
+                "BlockImportCommand", "Routes+Feed",
             ]
         ),
+        (
+            "rely on the plan of +1 having no record that could change",
+            ["PutBlock", "PutCountry", "NumberClaim", "Numbers", "Numbers+Majority", "DemoModel"]
+        ),
+        ("apply the policy's holidays, which are only for +1", ["Ports"]),
     ]
 
     private static func knowsNorthAmerica(_ text: String) -> Bool {
         let words = [
             "isNorthAmerican", "isAbroad", "hasCountryCodeOne", ".nanp ", ".nanp.", ".nanp?", ".nanp,", ".nanp\n",
             "nanp:",
-            "nanp == ", "NANP}}", ".northAmerica",
+            "nanp == ", "NANP}}", ".northAmerica", "has(.builtIn)",
         ]
         return words.contains { text.contains($0) }
             || ["ode == 1", "ode != 1"].contains { test in
