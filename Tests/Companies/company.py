@@ -25,8 +25,8 @@ def wait_for(what, condition, seconds=90):
 
 
 def open_network():
-    """Makes this namespace the router between the companies."""
-    shell("ip link set lo up && mount -t tmpfs tmpfs /run && echo 1 > /proc/sys/net/ipv4/ip_forward")
+    """Joins the companies with a bridge. Routing needs a setting in /proc/sys, which Docker mounts read-only."""
+    shell("ip link set lo up && mount -t tmpfs tmpfs /run && ip link add companies up type bridge")
 
 
 class Company:
@@ -35,15 +35,17 @@ class Company:
         self.test, self.name, self.folder = test, name, Path(root, name)
         self.folder.mkdir()
         self.host = f"10.164.{subnet}.2" if subnet else "127.0.0.1"
-        self.prefix = ["ip", "netns", "exec", name] if subnet else []
+        # `ip netns exec` would mount a new /sys, which Linux refuses where Docker hides parts of the old one.
+        self.prefix = ["nsenter", f"--net=/run/netns/{name}"] if subnet else []
         self.processes, self.received, self.secrets = {}, [], []
         self.key = self.url = None
         if subnet:
+            inside = " ".join(self.prefix)
             shell(
                 f"ip netns add {name} && ip link add {name} type veth peer name eth0 netns {name}"
-                f" && ip address add 10.164.{subnet}.1/24 dev {name} && ip link set {name} up"
-                f" && ip -n {name} address add {self.host}/24 dev eth0 && ip -n {name} link set eth0 up"
-                f" && ip -n {name} link set lo up && ip -n {name} route add default via 10.164.{subnet}.1"
+                f" && ip link set {name} master companies up"
+                f" && {inside} ip address add {self.host}/16 dev eth0 && {inside} ip link set eth0 up"
+                f" && {inside} ip link set lo up"
             )
         test.addCleanup(lambda: [self.stop(label) for label in list(self.processes)])
 
