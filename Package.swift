@@ -30,7 +30,8 @@ func settings(_ optimization: Optimization) -> [SwiftSetting] {
     ]
     // SwiftPM would use the name of the clone's folder, and then clones could not share compiled modules.
     if build != nil { settings.append(.unsafeFlags(["-package-name", "e164"])) }
-    if build == "development" { settings.append(.define("DEVELOPMENT")) }
+    // A module that is always optimized has the same flags in both builds, so it is compiled only once.
+    if build == "development", optimization != .always { settings.append(.define("DEVELOPMENT")) }
     if optimization == .never || optimization == .inRelease && build == "development" {
         // Assertions stay off, so that the module behaves as it does when optimized.
         settings.append(.unsafeFlags(["-Onone", "-assert-config", "Release"], .when(configuration: .release)))
@@ -120,6 +121,36 @@ let packages: [Package.Dependency] = [
     clientPackage(url: "https://github.com/swift-server/async-http-client", from: "1.26.0", tested: "1.37.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", exact: "2.13.0"),
 ]
+
+/// The packages that those depend on, each with its tested version and any one of its products. Only the scripts fix
+/// these versions, so that the client library's users can choose theirs.
+let indirect: [(name: String, tested: Version, product: String)] = [
+    ("swift-algorithms", "1.2.1", "Algorithms"),
+    ("swift-async-algorithms", "1.1.4", "AsyncAlgorithms"),
+    ("swift-atomics", "1.3.0", "Atomics"),
+    ("swift-collections", "1.6.0", "DequeModule"),
+    ("swift-configuration", "1.4.0", "Configuration"),
+    ("swift-distributed-tracing", "1.7.3", "Tracing"),
+    ("swift-http-structured-headers", "1.7.0", "RawStructuredFieldValues"),
+    ("swift-metrics", "2.13.0", "Metrics"),
+    ("swift-nio-http2", "1.46.0", "NIOHTTP2"),
+    ("swift-nio-transport-services", "1.28.0", "NIOTransportServices"),
+    ("swift-numerics", "1.1.1", "RealModule"),
+    ("swift-service-context", "1.5.1", "ServiceContextModule"),
+    ("swift-system", "1.8.1", "SystemPackage"),
+]
+let pins: [Package.Dependency] = (build == nil ? [] : indirect).map {
+    .package(
+        url: "https://github.com/apple/\($0.name)",
+        exact: $0.tested,
+        traits: $0.name == "swift-configuration" ? [] : [.defaults]
+    )
+}
+/// SwiftPM warns about a package that no target names. The condition never holds, so nothing more is built.
+let pinnedProducts: [Target.Dependency] = (build == nil ? [] : indirect).map {
+    .product(name: $0.product, package: $0.name, condition: .when(platforms: [.wasi]))
+}
+
 let argumentParser: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
 let asyncHTTPClient: Target.Dependency = .product(name: "AsyncHTTPClient", package: "async-http-client")
 let crypto: Target.Dependency = .product(name: "Crypto", package: "swift-crypto")
@@ -437,7 +468,7 @@ let program: [Target?] = [
             "Bench", "Commands", "Server", "Node", "RegistryClient", "RegistryContract", "Formats", "Simulation",
             "Numbering",
             argumentParser, logging,
-        ],
+        ] + pinnedProducts,
         path: "Sources/Program/e164",
         packageAccess: build == nil,
         swiftSettings: settings(.never)
@@ -482,7 +513,7 @@ let package = Package(
         // `RegistryContract` declares the requests and responses, `Numbering` their values, and `Formats` raw JSON.
         .library(name: "RegistryClient", targets: ["RegistryClient", "RegistryContract", "Formats", "Numbering"])
     ],
-    dependencies: packages,
+    dependencies: packages + pins,
     targets: (core + registry + adapters + edge + program).compactMap(\.self),
     swiftLanguageModes: [.v6],
     // Recent releases of RocksDB need this for their headers.
