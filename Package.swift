@@ -279,7 +279,7 @@ let adapters: [Target?] = [
     ),
     // A loopback server that returns the responses that a test specifies and records the requests.
     testSupport("HTTPTestSupport", [hummingbird, hummingbirdCore, httpTypes, logging, nioCore, serviceLifecycle]),
-    testSupport("ProcessTestSupport", ["TestTiers"]),
+    testSupport("ProcessTestSupport", ["TestTiers", asyncHTTPClient, nioCore, nioHTTP1]),
     tests("Adapters/WireTests", in: [.system], ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
     tests("Adapters/CompressionTests", in: [.system], ["Compression"]),
     tests(
@@ -492,9 +492,10 @@ let program: [Target?] = [
     ),
     tests("Program/RouteServerTests", in: [.system], ["Numbering", "RouteServer", "Routing", nioCore]),
     tests("Program/BenchTests", in: [.system], ["Bench", "Formats", logging]),
+    tests("Program/SmokeTests", in: [.first, .system], ["ProcessTestSupport"]),
     tests(
         "Program/ProcessTests",
-        in: [.first, .system],
+        in: [.system],
         [
             "Compression", "Paxos", "ProcessTestSupport", "Replication", "Storage", "Wire",
             asyncHTTPClient, nioCore, nioHTTP1,

@@ -1,3 +1,4 @@
+import ProcessTestSupport
 import Synchronization
 import TestTiers
 import Testing

@@ -1,5 +1,6 @@
 import Foundation
 import Paxos
+import ProcessTestSupport
 import Replication
 import Storage
 import TestTiers

@@ -1,3 +1,4 @@
+import ProcessTestSupport
 import TestTiers
 import Testing
 

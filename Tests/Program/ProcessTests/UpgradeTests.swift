@@ -1,4 +1,5 @@
 import Foundation
+import ProcessTestSupport
 import Replication
 import Storage
 import TestTiers

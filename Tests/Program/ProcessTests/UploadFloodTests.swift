@@ -3,6 +3,7 @@ import Compression
 import Foundation
 import NIOCore
 import NIOHTTP1
+import ProcessTestSupport
 import TestTiers
 import Testing
 

@@ -24,7 +24,7 @@ struct TierTests {
 
     @Test("The first tier uses no sockets or child processes before its run of the real program")
     func firstTierIsInMemory() throws {
-        for (path, tiers) in try files() where tiers.contains(".first") && !path.contains("/ProcessTests/") {
+        for (path, tiers) in try files() where tiers.contains(".first") && !path.contains("/SmokeTests/") {
             #expect(
                 try Tree.imports(path).isDisjoint(with: [
                     "AsyncHTTPClient", "HTTPTestSupport", "NIOPosix", "ProcessTestSupport",

@@ -3,7 +3,7 @@ import Testing
 extension TestCluster {
     /// Opens area codes and creates carriers, which an allocation needs. Nodes look them up locally, so this waits
     /// until every node has them all.
-    func prepare(areaCodes: [String] = ["212"], carriers: [String] = ["9104"]) async throws {
+    package func prepare(areaCodes: [String] = ["212"], carriers: [String] = ["9104"]) async throws {
         let rows =
             areaCodes.map { ("/v1/area-codes", $0, #"{"areaCode": "\#($0)", "kind": "geographic", "status": "open"}"#) }
             + carriers.map { ("/v1/ocns", $0, #"{"ocn": "\#($0)", "company": "Carrier \#($0)", "status": "active"}"#) }

@@ -3,40 +3,41 @@ import Foundation
 import Glibc
 import NIOCore
 import NIOHTTP1
-import ProcessTestSupport
 import Synchronization
 import TestTiers
 
 /// Real nodes that run as processes of the built program on loopback. Stops every process that it started.
-final class TestCluster: Sendable {
-    struct Failure: Error, CustomStringConvertible {
-        let description: String
+package final class TestCluster: Sendable {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
+
+        package init(description: String) { self.description = description }
     }
 
     /// A node's response.
-    struct Answer: Sendable {
-        let status: Int
-        let json: [String: String]
-        let body: String
+    package struct Answer: Sendable {
+        package let status: Int
+        package let json: [String: String]
+        package let body: String
     }
 
-    let directory: String
-    let count: Int
+    package let directory: String
+    package let count: Int
     /// Nodes that may be added.
-    let spares: Int
-    let firstKey: String
+    package let spares: Int
+    package let firstKey: String
     private let isPlain: Bool
     /// The host as it appears in a URL.
     private let host: String
     private let basePort: Int
     private let processes = Mutex<[Int: ChildProcess]>([:])
     /// The library of disk and clock faults that the nodes are started with; see `Tests/Faults/faults.c`.
-    let faults: String?
+    package let faults: String?
     /// The folder that `faults` apply to, relative to the node's folder unless it starts with a slash.
-    let disk: String
+    package let disk: String
 
     /// The program under test: `E164_BINARY`, or else the one that was built with the test runner.
-    static let binary: String =
+    package static let binary: String =
         ProcessInfo.processInfo.environment["E164_BINARY"]
         ?? URL(fileURLWithPath: CommandLine.arguments[0]).deletingLastPathComponent().path + "/e164"
 
@@ -45,7 +46,7 @@ final class TestCluster: Sendable {
     /// `host` is the nodes' address, in brackets for IPv6. If `isPlain` is true, clients use HTTP; otherwise they use
     /// HTTPS with certificates from the cluster's own CA. `faults` is a library to load into each node, and `disk` is
     /// the folder that the faults apply to.
-    init(
+    package init(
         count: Int = 3,
         spares: Int = 0,
         isPlain: Bool = true,
@@ -69,7 +70,7 @@ final class TestCluster: Sendable {
     }
 
     /// Restores a backup as a new cluster, at the addresses of another cluster.
-    init(restoring backup: String, inPlaceOf old: TestCluster) throws {
+    package init(restoring backup: String, inPlaceOf old: TestCluster) throws {
         count = old.count
         spares = 0
         isPlain = old.isPlain
@@ -84,7 +85,7 @@ final class TestCluster: Sendable {
     }
 
     /// The stopped nodes of a release, moved to this cluster's ports.
-    init(_ released: ReleasedCluster) throws {
+    package init(_ released: ReleasedCluster) throws {
         count = 3
         spares = 0
         isPlain = true
@@ -98,17 +99,19 @@ final class TestCluster: Sendable {
     }
 
     /// Host and ports as the command line takes them.
-    func place(_ node: Int) -> String { TestCluster.place(node, at: host, basePort: basePort, of: count + spares) }
+    package func place(_ node: Int) -> String {
+        TestCluster.place(node, at: host, basePort: basePort, of: count + spares)
+    }
 
     private static func place(_ node: Int, at host: String, basePort: Int, of all: Int) -> String {
         "\(host):\(basePort + all + node - 1):\(basePort + node - 1)"
     }
 
-    func url(_ node: Int, _ path: String = "") -> String {
+    package func url(_ node: Int, _ path: String = "") -> String {
         "\(isPlain ? "http" : "https")://\(host):\(basePort + node - 1)\(path)"
     }
 
-    func log(_ node: Int) -> String {
+    package func log(_ node: Int) -> String {
         FileManager.default.contents(atPath: "\(directory)/node-\(node)/node.log").map {
             String(decoding: $0, as: UTF8.self)
         }
@@ -120,15 +123,15 @@ final class TestCluster: Sendable {
     /// Starts nodes, and waits until all running nodes have caught up.
     ///
     /// Pass `program` to run a different program from the one under test.
-    func start(_ nodes: [Int], program: String? = nil) async throws {
+    package func start(_ nodes: [Int], program: String? = nil) async throws {
         for node in nodes { try launch(node, program: program) }
         try await waitUntilCaughtUp()
     }
 
-    func startAll() async throws { try await start(Array(1...count)) }
+    package func startAll() async throws { try await start(Array(1...count)) }
 
     /// Starts a node without waiting, for a test that wants it to lag, or to fail.
-    func launch(_ node: Int, program: String? = nil) throws {
+    package func launch(_ node: Int, program: String? = nil) throws {
         let process = try ChildProcess(
             [program ?? TestCluster.binary, "node", "--config", "\(directory)/node-\(node)/node.yaml"],
             log: "\(directory)/node-\(node)/node.log",
@@ -137,16 +140,16 @@ final class TestCluster: Sendable {
         processes.withLock { $0[node] = process }
     }
 
-    func signal(_ node: Int, _ signal: Int32) { processes.withLock { $0[node] }?.signal(signal) }
+    package func signal(_ node: Int, _ signal: Int32) { processes.withLock { $0[node] }?.signal(signal) }
 
     /// Ends a node at once, as a power cut would, and waits until it is gone.
-    func kill(_ node: Int) { end(node, SIGKILL) }
+    package func kill(_ node: Int) { end(node, SIGKILL) }
 
     /// Asks a node to shut down gracefully.
     ///
     /// - Returns: Its exit status, -1 if a signal ended it.
     @discardableResult
-    func stop(_ node: Int) -> Int { end(node, SIGTERM) }
+    package func stop(_ node: Int) -> Int { end(node, SIGTERM) }
 
     @discardableResult
     private func end(_ node: Int, _ signal: Int32) -> Int {
@@ -156,21 +159,23 @@ final class TestCluster: Sendable {
     /// Waits until a node has ended by itself.
     ///
     /// - Returns: Its exit status, -1 if a signal ended it.
-    func waitForEnd(_ node: Int) async throws -> Int {
+    package func waitForEnd(_ node: Int) async throws -> Int {
         guard let process = processes.withLock({ $0[node] }) else { return 0 }
         try await wait("node \(node) to end") { process.exitStatus != nil }
         return end(node, SIGKILL)
     }
 
-    func isRunning(_ node: Int) -> Bool { processes.withLock { $0[node] }.map { $0.exitStatus == nil } ?? false }
+    package func isRunning(_ node: Int) -> Bool {
+        processes.withLock { $0[node] }.map { $0.exitStatus == nil } ?? false
+    }
 
-    func stopAllAndRemove() {
+    package func stopAllAndRemove() {
         for node in 1...(count + spares) { kill(node) }
         try? FileManager.default.removeItem(atPath: directory)
     }
 
     /// Waits only until a node reaches a majority and accepts writes. It may still lag, or lack a link.
-    func waitUntilReady(_ node: Int) async throws {
+    package func waitUntilReady(_ node: Int) async throws {
         try await wait("node \(node) to be ready") {
             (try? await self.call(.GET, node, "/readyz"))?.status == 200
         }
@@ -178,7 +183,7 @@ final class TestCluster: Sendable {
 
     /// Waits until nodes have caught up with each other, as `scripts/await-cluster` defines it. By default, these are
     /// all nodes that the test has started and not stopped.
-    func waitUntilCaughtUp(_ chosen: [Int]? = nil) async throws {
+    package func waitUntilCaughtUp(_ chosen: [Int]? = nil) async throws {
         let started: [Int] = processes.withLock { $0.keys.sorted() }
         let nodes = chosen ?? started
         var variables = ProcessInfo.processInfo.environment
@@ -204,7 +209,7 @@ final class TestCluster: Sendable {
     }
 
     /// The deadline only ends a test that hangs. How long things take is for the benchmarks to measure.
-    func wait(_ what: String, seconds: Double = 60, until condition: () async throws -> Bool) async throws {
+    package func wait(_ what: String, seconds: Double = 60, until condition: () async throws -> Bool) async throws {
         let deadline = ContinuousClock.now + .seconds(seconds)
         while try await !condition() {
             guard ContinuousClock.now < deadline else {
@@ -217,7 +222,7 @@ final class TestCluster: Sendable {
     /// Runs the command line against some nodes.
     ///
     /// - Returns: Its standard output and standard error, and its exit status.
-    func run(_ arguments: [String], at nodes: [Int]) async throws -> (status: Int32, text: String) {
+    package func run(_ arguments: [String], at nodes: [Int]) async throws -> (status: Int32, text: String) {
         let process = Process()
         let output = Pipe()
         process.executableURL = URL(fileURLWithPath: TestCluster.binary)
@@ -244,9 +249,9 @@ final class TestCluster: Sendable {
         return HTTPClient(eventLoopGroupProvider: .singleton, configuration: settings)
     }()
 
-    enum Method: String { case GET, POST, PATCH, DELETE }
+    package enum Method: String, Sendable { case GET, POST, PATCH, DELETE }
 
-    func call(
+    package func call(
         _ method: Method,
         _ node: Int,
         _ path: String,

@@ -1,11 +1,12 @@
 import Foundation
-import ProcessTestSupport
 import TestTiers
 
 /// Three stopped nodes that a released program wrote. `scripts/generate-released-cluster` creates the archive.
-struct ReleasedCluster {
+package struct ReleasedCluster {
     /// A released program, if `scripts/test-upgrade` has built one.
-    static var program: String? { ProcessInfo.processInfo.environment["E164_RELEASED_PROGRAM"] }
+    package static var program: String? { ProcessInfo.processInfo.environment["E164_RELEASED_PROGRAM"] }
+
+    package init() {}
 
     /// Unpacks the nodes and returns the first system administrator's API key.
     ///

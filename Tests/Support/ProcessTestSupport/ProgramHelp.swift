@@ -1,28 +1,28 @@
 import Foundation
 
 /// The program's commands, as it describes them itself (`--experimental-dump-help` of swift-argument-parser).
-struct ProgramHelp {
-    struct Command {
+package struct ProgramHelp: Sendable {
+    package struct Command: Sendable {
         /// As "number show".
-        let path: String
-        let discussion: String
+        package let path: String
+        package let discussion: String
         /// Long and short option names, with their dashes.
-        let options: Set<String>
+        package let options: Set<String>
         /// The options that help shows.
-        let visibleOptions: Set<String>
+        package let visibleOptions: Set<String>
         /// Other names for the command, which help shows.
-        let aliases: [String]
-        let isGroup: Bool
+        package let aliases: [String]
+        package let isGroup: Bool
     }
 
-    let commands: [Command]
+    package let commands: [Command]
 
     /// The commands that run something, as opposed to groups.
-    var leaves: [Command] { commands.filter { !$0.isGroup } }
+    package var leaves: [Command] { commands.filter { !$0.isGroup } }
 
     struct Unreadable: Error {}
 
-    static func load() throws -> ProgramHelp { try loaded.get() }
+    package static func load() throws -> ProgramHelp { try loaded.get() }
 
     /// The description takes about a second to print and parse.
     private static let loaded = Result<ProgramHelp, any Error> {
@@ -63,7 +63,7 @@ struct ProgramHelp {
     /// Runs the program to its end.
     ///
     /// `variables` are added to the environment that it inherits from this process.
-    static func run(
+    package static func run(
         _ arguments: [String],
         with variables: [String: String] = [:]
     ) throws -> (status: Int, output: String) {

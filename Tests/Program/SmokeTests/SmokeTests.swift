@@ -1,3 +1,4 @@
+import ProcessTestSupport
 import Testing
 
 /// One short run of the real program. It needs no other tools, and the program may be unoptimized.
