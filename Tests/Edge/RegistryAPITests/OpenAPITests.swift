@@ -31,14 +31,10 @@ struct OpenAPITests {
 
     @Test("Every declared endpoint has a route")
     func declaredEndpoints() async throws {
-        func endpoints(in value: Any) -> [String] {
-            if let details = value as? EndpointDetails { return [details.name] }
-            return Mirror(reflecting: value).children.flatMap { endpoints(in: $0.value) }
-        }
         let fixture = try await RegistryFixture()
         let configuration = APIConfiguration()
         let routed = RegistryAPI.names(registry: fixture.registry, configuration: configuration)
-        let declared = Set(endpoints(in: API.v1))
+        let declared = Set(EndpointDetails.declared.map(\.name))
         #expect(declared.contains(API.v1.numbers.list.details.name))
         #expect(declared.subtracting(routed).sorted() == [])
     }

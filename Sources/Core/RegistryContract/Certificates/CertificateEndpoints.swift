@@ -1,3 +1,5 @@
+import Numbering
+
 /// The endpoints for STIR/SHAKEN certificates: the carriers' certificates, and the files that verifiers fetch.
 public struct CertificateEndpoints: EndpointGroup {
     public let list = Endpoint<String, API.NoQuery, API.Page<API.SigningCertificate>>(
@@ -5,7 +7,7 @@ public struct CertificateEndpoints: EndpointGroup {
     )
     public let create = Endpoint<String, API.CarrierCertificateAddition, API.SigningCertificate>(
         .post, "/v1/ocns/{ocn}/certificates", "Add a carrier certificate", .versioned,
-        statuses: [201], problems: [.ocnUnknown, .revoked]
+        statuses: [201], problems: [.ocnUnknown, .revoked], scope: .needs(.manageCertificates)
     )
     public let show = Endpoint<(String, String), API.NoQuery, API.SigningCertificate>(
         .get, "/v1/ocns/{ocn}/certificates/{certificate}",
@@ -14,10 +16,11 @@ public struct CertificateEndpoints: EndpointGroup {
     )
     public let remove = Endpoint<(String, String), API.Unparsed, API.SigningCertificate>(
         .delete, "/v1/ocns/{ocn}/certificates/{certificate}", "Remove a carrier certificate", .versioned,
-        problems: [.revoked]
+        problems: [.revoked], scope: .needs(.manageCertificates)
     )
     public let history = Endpoint<(String, String), API.HistoryQuery, API.History>(
-        .get, "/v1/ocns/{ocn}/certificates/{certificate}/history", "List a carrier certificate's history"
+        .get, "/v1/ocns/{ocn}/certificates/{certificate}/history", "List a carrier certificate's history",
+        scope: .needs(.readHistory)
     )
     public let numberFile = Endpoint<(String, String), API.NoQuery, API.Unparsed>(
         .get, "/v1/numbers/{number}/certificates/{certificate}", "Download a number's certificate in PEM format",

@@ -1,3 +1,5 @@
+import Numbering
+
 /// The endpoints for the change feed and snapshots.
 public struct ChangeEndpoints: EndpointGroup {
     public let list = Endpoint<Void, API.ChangeQuery, API.ChangePage>(
@@ -18,7 +20,7 @@ public struct ChangeEndpoints: EndpointGroup {
                 "Last-Event-ID", optional: .text,
                 "The cursor to resume a stream from. It overrides `after`, and only streams use it."
             )
-        ]
+        ], scope: .needs(.readChanges)
     )
     public let snapshot = Endpoint<Void, API.SnapshotQuery, API.Unparsed>(
         .get, "/v1/snapshots/latest", "Download all records as a compressed file",
@@ -28,6 +30,6 @@ public struct ChangeEndpoints: EndpointGroup {
                 "In the ndjson format, the first line is a SnapshotHeader and every other line is a Change."
             )
         ],
-        responseHeaders: ["Changes-Cursor": "The change feed's cursor to continue from."]
+        responseHeaders: ["Changes-Cursor": "The change feed's cursor to continue from."], scope: .needs(.readChanges)
     )
 }

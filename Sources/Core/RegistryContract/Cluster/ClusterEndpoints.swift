@@ -1,3 +1,5 @@
+import Numbering
+
 /// The endpoints for operating the cluster. Each node answers for itself.
 public struct ClusterEndpoints: EndpointGroup {
     public let health = Endpoint<Void, API.Unparsed, API.Unparsed>(
@@ -11,36 +13,39 @@ public struct ClusterEndpoints: EndpointGroup {
         .get, "/metrics", "Get metrics in Prometheus text format", access: .ignored, media: ["text/plain"]
     )
     public let status = Endpoint<Void, API.NoQuery, API.Cluster>(
-        .get, "/v1/cluster", "Show the cluster's members and their status"
+        .get, "/v1/cluster", "Show the cluster's members and their status", scope: .needs(.showCluster)
     )
     public let verification = Endpoint<Void, API.NoQuery, API.Verification>(
-        .get, "/v1/cluster/verification", "Show the progress and results of replica verification"
+        .get, "/v1/cluster/verification", "Show the progress and results of replica verification",
+        scope: .needs(.showCluster)
     )
     public let startVerification = Endpoint<Void, API.NoQuery, API.Verification>(
-        .post, "/v1/cluster/verification", "Start verifying that the nodes' replicas match"
+        .post, "/v1/cluster/verification", "Start verifying that the nodes' replicas match",
+        scope: .needs(.changeMembership)
     )
     public let fileCheck = Endpoint<Void, API.NoQuery, API.FileCheck>(
-        .get, "/v1/cluster/file-check", "Show whether this node's files are damaged"
+        .get, "/v1/cluster/file-check", "Show whether this node's files are damaged", scope: .needs(.changeMembership)
     )
     public let startFileCheck = Endpoint<Void, API.NoQuery, API.FileCheck>(
-        .post, "/v1/cluster/file-check", "Start verifying the checksums in this node's files"
+        .post, "/v1/cluster/file-check", "Start verifying the checksums in this node's files",
+        scope: .needs(.changeMembership)
     )
     public let forks = Endpoint<Void, API.PageQuery, API.Page<API.Fork>>(
-        .get, "/v1/cluster/forks", "List the forked records with their values"
+        .get, "/v1/cluster/forks", "List the forked records with their values", scope: .needs(.changeMembership)
     )
     public let resolveFork = Endpoint<Void, API.ForkChoice, API.ForkResolution>(
         .post, "/v1/cluster/forks/resolve", "Keep one value of a forked record, and discard the others",
-        problems: [.noSuchResource, .versionMismatch]
+        problems: [.noSuchResource, .versionMismatch], scope: .needs(.changeMembership)
     )
     public let backup = Endpoint<Void, API.NoQuery, API.Backup>(
-        .get, "/v1/cluster/backup", "Show the progress of the backup"
+        .get, "/v1/cluster/backup", "Show the progress of the backup", scope: .needs(.backUpCluster)
     )
     public let startBackup = Endpoint<Void, API.NoQuery, API.Backup>(
-        .post, "/v1/cluster/backup", "Start a backup on this node"
+        .post, "/v1/cluster/backup", "Start a backup on this node", scope: .needs(.backUpCluster)
     )
     public let changeMembership = Endpoint<Void, API.MembershipChange, API.Membership>(
         .post, "/v1/cluster/membership", "Add, promote or remove a node", .dryRun,
-        problems: [.membership, .approvalNeeded]
+        problems: [.membership, .approvalNeeded], scope: .needs(.changeMembership)
     )
     public let recoverAccess = Endpoint<Void, API.Recovery, API.APIKey>(
         .post, "/v1/cluster/recovery", "Create a system administrator API key with the cluster's CA key",

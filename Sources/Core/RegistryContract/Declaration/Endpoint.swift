@@ -17,7 +17,8 @@ public struct Endpoint<Path, Input: APIShape, Output: APIShape>: Sendable {
         media: [Media] = [],
         headers: [Member<String?>] = [],
         responseHeaders: [String: String] = [:],
-        problems: [ProblemCode] = []
+        problems: [ProblemCode] = [],
+        scope: ScopeRule = .unscoped
     ) {
         details = EndpointDetails(
             method: method,
@@ -30,6 +31,7 @@ public struct Endpoint<Path, Input: APIShape, Output: APIShape>: Sendable {
             headers: headers.map(\.slot),
             responseHeaders: responseHeaders,
             problems: problems,
+            scope: scope,
             input: Input.shape.layout,
             output: Output.shape.layout
         )

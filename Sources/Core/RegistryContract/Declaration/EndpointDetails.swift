@@ -55,6 +55,7 @@ package struct EndpointDetails: Sendable {
     package var responseHeaders: [String: String]
     /// The possible errors, apart from those that all endpoints of this kind can return.
     package var problems: [ProblemCode]
+    package var scope: ScopeRule
     package var input: Layout
     package var output: Layout
 

@@ -13,22 +13,24 @@ public struct ErasureEndpoints: EndpointGroup {
     public let number = Erase(
         .post, "/v1/numbers/{number}/erase",
         "Erase a number's former subscribers and the details of its finished ports",
-        .takesVersion, headers: [overrideHold], problems: [.number, .rule, .notAssigned, .notHolder, .locked]
+        .takesVersion, headers: [overrideHold], problems: [.number, .rule, .notAssigned, .notHolder, .locked],
+        scope: .needs(.eraseData)
     )
     public let customer = Erase(
         .post, "/v1/customers/{id}/erase", "Erase a removed customer and its closed accounts", [.takesVersion, .bulk],
-        headers: [overrideHold], problems: [.locked]
+        headers: [overrideHold], problems: [.locked], scope: .needs(.eraseData)
     )
     public let portOrder = Erase(
         .post, "/v1/port-orders/{id}/erase", "Erase the subscriber's details in a finished port order", .takesVersion,
-        headers: [overrideHold], problems: [.locked]
+        headers: [overrideHold], problems: [.locked], scope: .needs(.eraseData)
     )
     public let account = Erase(
         .post, "/v1/accounts/{mail}/erase", "Erase a disabled account, and its email address in other records",
-        [.takesVersion, .bulk], headers: [overrideHold], problems: [.locked]
+        [.takesVersion, .bulk], headers: [overrideHold], problems: [.locked], scope: .needs(.eraseData)
     )
     public let holds = Endpoint<Void, API.PageQuery, API.Page<API.LegalHold>>(
-        .get, "/v1/legal-holds", "List the numbers under a legal hold")
+        .get, "/v1/legal-holds", "List the numbers under a legal hold", scope: .needs(.listHoldings)
+    )
 }
 
 extension API {

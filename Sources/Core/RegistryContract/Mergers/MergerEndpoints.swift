@@ -4,16 +4,18 @@ import Numbering
 public struct MergerEndpoints: EndpointGroup {
     public let start = Endpoint<Void, API.MergerRequest, API.Merger>(
         .post, "/v1/mergers", "Move all or part of a carrier's blocks, numbers, customers and pending ports to another",
-        [.dryRun, .bulk], statuses: [202, 200], problems: [.approvalNeeded, .ocnUnknown, .ocnInactive]
+        [.dryRun, .bulk], statuses: [202, 200], problems: [.approvalNeeded, .ocnUnknown, .ocnInactive],
+        scope: .needs(.mergeCarriers)
     )
     public let list = Endpoint<Void, API.MergerQuery, API.Page<API.Merger>>(
-        .get, "/v1/mergers", "List carrier mergers"
+        .get, "/v1/mergers", "List carrier mergers", scope: .needs(.mergeCarriers)
     )
     public let show = Endpoint<String, API.NoQuery, API.Merger>(
-        .get, "/v1/mergers/{id}", "Show a carrier merger's progress"
+        .get, "/v1/mergers/{id}", "Show a carrier merger's progress", scope: .needs(.mergeCarriers)
     )
     public let stop = Endpoint<String, API.Nothing, API.Merger>(
-        .post, "/v1/mergers/{id}/stop", "Stop a running merger. What it has moved stays moved"
+        .post, "/v1/mergers/{id}/stop", "Stop a running merger. What it has moved stays moved",
+        scope: .needs(.mergeCarriers)
     )
 }
 

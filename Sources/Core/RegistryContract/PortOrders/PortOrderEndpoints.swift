@@ -1,27 +1,42 @@
+import Numbering
+
 public struct PortOrderEndpoints: EndpointGroup {
     public let place = Endpoint<Void, API.PortOrderRequest, API.PortOrderStatus>(
         .post, "/v1/port-orders", "Place a port order for numbers with a single due date", .bulk,
-        statuses: [200, 201], problems: [.number, .rule, .ocnUnknown, .ocnInactive, .exists, .wrongPIN]
+        statuses: [200, 201], problems: [.number, .rule, .ocnUnknown, .ocnInactive, .exists, .wrongPIN],
+        scope: .needs(.requestPort)
     )
     public let list = Endpoint<Void, API.PortOrderQuery, API.Page<API.PortOrderSummary>>(
-        .get, "/v1/port-orders", "List a carrier's port orders"
+        .get, "/v1/port-orders", "List a carrier's port orders", scope: .needs(.listPorts)
     )
     public let show = Endpoint<String, API.Unparsed, API.PortOrderStatus>(
-        .get, "/v1/port-orders/{id}", "Show a port order with all its numbers", .returnsVersion
+        .get, "/v1/port-orders/{id}", "Show a port order with all its numbers", .returnsVersion,
+        scope: .needs(.listPorts)
     )
-    public let approve: Step<API.PortOrderStep> = step("approve", "Approve numbers in a port order (losing carrier)")
-    public let reject: Step<API.PortOrderRejection> = step("reject", "Reject numbers in a port order (losing carrier)")
-    public let cancel: Step<API.PortOrderStep> = step("cancel", "Cancel numbers in a port order (gaining carrier)")
-    public let reschedule: Step<API.PortOrderDueDate> = step("move", "Reschedule a port order")
-    public let setRouting: Step<API.PortOrderRoutingDraft> = step("routing", "Change a port order's routing")
+    public let approve: Step<API.PortOrderStep> = step(
+        "approve", "Approve numbers in a port order (losing carrier)", scope: .needs(.approvePort)
+    )
+    public let reject: Step<API.PortOrderRejection> = step(
+        "reject", "Reject numbers in a port order (losing carrier)", scope: .needs(.rejectPort)
+    )
+    public let cancel: Step<API.PortOrderStep> = step(
+        "cancel", "Cancel numbers in a port order (gaining carrier)", scope: .needs(.cancelPort)
+    )
+    public let reschedule: Step<API.PortOrderDueDate> = step(
+        "move", "Reschedule a port order",
+        scope: .depends(.requestPort, "on behalf of the gaining carrier").and(.approvePort, "as the losing carrier")
+    )
+    public let setRouting: Step<API.PortOrderRoutingDraft> = step(
+        "routing", "Change a port order's routing", scope: .needs(.requestPort)
+    )
 
     /// An endpoint that changes a port order.
     public typealias Step<Input: APIShape> = Endpoint<String, Input, API.PortOrderStatus>
 
-    private static func step<Input>(_ verb: String, _ summary: String) -> Step<Input> {
+    private static func step<Input>(_ verb: String, _ summary: String, scope: ScopeRule) -> Step<Input> {
         Endpoint(
             .post, "/v1/port-orders/{id}/" + verb, summary, [.versioned, .bulk],
-            problems: [.number, .notHolder, .portState, .portTooLate]
+            problems: [.number, .notHolder, .portState, .portTooLate], scope: scope
         )
     }
 }

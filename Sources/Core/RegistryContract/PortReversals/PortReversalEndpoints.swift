@@ -7,17 +7,18 @@ public struct PortReversalEndpoints: EndpointGroup {
 
     public let requestForNumber = Request(
         .post, "/v1/numbers/{number}/port/reverse", "Ask to reverse a number's latest port",
-        [.dryRun, .preview, .returnsVersion], problems: Self.problems + [.number, .rule]
+        [.dryRun, .preview, .returnsVersion], problems: Self.problems + [.number, .rule], scope: .needs(.reversePort)
     )
     public let requestForOrder = Request(
         .post, "/v1/port-orders/{id}/reverse", "Ask to reverse a completed port order",
-        [.dryRun, .preview, .returnsVersion, .bulk], problems: Self.problems
+        [.dryRun, .preview, .returnsVersion, .bulk], problems: Self.problems, scope: .needs(.reversePort)
     )
     public let list = Endpoint<Void, API.PortReversalQuery, API.Page<API.PortReversalSummary>>(
-        .get, "/v1/port-reversals", "List port reversals"
+        .get, "/v1/port-reversals", "List port reversals", scope: .needs(.listPorts)
     )
     public let show = Endpoint<String, API.NoQuery, API.PortReversal>(
-        .get, "/v1/port-reversals/{id}", "Show a port reversal with all its numbers", .returnsVersion
+        .get, "/v1/port-reversals/{id}", "Show a port reversal with all its numbers", .returnsVersion,
+        scope: .needs(.listPorts)
     )
     public let approve = step("approve", "Approve the other carrier's request, which reverses the port")
     public let decline = step("decline", "Decline the other carrier's request to reverse a port")
@@ -28,7 +29,10 @@ public struct PortReversalEndpoints: EndpointGroup {
     ]
 
     private static func step(_ verb: String, _ summary: String) -> Step {
-        Step(.post, "/v1/port-reversals/{id}/" + verb, summary, [.versioned, .bulk], problems: problems)
+        Step(
+            .post, "/v1/port-reversals/{id}/" + verb, summary, [.versioned, .bulk], problems: problems,
+            scope: .needs(.reversePort)
+        )
     }
 }
 

@@ -27,7 +27,9 @@ struct APIDocument {
         A decentralized telephone number registry. Errors are RFC 9457 problem details. Every write accepts an \
         Idempotency-Key header and can be retried on any node. Requests can spell every name in camelCase or snake_case. \
         With a header such as E164-Country: US, numbers without a country code are read in that country. \
-        Later releases add members and values to responses, so x-extensible-enum lists only the values known today.
+        Later releases add members and values to responses, so x-extensible-enum lists only the values known today. \
+        An operation's x-scopes says what an API key needs: every scope in allOf, one in anyOf, and each conditional \
+        scope when its condition applies.
         """
 
     /// The request that a node sends to a webhook's URL.

@@ -16,11 +16,15 @@ struct DocumentedOperation {
             }
         let words = endpoint.path.split { !$0.isLetter && !$0.isNumber }.map(String.init)
         let segments = endpoint.path.split(separator: "/")
+        let scopes: DocumentedScopes? = endpoint.access == .ignored ? nil : DocumentedScopes(rule: endpoint.scope)
+        let description: JSONValue? = JSONValue.string(ifPresent: scopes?.text)
         return .object(omittingNil: [
             ("summary", .string(endpoint.summary)),
+            ("description", description),
             ("operationId", .string(([endpoint.method.rawValue.lowercased()] + words).joined(separator: "-"))),
             ("tags", [.string(segments.count > 1 ? String(segments[1]) : "operations")]),
             ("security", security),
+            ("x-scopes", scopes?.json),
             ("parameters", parameters.isEmpty ? nil : .array(parameters)),
             ("requestBody", requestBody),
             ("responses", .object(successes + preview + failures)),
