@@ -16,8 +16,8 @@ struct ReferenceTests {
     @Test("ERRORS lists every error code")
     func errors() throws {
         let rows = ProblemCode.allCases.sorted { ($0.status.code, $0.rawValue) < ($1.status.code, $1.rawValue) }
-            .map { ["`\($0.rawValue)`", "\($0.status.code)", $0.explanation] }
-        let table = GeneratedDocs.table(["Code", "HTTP status", "Meaning"], rows)
+            .map { ["`\($0.rawValue)`", "\($0.status.code)", $0.title, $0.explanation] }
+        let table = GeneratedDocs.table(["Code", "HTTP status", "Title", "Explanation"], rows)
         try GeneratedDocs.expect("docs/reference/ERRORS.md", has: [("codes", table)])
     }
 
@@ -31,11 +31,18 @@ struct ReferenceTests {
             .password: "The subscriber's password, stored as a hash.",
             .accessCode: "A one-time code for an invitation or a password reset, stored as a hash.",
         ]
+        // An update can't set these, but each has requests of its own.
+        let setters: [NumberField: String] = [
+            .lock: "Carrier or owner, with `e164 number lock` and `e164 number unlock`",
+            .pin: "Carrier or owner, with `e164 port pin`",
+            .password: "The subscriber, by changing or resetting it",
+            .state: "Carrier, with commands such as `e164 number suspend`",
+        ]
         let rows = try NumberField.allCases.map { field in
             let entry = try #require(help.first { $0[0] == field.name }, "\(field.name) has no help")
-            let editors =
+            let editors: String =
                 switch field.editors {
-                case .registry: "Nobody"
+                case .registry: setters[field] ?? "Set automatically"
                 case .carrier: "Carrier"
                 case .carrierAndSubscriber: "Carrier, owner"
                 }
