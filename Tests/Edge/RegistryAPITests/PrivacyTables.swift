@@ -75,11 +75,13 @@ enum PrivacyTables {
         )
     }
 
+    /// Each record under its widest class. The page's prose names the parts that fewer readers see.
     private static var others: String {
-        GeneratedDocs.table(
-            ["Record", "Class", "Stored fields"],
-            records.flatMap { record in record.classes.map { [record.title, title($0.access), code($0.names)] } }
-        )
+        let rows: [[String]] = FieldAccess.allCases.compactMap { access -> [String]? in
+            let titles: [String] = records.filter { $0.classes[0].access == access }.map(\.title)
+            return titles.isEmpty ? nil : [title(access), titles.joined(separator: ", ")]
+        }
+        return GeneratedDocs.table(["Class", "Records"], rows)
     }
 
     private static func title(_ access: FieldAccess) -> String {

@@ -13,6 +13,11 @@ struct ReferenceTests {
         try GeneratedDocs.expect("docs/concepts/PRIVACY.md", has: PrivacyTables.all)
     }
 
+    @Test("SCOPES has the authorization table and each endpoint's scopes")
+    func scopes() throws {
+        try GeneratedDocs.expect("docs/reference/SCOPES.md", has: ScopeTables.all)
+    }
+
     @Test("ERRORS lists every error code")
     func errors() throws {
         let rows = ProblemCode.allCases.sorted { ($0.status.code, $0.rawValue) < ($1.status.code, $1.rawValue) }
