@@ -17,7 +17,8 @@ class CacheTests(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.root)
         self.compiler = self.root / "bin/swiftc"
         self.compiler.parent.mkdir()
-        self.compiler.write_text(f'#!/bin/sh\ntouch "{self.root}/compiled"\nexec swiftc "$@"\n')
+        note = f'case "$*" in *-emit-module*) touch "{self.root}/compiled"; esac'
+        self.compiler.write_text(f'#!/bin/sh\n{note}\nexec swiftc "$@"\n')
         self.compiler.chmod(0o755)
 
     def compiles(
@@ -64,6 +65,13 @@ class CacheTests(unittest.TestCase):
         for clone in ("first", "second"):
             self.assertTrue(self.compiles(f"{clone}-path", "let file = #filePath", flags=["-gnone"], own=True))
             self.assertTrue(self.compiles(f"{clone}-debug", flags=["-g"], own=True))
+
+    def test_a_test_module_is_reused_with_an_index_unless_it_may_have_xctest_cases(self):
+        for clone, source, compiled in [("a", "", True), ("b", "", False), ("c", "// XCTest", True), ("d", "// XCTest", True)]:
+            index = self.root / clone / ".build/index"
+            flags = ["-gnone", "-index-ignore-system-modules", "-index-store-path", index]
+            self.assertEqual(self.compiles(clone, source, flags=flags, own=True), compiled)
+            self.assertTrue(list(index.glob("*/units/Part.swift.o-*")))
 
     def test_a_header_that_is_edited_during_the_compilation_leaves_no_entry(self):
         self.compiler.write_text(f'#!/bin/sh\nswiftc "$@"\necho >>"{self.root}/first/Sources/Part/part.h"\n')
