@@ -26,7 +26,7 @@ public struct NodeService {
     /// `scripts/build` adds the commit ID at link time, so a new commit needs no recompilation. A plain `swift build`
     /// omits the commit ID.
     public static let version: String = {
-        let release = "0.5.0"
+        let release = "0.6.0"
         guard let build = dlsym(nil, "e164_build") else { return release }
         return release + String(cString: build.assumingMemoryBound(to: CChar.self))
     }()

@@ -34,6 +34,7 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
         case .second: "1a2d542"
         case .third: "8af6fd6b"
         case .fourth: "a2c0b825"
+        case .fifth: "7cddcefe"
         default: nil
         }
     }
@@ -52,6 +53,7 @@ extension Operation {
             .assignMailDomains:
             .second
         case .eraseData, .readRoutes, .mergeCarriers, .reversePort, .managePolicy: .third
+        case .resolveFork: .fifth
         default: isInFirstRelease ? .first : .current
         }
     }
