@@ -190,15 +190,19 @@ struct WebFixture: Sendable {
         _ path: String,
         as visitor: Visitor = .nobody,
         _ fields: [String: String] = [:],
-        from page: String = "/help"
+        from page: String? = nil
     ) async throws -> Reply {
-        let seen = try await ask(.get, page, as: visitor)
-        var headers = HTTPFields()
-        if visitor == .nobody, let cookie = seen.cookies.first(where: { $0.contains("visitor") }) {
-            headers[.cookie] = String(cookie.prefix { $0 != ";" })
+        var (fields, headers) = (fields, HTTPFields())
+        if page == nil, let session = sessions[visitor] {
+            // All of a session's pages have this token, and rendering one takes longer than most forms do.
+            fields["token"] = FormToken.make(session)
+        } else {
+            let seen = try await ask(.get, page ?? "/help", as: visitor)
+            if visitor == .nobody, let cookie = seen.cookies.first(where: { $0.contains("visitor") }) {
+                headers[.cookie] = String(cookie.prefix { $0 != ";" })
+            }
+            fields["token"] = try Self.token(seen)
         }
-        var fields = fields
-        fields["token"] = try Self.token(seen)
         let body = fields.map { $0.key + "=" + Self.encoded($0.value) }.joined(separator: "&")
         return try await ask(.post, path, as: visitor, body: body, headers: headers)
     }

@@ -3,11 +3,11 @@ import Crypto
 /// The CSRF token in every form.
 ///
 /// The token is derived from the visitor's cookie, so it is valid on every node and other sites can't predict it.
-enum FormToken {
+package enum FormToken {
     static let field = "token"
 
     /// The form token for this cookie.
-    static func make(_ cookie: String) -> String {
+    package static func make(_ cookie: String) -> String {
         SHA256.hash(data: Array("e164 form token \(cookie)".utf8)).prefix(20).map { byte in
             (byte < 16 ? "0" : "") + String(byte, radix: 16)
         }.joined()
