@@ -9,9 +9,10 @@ struct ManualTests {
     struct Page: CustomTestStringConvertible, Sendable {
         let file: String
         /// Whether the page assumes a running demo. Otherwise its commands create what they need.
-        var hasDemo = false
+        var hasDemo: Bool { ManualTests.withDemo.contains(name) }
         /// Whether the page shows only parts of lines, with `...` for any text, instead of real output.
-        var hasWildcards = false
+        var hasWildcards: Bool { ["README", "ERASURE", "PERFORMANCE"].contains(name) }
+        private var name: String { URL(fileURLWithPath: file).deletingPathExtension().lastPathComponent }
 
         var testDescription: String { file }
 
@@ -20,34 +21,25 @@ struct ManualTests {
         }
     }
 
-    static let pages = [
-        Page(file: "README.md", hasWildcards: true),
-        Page(file: "docs/start/GUIDE.md", hasDemo: true),
-        Page(file: "Tests/Manual/EVERY-COMMAND.md", hasDemo: true),
-        Page(file: "Tests/Manual/HTTP.md", hasDemo: true),
-        Page(file: "Tests/Manual/ROUTES.md", hasDemo: true),
-        Page(file: "docs/operating/OPERATIONS.md"),
-        Page(file: "docs/operating/UPGRADES.md"),
-        Page(file: "docs/operating/COMPANIES.md"),
-        Page(file: "docs/reference/CONFIGURATION.md"),
-        Page(file: "Tests/Manual/CLUSTER.md"),
-        Page(file: "Tests/Manual/NODE-FILE.md"),
-        Page(file: "docs/guides/API.md", hasDemo: true),
-        Page(file: "docs/concepts/ACCOUNTS.md", hasDemo: true),
-        Page(file: "Tests/Manual/LOGINS.md", hasDemo: true),
-        Page(file: "docs/guides/ERASURE.md", hasDemo: true, hasWildcards: true),
-        Page(file: "docs/guides/MERGERS.md", hasDemo: true),
-        Page(file: "docs/guides/COUNTRIES.md"),
-        Page(file: "Tests/Manual/PLAN-FILES.md"),
-        Page(file: "docs/start/CONSOLE.md"),
-        Page(file: "docs/guides/SWITCHES.md", hasDemo: true),
-        Page(file: "docs/operating/PERFORMANCE.md", hasWildcards: true),
+    static let pages: [Page] = ["docs", "Tests/Manual"].reduce([Page(file: "README.md")]) { pages, folder in
+        let files = FileManager.default.subpaths(atPath: RepositoryFile.path(folder)) ?? []
+        // COMMANDS.md is the program's help, whose examples `CommandLineTests` checks.
+        return pages
+            + files.filter { $0.hasSuffix(".md") && $0 != "reference/COMMANDS.md" }.sorted().map {
+                Page(file: folder + "/" + $0)
+            }
+    }
+
+    private static let withDemo: Set<String> = [
+        "ACCOUNTS", "ADMINISTRATOR", "API", "CARRIER", "ERASURE", "EVERY-COMMAND", "FIELDS", "FILES", "GUIDE", "HTTP",
+        "LOGINS", "MERGERS", "PORTING", "ROUTE-SERVER", "ROUTES", "SCOPES", "SWITCHES",
     ]
 
     /// The prefixes of the commands that are not run here, with the reasons.
     static let untyped = [
         "scripts/demo": "runs until Ctrl-C; pages that need the demo have one of the tests' own",
         "scripts/test": "runs these tests",
+        "E164_TEST_": "runs these tests",
         "scripts/build": "has built the program that is tested",
         "scripts/install-dependencies": "changes the machine",
         "apt install": "changes the machine",
