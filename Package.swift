@@ -16,9 +16,10 @@ enum Optimization {
     case never
 }
 
-/// The selections that `scripts/test` runs. `core` is the part of the first tier that `--quick` runs.
+/// The selections that `scripts/test` runs. `core` is the part of the first tier that `--quick` runs, and
+/// `sanitized` is what `--release --sanitize` runs.
 enum Tier: String {
-    case first, core, system, deep
+    case first, core, system, deep, sanitized
 }
 
 @MainActor
@@ -193,13 +194,13 @@ let core: [Target?] = [
     .target(name: "CTestWidth", path: "Tests/Support/CTestWidth", publicHeadersPath: "."),
     testSupport("TestTiers", []),
     tests("Core/PaxosTests", in: [.first, .core], ["Paxos", "Replication", "Simulation"]),
-    tests("Core/ReplicationTests", in: [.first, .core], ["Paxos", "Replication", "Simulation"]),
-    tests("Core/NumberingTests", in: [.first, .core], ["Numbering", "Replication"]),
-    tests("Core/FormatsTests", in: [.first, .core], ["Formats", "Replication"]),
-    tests("Core/NumberingListsTests", in: [.first, .core], ["Formats", "Numbering", "NumberingLists"]),
-    tests("Core/ENUMTests", in: [.first, .core], ["ENUM", "Formats", "Numbering"]),
+    tests("Core/ReplicationTests", in: [.first, .core, .deep], ["Paxos", "Replication", "Simulation"]),
+    tests("Core/NumberingTests", in: [.first, .core, .deep, .sanitized], ["Numbering", "Replication"]),
+    tests("Core/FormatsTests", in: [.first, .core, .sanitized], ["Formats", "Replication"]),
+    tests("Core/NumberingListsTests", in: [.first, .core, .sanitized], ["Formats", "Numbering", "NumberingLists"]),
+    tests("Core/ENUMTests", in: [.first, .core, .sanitized], ["ENUM", "Formats", "Numbering"]),
     tests("Core/RegistryContractTests", in: [.first, .core], ["RegistryContract", "Formats", "Numbering"]),
-    tests("Core/RoutingTests", in: [.first, .core], ["ENUM", "Numbering", "Replication", "Routing"]),
+    tests("Core/RoutingTests", in: [.first, .core, .sanitized], ["ENUM", "Numbering", "Replication", "Routing"]),
     testSupport("ExhaustiveChecker", optimized: .always, ["Paxos", "Replication", "Simulation"]),
     tests(
         "Core/SimulationTests",
@@ -280,11 +281,11 @@ let adapters: [Target?] = [
     // A loopback server that returns the responses that a test specifies and records the requests.
     testSupport("HTTPTestSupport", [hummingbird, hummingbirdCore, httpTypes, logging, nioCore, serviceLifecycle]),
     testSupport("ProcessTestSupport", ["TestTiers", asyncHTTPClient, nioCore, nioHTTP1]),
-    tests("Adapters/WireTests", in: [.system], ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
-    tests("Adapters/CompressionTests", in: [.system], ["Compression"]),
+    tests("Adapters/WireTests", in: [.system, .sanitized], ["Wire", "Paxos", "Replication", "Numbering", protobuf]),
+    tests("Adapters/CompressionTests", in: [.system, .sanitized], ["Compression"]),
     tests(
         "Adapters/WorkbooksTests",
-        in: [.system, .deep],
+        in: [.system, .deep, .sanitized],
         ["Compression", "Formats", "Replication", "Workbooks"]
     ),
     tests("Adapters/StorageTests", in: [.system], ["Storage"]),

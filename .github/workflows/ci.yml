@@ -6,6 +6,10 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      command:
+        type: string
+        default: .ci/run
 
 permissions:
   contents: read
@@ -14,23 +18,27 @@ jobs:
   test:
     runs-on: ubuntu-latest
     container:
-      image: swift:6.3.1-bookworm
+      image: swift:6.3-bookworm
       # The tests start and kill many processes, so the container needs an init process to reap them.
       # The switch tests need namespaces and mounts of their own.
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
+          # The upgrade test builds the last release.
+          fetch-depth: 0
       - name: Prepare the container
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           scripts/install-dependencies python3 procps
       # GitHub never updates an existing cache, so each commit saves its own and starts from the latest one.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/e164-build
           key: e164-build-${{ runner.arch }}-${{ github.sha }}
           restore-keys: e164-build-${{ runner.arch }}-
-      - run: .ci/run
+      - run: $COMMAND
+        env:
+          COMMAND: ${{ inputs.command || '.ci/run' }}

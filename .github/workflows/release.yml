@@ -17,17 +17,17 @@ jobs:
     needs: test
     runs-on: ubuntu-latest
     container:
-      image: swift:6.3.1-bookworm
+      image: swift:6.3-bookworm
       # Let mmdebstrap use namespaces and mounts while it assembles the image's base layer.
       options: --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: scripts/package
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: .build/packages/e164*
@@ -38,7 +38,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
       - run: docker compose up --build --detach

@@ -1,6 +1,7 @@
 """Tests the scripts on other people's machines: a source archive in a path with a space, and stand-ins for their tools."""
 
 import json
+import re
 import shutil
 import subprocess
 import tempfile
@@ -34,6 +35,7 @@ class SetupTests(unittest.TestCase):
 
     def write(self, name, script):
         file = self.home / name
+        file.parent.mkdir(parents=True, exist_ok=True)
         file.unlink(missing_ok=True)
         file.write_text(f"#!/bin/bash\n{script}\n")
         file.chmod(0o755)
@@ -90,22 +92,92 @@ class SetupTests(unittest.TestCase):
         self.assertIn("RocksDB 7.8 or later", self.shell("CPATH=$HOME scripts/demo", status=1))
 
     def test_a_mistyped_argument_is_refused(self):
-        for arguments in ("--sytem", "--deep 9-3", "--deep 1..5", "--filter", "--system --deep"):
+        for arguments in ("--sytem", "--deep 9-3", "--deep 1..5", "--filter", "--system --deep", "--sanitize", "--release 1-5"):
             self.shell(f"scripts/test {arguments}", status=64)
         self.assertIn("E164_TEST_SEED", self.shell("E164_TEST_SEED=abc scripts/test --quick", status=64))
 
+    def pretend_apt(self, install):
+        self.write("bin/sudo", '"$@"')
+        self.write("bin/dpkg-query", "false")
+        self.write("bin/apt-get", f'touch "$HOME/asked"; {install}')
+
+    def test_only_a_required_package_that_apt_lacks_stops_the_script(self):
+        self.pretend_apt("false")
+        self.shell("sed -i s,/usr/share/[$],/nowhere/$, scripts/install-dependencies")
+        self.assertIn("Warning: the console will lack", self.shell("scripts/install-dependencies"))
+        self.assertIn("apt-get install socat\n", self.shell("scripts/install-dependencies socat", status=1))
+
+    def test_an_old_rocksdb_in_apt_is_refused_before_anything_is_installed(self):
+        self.pretend_apt("true")
+        self.write("bin/apt-cache", "echo '  Candidate: 6.11.4-3'")
+        self.shell("sed -i s,rocksdb/c.h,nowhere.h, scripts/install-dependencies")
+        self.assertIn("RocksDB 7.8 or later", self.shell("scripts/install-dependencies", status=1))
+        self.assertFalse((self.home / "asked").exists())
+
+    def pretend_tests(self, results="echo '✔ Test brief() passed after 0.001 seconds.'", status=0):
+        """Makes two targets with one test each, and a runner that prints these results."""
+        self.write("scripts/build", 'echo "Built $E164_TESTS."')
+        self.write("Package.swift", 'tests("Core/ATests", in: [.core])\ntests(\n"Core/BTests",\nin: [.core, .deep])')
+        self.write("Tests/Core/ATests/a.swift", "struct LockTests {\n    @Test")
+        self.write("Tests/Core/BTests/b.swift", "struct PortTests {\n    @Test")
+        for folder in (".build", ".build-dev"):
+            self.write(f"{folder}/release/e164.spacePackageTests.xctest", f"""
+                [ "$3" != --list-tests ] || exec printf '%s\\n' 'ATests.LockTests/a()' 'BTests.PortTests/b()'
+                {results}
+                echo '✔ Test run with 2 tests in 2 suites ended after 0.001 seconds.'; exit {status}
+            """)
+
     def test_a_run_in_which_every_test_is_skipped_fails(self):
-        self.write("scripts/build", "true")
-        (self.home / ".build-dev/release").mkdir(parents=True)
-        runner = ".build-dev/release/e164.spacePackageTests.xctest"
-        skipped = """
-            echo '➜ Test "Long" skipped: "Run scripts/test --deep"'
-            echo '✔ Test run with 1 test in 1 suite passed after 0.001 seconds.'
-        """
-        self.write(runner, skipped)
+        skipped = """echo '➜ Test "Long" skipped: "Run scripts/test --deep"'"""
+        self.pretend_tests(skipped)
         self.assertIn("No test ran", self.shell("scripts/test --quick", status=1))
-        self.write(runner, skipped + "echo '✔ Test brief() passed after 0.001 seconds.'")
+        self.pretend_tests(skipped + "; echo '✔ Test brief() passed after 0.001 seconds.'")
         self.shell("scripts/test --quick")
+
+    def test_a_passing_run_is_short_and_a_failing_one_ends_with_its_failures(self):
+        passes = "seq -f '✔ Test t%g() passed after 0.001 seconds.' 500"
+        self.pretend_tests(passes)
+        output = self.shell("scripts/test --quick")
+        self.assertIn("500 passed, 0 failed", output)
+        self.assertLess(output.count("\n"), 24)
+        self.pretend_tests(f"echo '✘ Test a() recorded an issue: 1 is not 2'; {passes}", status=1)
+        self.assertIn("1 is not 2", self.shell("scripts/test --quick 2>&1", status=1).splitlines()[-2])
+
+    def test_a_test_that_is_missing_from_the_runner_fails_the_build(self):
+        self.pretend_tests()
+        self.write("Tests/Core/BTests/c.swift", "@Test")
+        self.assertIn("BTests has 2 tests, but 1 were built", self.shell("scripts/test --quick", status=1))
+
+    def test_a_filter_builds_only_the_targets_that_it_can_match(self):
+        self.pretend_tests()
+        both = "ATests,BTests"
+        cases = {"PortTests/b": "BTests", "ATests": "ATests", "LockTests|PortTests": both, "pin": both, "L.*Tests": both}
+        for pattern, built in cases.items():
+            self.assertIn(f"Built {built}.", self.shell(f"scripts/test --quick --filter '{pattern}'"))
+        self.assertIn("No suite", self.shell("scripts/test --quick --filter ProtTests", status=64))
+
+    def test_a_release_run_prints_the_seed_that_repeats_it(self):
+        self.pretend_tests("echo $E164_TEST_FIRST_SEED >>seeds; echo '✔ Test b() passed after 0.001 seconds.'")
+        output = self.shell("scripts/test --release --filter b")
+        self.shell(re.search("To repeat them: (.*)", output)[1] + " --filter b")
+        first, second = (self.home / "seeds").read_text().split()
+        self.assertEqual(first, second)
+        self.assertGreater(int(first), 5_000)
+
+    def test_ci_stops_at_the_linters(self):
+        self.write("scripts/lint", "false")
+        self.write("scripts/test", "echo Tested")
+        self.assertEqual(self.shell(".ci/run", status=1), "")
+
+    def test_a_step_that_is_killed_fails(self):
+        steps = "source scripts/lib/steps; enqueue lost sh -c 'kill -KILL 0'; wait"
+        self.assertIn("Did not finish: lost", self.shell(steps, status=1))
+
+    def test_the_scripts_fix_the_version_of_every_package(self):
+        command = ["env", "E164_BUILD=release", "swift", "package", "dump-package", "--scratch-path", self.home / "s"]
+        sources = [each["sourceControl"][0] for each in json.loads(subprocess.check_output(command, cwd=ROOT))["dependencies"]]
+        resolved = {pin["identity"] for pin in json.loads((ROOT / "Package.resolved").read_text())["pins"]}
+        self.assertEqual(resolved, {source["identity"] for source in sources if "exact" in source["requirement"]})
 
     def test_a_build_that_waits_for_another_says_so(self):
         self.pretend_swift("6.10.1")
@@ -114,12 +186,13 @@ class SetupTests(unittest.TestCase):
 
     def test_ci_reports_every_failed_step_of_every_tier(self):
         steps = """
-            tier=$1; broken() { false; true; }; beside() { step "one$tier" broken; step fine true; }
-            side_by_side true beside; prepare "two$tier" false; step never false
+            tier=$1; broken() { false; true; }; enqueue "one$tier" quietly broken; enqueue fine true
+            wait; prepare "two$tier" false; step never false
         """
         self.write("scripts/test", f"set -e; source scripts/lib/steps; {steps}")
+        self.write("scripts/lint", "true")
         summary = self.shell(".ci/run 2>/dev/null", status=1)
-        for tier in ("", "--system", "--deep"):
+        for tier in ("", "--system"):
             self.assertIn(f"Failed: one{tier}\nFailed: two{tier}\nFailed: scripts/test", summary)
 
     def test_a_user_of_the_client_library_chooses_the_versions(self):

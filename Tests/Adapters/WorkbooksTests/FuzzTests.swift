@@ -39,7 +39,8 @@ private struct Fuzzer {
     private var random: SplitMix64
 
     static func run(_ format: String) {
-        cap(RLIMIT_DATA, at: memoryCap)
+        // AddressSanitizer reserves terabytes of addresses, which count toward this limit.
+        if ProcessInfo.processInfo.environment["ASAN_OPTIONS"] == nil { cap(RLIMIT_DATA, at: memoryCap) }
         for seed in Budget.seeds(brief: 40, deep: 401) {
             FileHandle.standardError.write(Data("E164_TEST_SEED=\(seed)\n".utf8))
             cap(RLIMIT_CPU, at: rlim_t(clock() / 1_000_000) + 1 + secondsCap)

@@ -1,4 +1,5 @@
 import Numbering
+import TestTiers
 import Testing
 
 @Suite("The plan of +1 against the released rules")
@@ -27,10 +28,9 @@ struct NorthAmericanPlanTests {
 
     @Test("Every CO code gets the same numbers, or the same rule and message")
     func everyCode() {
-        #expect(
-            differences(in: (1_000_000...1_999_999).compactMap { BlockPrefix(code: $0) }, Self.open, fiction: true)
-                == []
-        )
+        // A step that shares no factor with 1,000 still reaches every area code and every exchange.
+        let codes = stride(from: 1_000_000 as UInt32, through: 1_999_999, by: Budget.isDeep ? 1 : 37)
+        #expect(differences(in: codes.compactMap { BlockPrefix(code: $0) }, Self.open, fiction: true) == [])
     }
 
     @Test("So does each kind of CO code in every area code, whatever the records say", arguments: [false, true])

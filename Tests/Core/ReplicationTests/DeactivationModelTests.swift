@@ -1,10 +1,11 @@
 import Replication
+import TestTiers
 import Testing
 
 /// Tests decision 6: two-phase deactivation on three replicas, under network faults and crashes.
 @Suite("Two-phase deactivation on three replicas")
 struct DeactivationModelTests {
-    @Test("Late messages never allocate a number after deactivation", arguments: 1...300 as ClosedRange<UInt64>)
+    @Test("Late messages never allocate a number after deactivation", arguments: Budget.seeds(brief: 20, deep: 300))
     func closed(seed: UInt64) throws {
         var model = DeactivationModel(seed: seed, omission: nil)
         let outcome = model.run()

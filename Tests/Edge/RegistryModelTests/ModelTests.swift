@@ -8,21 +8,35 @@ import Testing
 @Suite("The registry against a model of its rules")
 struct ModelTests {
     private static let steps = ProcessInfo.processInfo.environment["E164_TEST_STEPS"].flatMap { Int($0) } ?? 1_500
-    private static let seeds = Budget.seeds(brief: 1, deep: 8)
-    private static let checksCoverage = Budget.isDeep && Budget.chosenSeeds == nil
-    /// Further worlds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
-    private static let seedLimit = (checksCoverage ? 4 : 1) * seeds.upperBound
 
-    /// The deep tier repeats every seed that has ever failed.
-    private static func onceFailed(_ seeds: [UInt64]) -> [UInt64] { checksCoverage ? seeds : [] }
-
-    @Test("Numbers stay with their owners, private values stay private, and every route is exercised")
+    @Test("Numbers stay with their owners, and private values stay private")
     func randomWorlds() async throws {
+        try await runWorlds(Array(Budget.seeds(brief: 1, deep: 8)))
+    }
+
+    @Test("The worlds that once failed pass, and every route is exercised", .deep)
+    func pastFailures() async throws {
+        let coverage = try await runWorlds([9, 1014, 2020, 2040], spares: Array(0..<32))
+        for gap in coverage.gaps { Issue.record("\(gap)") }
+    }
+
+    @Test("A number in service keeps its route, customer and state until somebody asks to change them")
+    func numbersInService() async throws {
+        try await runInService(Array(Budget.seeds(brief: 2, deep: 40)))
+    }
+
+    @Test("So it does in the worlds that once failed", .deep)
+    func pastFailuresInService() async throws {
+        try await runInService([1001, 1292, 2002, 4115, 4129])
+    }
+
+    /// The spare seeds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
+    @discardableResult
+    private func runWorlds(_ seeds: [UInt64], spares: [UInt64] = []) async throws -> RouteCoverage {
         var coverage = RouteCoverage()
         var violations: [Rule: Violation] = [:]
-        let required = Array(Self.seeds) + Self.onceFailed([9, 1014, 2020, 2040])
-        for seed in required + (Self.seeds.upperBound..<Self.seedLimit).filter({ !required.contains($0) })
-        where required.contains(seed) || !coverage.gaps.isEmpty {
+        for seed in seeds + spares.filter({ !seeds.contains($0) }) where seeds.contains(seed) || !coverage.gaps.isEmpty
+        {
             let world = try await World(seed: seed)
             do {
                 try await world.run(World.allActions, steps: Self.steps)
@@ -35,15 +49,12 @@ struct ModelTests {
         }
 
         report(violations)
-        if Self.checksCoverage {
-            for gap in coverage.gaps { Issue.record("\(gap)") }
-        }
+        return coverage
     }
 
-    @Test("A number in service keeps its route, customer and state until somebody asks to change them")
-    func numbersInService() async throws {
+    private func runInService(_ seeds: [UInt64]) async throws {
         var violations: [Rule: Violation] = [:]
-        for seed in Array(Budget.seeds(brief: 2, deep: 40)) + Self.onceFailed([1001, 1292, 2002, 4115, 4129]) {
+        for seed in seeds {
             let world = try await World(seed: seed)
             try await world.run(World.serviceActions, steps: 200)
             violations.merge(world.violations) { first, _ in first }

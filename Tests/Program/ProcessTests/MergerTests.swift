@@ -3,13 +3,13 @@ import ProcessTestSupport
 import TestTiers
 import Testing
 
-/// A carrier merger on nodes that die. `E164_TEST_MERGER_NUMBERS` lowers the count for a debug build.
+/// A carrier merger on nodes that die. `scripts/test --release` raises the count with `E164_TEST_MERGER_NUMBERS`.
 @Suite(.serialized, .system)
 struct MergerTests {
-    private let count = ProcessInfo.processInfo.environment["E164_TEST_MERGER_NUMBERS"].flatMap { Int($0) } ?? 100_000
+    private let count = ProcessInfo.processInfo.environment["E164_TEST_MERGER_NUMBERS"].flatMap { Int($0) } ?? 20_000
 
-    @Test("A merger whose node is killed halfway ends with matching counts on all nodes", .timeLimit(.minutes(15)))
-    func killedHalfway() async throws {
+    @Test("A merger whose node is killed midway ends with matching counts on all nodes", .timeLimit(.minutes(15)))
+    func killedMidway() async throws {
         let cluster = try TestCluster()
         defer { cluster.stopAllAndRemove() }
         try await cluster.startAll()
@@ -26,10 +26,10 @@ struct MergerTests {
             return answer.json
         }
 
-        try await cluster.wait("half of the numbers", seconds: 240) {
+        try await cluster.wait("a quarter of the numbers", seconds: 240) {
             let progress = try await merger(2)
             try #require(progress["state"] != "completed", "the merger ended early: \(progress)")
-            return progress["moved.numbers"].flatMap { Int($0) } ?? 0 >= count / 2
+            return progress["moved.numbers"].flatMap { Int($0) } ?? 0 >= count / 4
         }
         cluster.kill(1)
         try #require(try await merger(2)["state"] == "running", "the merger ended before its node was killed")

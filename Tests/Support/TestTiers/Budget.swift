@@ -18,8 +18,11 @@ package enum Budget {
         return first..<last + 1
     }
 
+    /// Where the searches start. `scripts/test --release` draws a new `E164_TEST_FIRST_SEED` for each run.
+    package static let firstSeed: UInt64 = environment["E164_TEST_FIRST_SEED"].flatMap { UInt64($0) } ?? 0
+
     /// The chosen seeds, or else as many as this tier tries.
     package static func seeds(brief: UInt64, deep: UInt64) -> Range<UInt64> {
-        chosenSeeds ?? 0..<(isDeep ? deep * effort : brief)
+        chosenSeeds ?? firstSeed..<firstSeed + (isDeep ? deep * effort : brief)
     }
 }

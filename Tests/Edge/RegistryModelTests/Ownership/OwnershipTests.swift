@@ -118,7 +118,7 @@ struct OwnershipTests {
         for start in try await starts() {
             for (index, second) in OwnershipOperation.allCases.drop(while: { $0 != first }).enumerated()
             where !second.takesHours {
-                for seed in [0] + (0..<Budget.effort).map({ $0 * 100 + UInt64(index) + 1 }) {
+                for seed in [0] + (0..<Budget.effort).map({ Budget.firstSeed + $0 * 100 + UInt64(index) + 1 }) {
                     try await explorer.take(Step(first, .with(second, seed: seed)), from: start)
                 }
             }
