@@ -1,6 +1,6 @@
 # The demo, built from this clone. Start it with `docker compose up --build`: see docs/start/DOCKER.md.
 # The image for real nodes comes from scripts/package.
-FROM swift:6.3.1-bookworm
+FROM swift:6.3-bookworm
 
 WORKDIR /source
 COPY .swift-version ./
@@ -8,10 +8,12 @@ COPY scripts scripts
 RUN scripts/install-dependencies bind9-dnsutils curl socat
 
 COPY . .
-RUN scripts/build --dev \
+# Docker keeps the compiled modules outside the image, so that a change compiles only what depends on it.
+RUN --mount=type=cache,target=/root/.cache \
+    scripts/build --dev \
     && scripts/install --prefix /usr/local --program "$(scripts/build --dev --show-bin-path)/e164" \
     && install packaging/image/demo-relay /usr/local/bin/ \
-    && rm -rf .build* /root/.cache
+    && rm -rf .build*
 
 RUN useradd --uid 10164 --create-home --home-dir /demo e164
 USER e164
