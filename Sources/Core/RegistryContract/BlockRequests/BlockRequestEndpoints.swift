@@ -12,7 +12,7 @@ public struct BlockRequestEndpoints: EndpointGroup {
     public let show = Endpoint<String, API.NoQuery, API.BlockRequestDetails>(
         .get, "/v1/block-requests/{id}",
         "Show a block request, the carrier's utilization and the blocks that could be granted", .returnsVersion,
-        scope: .needs(.requestBlock)
+        scope: .needs(.requestBlock, .listHoldings)
     )
     public let grant = Endpoint<String, API.BlockRequestGrant, API.BlockRequest>(
         .post, "/v1/block-requests/{id}/grant", "Grant a block request", .returnsVersion,
