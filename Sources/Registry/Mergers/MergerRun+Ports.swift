@@ -48,6 +48,8 @@ extension MergerRun {
     }
 
     /// Keeps the buyer's own port-ins from inheriting the LRNs of the blocks that are about to move.
+    ///
+    /// An order in its last minute, or without room for more LRNs, can't be changed. The blocks then wait for it.
     func pinTargetPortIns() async throws {
         try await inventory.forTargetPortIns { _ = try await merge($0) }
         let open = RegistryIndex.portOrders(.gaining, isEnded: false, of: scope.target)

@@ -45,6 +45,7 @@ package struct PortVerdict: Sendable {
             if !meant.isEmpty, meant[customer.id] == nil { return .otherCustomer }
             if account != nil, customer.reference != nil, !fits(customer.reference) { return .wrongAccount }
             if isStranger(customer) { return .wrongName }
+            // If several customers fit, only the losing carrier can tell which one is meant.
             return meant.count == 1 ? .match : meant.isEmpty && name != nil ? .wrongName : .unchecked
         }
         var (groups, places) = ([Group](), [CustomerID?: [PortMatch: Int]]())
