@@ -40,6 +40,13 @@ func settings(_ optimization: Optimization) -> [SwiftSetting] {
     return settings
 }
 
+/// Tests compile a quarter faster without the compiler's checks of itself, and without a second pass for their
+/// interface, which would expand every `@Test` again.
+let quickCompilation: SwiftSetting = .unsafeFlags(
+    ["-no-emit-module-separately-wmo", "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"],
+    .when(configuration: .release)
+)
+
 /// A module in the folder of its layer.
 @MainActor
 func module(
@@ -74,7 +81,7 @@ func tests(
         dependencies: dependencies + ["CTestWidth", "TestTiers"],
         path: "Tests/\(folder)",
         packageAccess: build == nil,
-        swiftSettings: settings(optimized)
+        swiftSettings: settings(optimized) + [quickCompilation]
     )
 }
 
