@@ -240,7 +240,7 @@ let registry: [Target?] = [
 
 let adapters: [Target?] = [
     library("CRocksDB", debian: "librocksdb-dev"),
-    library("CZlib", pkgConfig: "zlib", debian: "zlib1g-dev"),
+    library("CE164Zlib", pkgConfig: "zlib", debian: "zlib1g-dev"),
     library("CExpat", debian: "libexpat1-dev"),
     library("CCurl", pkgConfig: "libcurl", debian: "libcurl4-openssl-dev"),
     .target(
@@ -250,7 +250,7 @@ let adapters: [Target?] = [
     ),
     .target(name: "CTableCheck", path: "Sources/Adapters/CTableCheck", linkerSettings: [.linkedLibrary("rocksdb")]),
     .target(name: "CDatagrams", path: "Sources/Adapters/CDatagrams"),
-    module("Compression", in: "Adapters", ["CZlib"]),
+    module("Compression", in: "Adapters", ["CE164Zlib"]),
     module("Workbooks", in: "Adapters", ["CExpat", "Compression", "Formats"]),
     module("Storage", in: "Adapters", ["Paxos", "Replication", "CRocksDB", "CTableCheck"], exclude: ["DESIGN.md"]),
     module(
@@ -454,7 +454,7 @@ let program: [Target?] = [
         "RouteServer",
         in: "Program",
         [
-            "Routing", "ENUM", "Formats", "Numbering", "CDatagrams", "CZlib", asyncHTTPClient, logging,
+            "Routing", "ENUM", "Formats", "Numbering", "CDatagrams", "CE164Zlib", asyncHTTPClient, logging,
             nioCore, nioHTTP1, nioPosix, nioSSL, unixSignals,
         ]
     ),

@@ -1,4 +1,4 @@
-import CZlib
+import CE164Zlib
 
 /// In-memory gzip compression. Source: RFC 1952.
 public enum Gzip {

@@ -1,4 +1,4 @@
-import CZlib
+import CE164Zlib
 
 /// Incrementally decompresses gzip data, or the raw deflate data in a zip archive.
 ///
@@ -70,7 +70,7 @@ final class Inflater {
                 stream.avail_in = UInt32(input.count - offset)
                 stream.next_out = output.baseAddress
                 stream.avail_out = UInt32(output.count)
-                status = CZlib.inflate(&stream, Z_NO_FLUSH)
+                status = CE164Zlib.inflate(&stream, Z_NO_FLUSH)
                 consumed = input.count - offset - Int(stream.avail_in)
                 initialized = output.count - Int(stream.avail_out)
                 stream.next_in = nil

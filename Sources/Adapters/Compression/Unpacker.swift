@@ -1,4 +1,4 @@
-import CZlib
+import CE164Zlib
 
 /// Reads data sequentially, and decompresses it if its first bytes identify it as gzip or zip.
 ///

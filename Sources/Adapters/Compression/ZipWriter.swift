@@ -1,4 +1,4 @@
-import CZlib
+import CE164Zlib
 
 /// Writes a zip archive of less than 4 GB as a stream, one file after another.
 ///

@@ -23,7 +23,7 @@ struct ExampleTests {
             return ((try? Self.entries(sources)) ?? []).map { "\(sources)/\($0)/include/module.modulemap" }
         }
         let maps =
-            (made + brought + ["CExpat", "CZlib"].map { "\(Self.root)/Sources/Adapters/\($0)/module.modulemap" })
+            (made + brought + ["CExpat", "CE164Zlib"].map { "\(Self.root)/Sources/Adapters/\($0)/module.modulemap" })
             .filter { FileManager.default.fileExists(atPath: $0) }
         let compiler = Process()
         let output = Pipe()

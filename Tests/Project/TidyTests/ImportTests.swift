@@ -18,7 +18,7 @@ struct ImportTests {
     /// These can import any external module, but only the listed project modules.
     static let above: [(module: String, may: Set<String>)] = [
         ("Wire", ["Paxos", "Replication", "Numbering"]),
-        ("Compression", ["CZlib"]),
+        ("Compression", ["CE164Zlib"]),
         ("Workbooks", ["CExpat", "Compression", "Formats"]),
         ("Storage", ["Paxos", "Replication", "Wire", "CRocksDB", "CTableCheck"]),
         ("PeerTransport", ["Paxos", "Replication", "Wire"]),
@@ -59,7 +59,7 @@ struct ImportTests {
                 "RegistryHTTP", "RegistryAPI", "RegistryWeb", "Node",
             ]
         ),
-        ("RouteServer", ["Numbering", "Formats", "ENUM", "Routing", "CDatagrams", "CZlib"]),
+        ("RouteServer", ["Numbering", "Formats", "ENUM", "Routing", "CDatagrams", "CE164Zlib"]),
         (
             "Commands",
             [
@@ -85,7 +85,8 @@ struct ImportTests {
 
     static var own: Set<String> {
         Set((core + above).map(\.module)).union([
-            "CRocksDB", "CTableCheck", "CPhoneNumber", "CZlib", "CCurl", "CDatagrams", "CPlaceData", "CConsoleFiles",
+            "CRocksDB", "CTableCheck", "CPhoneNumber", "CE164Zlib", "CCurl", "CDatagrams", "CPlaceData",
+            "CConsoleFiles",
             "CPublishedTables", "CExpat",
         ])
     }

@@ -1,4 +1,4 @@
-import CZlib
+import CE164Zlib
 import Foundation
 import Numbering
 import Routing
