@@ -27,8 +27,9 @@ public enum RegistryAPI {
         for (path, own) in methods {
             // The router adds a HEAD route for every GET route.
             let allowed = own.contains(.get) ? own + [.head] : own
+            let parsed = RouterPath(path)
             for method in MethodNotAllowedResponder.methods where !allowed.contains(method) {
-                router.on(RouterPath(path), method: method, responder: MethodNotAllowedResponder(allowed: allowed))
+                router.on(parsed, method: method, responder: MethodNotAllowedResponder(allowed: allowed))
             }
         }
     }

@@ -1,3 +1,5 @@
+import Glibc
+
 /// Replaces the American trade's terms in the console's own texts, for pages about other countries.
 enum NeutralTerms {
     /// A longer term comes before any that it contains.
@@ -16,6 +18,8 @@ enum NeutralTerms {
     /// The text can be a template, but must not contain anything that a user entered.
     static func applied(to text: String) -> String {
         terms.reduce(text) { text, term in
+            // Most texts have none of the terms, and this module is not optimized.
+            guard strstr(text, term.0) != nil else { return text }
             let pieces = text.utf8.split(separator: term.0.utf8, omittingEmptySubsequences: false).map {
                 String(Substring($0))
             }
