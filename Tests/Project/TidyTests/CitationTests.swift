@@ -36,7 +36,7 @@ struct CitationTests {
         let others = ["scripts", "Benchmarks", "proto"].flatMap { Tree.files($0, ending: "") }
         let decisions = Tree.files("docs/internals/decisions", ending: ".md")
         for file in Tree.sources + Tree.pages + others {
-            guard let text = try? Tree.text(file) else { continue }
+            guard let text = try? Tree.text(file), text.has(".md") || text.has("ecision") else { continue }
             for match in try CitationTests.matches(of: #"([\w/.+-]+\.md)\b(?:`?, "([^"]+)")?"#, in: text) {
                 guard let page = CitationTests.page(match[1], from: file) else {
                     Issue.record("\(file) names \(match[1]), which is not there")

@@ -43,8 +43,8 @@ struct CountryTests {
             "nanp:",
             "nanp == ", "NANP}}", ".northAmerica", "has(.builtIn)",
         ]
-        return words.contains { text.contains($0) }
-            || ["ode == 1", "ode != 1"].contains { test in
+        return words.contains { text.has($0) }
+            || ["ode == 1", "ode != 1"].filter(text.has).contains { test in
                 text.components(separatedBy: test).dropFirst().contains { $0.first?.isNumber != true }
             }
     }
@@ -62,8 +62,10 @@ struct CountryTests {
     @Test("No source relies on a released name's American default")
     func defaults() throws {
         for path in Tree.files("Sources", ending: ".swift") where !path.hasSuffix("ReleasedNames.swift") {
-            for line in try Tree.text(path).split(separator: "\n") where !line.contains("plan") {
-                let calls = ["NumberChanges(values", "NumberChanges([", "BusinessCalendar(zone"]
+            let calls = ["NumberChanges(values", "NumberChanges([", "BusinessCalendar(zone"]
+            let text = try Tree.text(path)
+            guard calls.contains(where: text.has) else { continue }
+            for line in text.split(separator: "\n") where !line.contains("plan") {
                 #expect(!calls.contains { line.contains($0) }, "\(path): \(line)")
             }
         }

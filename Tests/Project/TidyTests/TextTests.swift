@@ -17,7 +17,7 @@ struct TextTests {
     func noBannedWords(word: String) throws {
         let advice = try #require(TextTests.banned.first { $0.text == word }).advice
         for file in Tree.sources {
-            #expect(try !Tree.text(file).contains(word), "\(file) has '\(word)': \(advice)")
+            #expect(try !Tree.text(file).has(word), "\(file) has '\(word)': \(advice)")
         }
     }
 
@@ -46,7 +46,7 @@ struct TextTests {
         let files =
             Tree.sources + Tree.files("docs", ending: ".md") + Tree.files("scripts", ending: "") + ["README.md"]
         for file in files {
-            #expect(try !Tree.text(file).contains("/wo" + "rk/"), "\(file)")
+            #expect(try !Tree.text(file).has("/wo" + "rk/"), "\(file)")
         }
     }
 }
