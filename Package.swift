@@ -40,7 +40,7 @@ func settings(_ optimization: Optimization) -> [SwiftSetting] {
     return settings
 }
 
-/// Tests compile a quarter faster without the compiler's checks of itself, and without a second pass for their
+/// Tests compile 10 to 30% faster without the compiler's checks of itself, and without a second pass for their
 /// interface, which would expand every `@Test` again.
 let quickCompilation: SwiftSetting = .unsafeFlags(
     ["-no-emit-module-separately-wmo", "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"],

@@ -13,8 +13,11 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
+  search:
+    uses: ./.github/workflows/nightly.yml
+
   package:
-    needs: test
+    needs: [test, search]
     runs-on: ubuntu-latest
     container:
       image: swift:6.3-bookworm
