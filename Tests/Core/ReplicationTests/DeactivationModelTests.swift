@@ -15,8 +15,8 @@ struct DeactivationModelTests {
 
     @Test("Each step of a deactivation is necessary", arguments: DeactivationModel.Omission.allCases)
     func omission(omission: DeactivationModel.Omission) {
-        // The first two seeds reproduced the failures when this test was written.
-        let seeds: [UInt64] = [5, 757] + Array(1...2_000)
+        // The first three seeds find the failures. A change to replication can move them, which only makes this slow.
+        let seeds: [UInt64] = [21, 93, 1_425] + Array(1...2_000)
         let broken = seeds.first { seed in
             var model = DeactivationModel(seed: seed, omission: omission)
             return model.run().map { $0.end != $0.closed } ?? false
