@@ -7,6 +7,9 @@ let build: String? = Context.environment["E164_BUILD"]
 /// Only these tests are compiled, named by tier or by target: `E164_TESTS=deep` or `E164_TESTS=NodeTests,ServerTests`.
 let chosenTests: [String]? = Context.environment["E164_TESTS"]?.split(separator: ",").map(String.init)
 
+/// The test files that `scripts/test --filter` doesn't need, one path per line.
+let leftOut: [Substring] = Context.environment["E164_TESTS_LEFT_OUT"]?.split(separator: "\n") ?? []
+
 /// When a module is optimized, which triples its compile time. Debug builds optimize nothing.
 enum Optimization {
     /// Also in the development build, because the demo or the first tier of tests would be slow without it.
@@ -74,12 +77,14 @@ func tests(
     optimized: Optimization = .never,
     _ dependencies: [Target.Dependency]
 ) -> Target? {
+    let path: String = "Tests/\(folder)"
     let name = String(folder.drop { $0 != "/" }.dropFirst())
     guard chosenTests?.contains(where: ([name] + tiers.map(\.rawValue)).contains) ?? true else { return nil }
     return .testTarget(
         name: name,
         dependencies: dependencies + ["CTestWidth", "TestTiers"],
-        path: "Tests/\(folder)",
+        path: path,
+        exclude: leftOut.filter { $0.hasPrefix(path + "/") }.map { String($0.dropFirst(path.count + 1)) },
         packageAccess: build == nil,
         swiftSettings: settings(optimized) + [quickCompilation]
     )

@@ -156,6 +156,15 @@ class SetupTests(unittest.TestCase):
             self.assertIn(f"Built {built}.", self.shell(f"scripts/test --quick --filter '{pattern}'"))
         self.assertIn("No suite", self.shell("scripts/test --quick --filter ProtTests", status=64))
 
+    def test_a_filter_leaves_out_only_the_suites_that_nothing_needs(self):
+        self.pretend_tests()
+        self.write("scripts/build", "echo Without $E164_TESTS_LEFT_OUT only")
+        self.write("Tests/Core/BTests/helper.swift", "struct HelpingTests {}\nextension Int { let a = NamedTests.a }")
+        self.write("Tests/Core/BTests/named.swift", "struct NamedTests { let a = FarTests.a }")
+        self.write("Tests/Core/BTests/far.swift", "struct FarTests {}")
+        self.write("Tests/Core/BTests/other.swift", "private func a() {}\nstruct OtherTests {\n    @Test")
+        self.assertIn("Without Tests/Core/BTests/other.swift only", self.shell("scripts/test --quick --filter PortTests"))
+
     def test_a_release_run_prints_the_seed_that_repeats_it(self):
         self.pretend_tests("echo $E164_TEST_FIRST_SEED >>seeds; echo '✔ Test b() passed after 0.001 seconds.'")
         output = self.shell("scripts/test --release --filter b")
