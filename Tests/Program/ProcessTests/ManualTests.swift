@@ -25,7 +25,7 @@ struct ManualTests {
         let files = FileManager.default.subpaths(atPath: RepositoryFile.path(folder)) ?? []
         // COMMANDS.md is the program's help, whose examples `CommandLineTests` checks.
         return pages
-            + files.filter { $0.hasSuffix(".md") && $0 != "reference/COMMANDS.md" }.sorted().map {
+            + files.filter { $0.hasSuffix(".md") && !$0.hasSuffix("COMMANDS.md") }.sorted().map {
                 Page(file: folder + "/" + $0)
             }
     }
