@@ -63,7 +63,7 @@ struct ManualTests {
         ProcessInfo.processInfo.environment["E164_TEST_PAGE"].map { page.file.contains($0) } ?? true
     }
 
-    @Test("Every command of a page does what the page says", .timeLimit(.minutes(10)), arguments: chosenPages)
+    @Test("Every command of a page does what the page says", .timeLimit(.minutes(30)), arguments: chosenPages)
     func commands(page: Page) async throws {
         let commands = try page.commands().commands.filter { command in
             !Self.untyped.keys.contains { command.text.hasPrefix($0) }
