@@ -14,6 +14,8 @@ let leftOut: [Substring] = Context.environment["E164_TESTS_LEFT_OUT"]?.split(sep
 enum Optimization {
     /// Also in the development build, because the demo or the first tier of tests would be slow without it.
     case always
+    /// The same, for a module that imports only such modules. Both builds give it the same flags, and compile it once.
+    case once
     case inRelease
     /// For code off the hot path. Its `@inlinable` parts are still optimized in the modules that call them.
     case never
@@ -34,8 +36,7 @@ func settings(_ optimization: Optimization) -> [SwiftSetting] {
     ]
     // SwiftPM would use the name of the clone's folder, and then clones could not share compiled modules.
     if build != nil { settings.append(.unsafeFlags(["-package-name", "e164"])) }
-    // A module that is always optimized has the same flags in both builds, so it is compiled only once.
-    if build == "development", optimization != .always { settings.append(.define("DEVELOPMENT")) }
+    if build == "development", optimization != .once { settings.append(.define("DEVELOPMENT")) }
     if optimization == .never || optimization == .inRelease && build == "development" {
         // Assertions stay off, so that the module behaves as it does when optimized.
         settings.append(.unsafeFlags(["-Onone", "-assert-config", "Release"], .when(configuration: .release)))
@@ -194,10 +195,10 @@ let histogram: Target.Dependency = .product(name: "Histogram", package: "hdrhist
 // MARK: - Core: pure, standard library only
 
 let core: [Target?] = [
-    module("Paxos", in: "Core", optimized: .always),
-    module("Replication", in: "Core", optimized: .always, ["Paxos"]),
+    module("Paxos", in: "Core", optimized: .once),
+    module("Replication", in: "Core", optimized: .once, ["Paxos"]),
     module("Numbering", in: "Core"),
-    module("Formats", in: "Core", optimized: .always),
+    module("Formats", in: "Core", optimized: .once),
     module("NumberingLists", in: "Core", ["Formats", "Numbering"]),
     module("ENUM", in: "Core", ["Formats", "Numbering"]),
     module("RegistryContract", in: "Core", ["Formats", "Numbering"]),
