@@ -32,8 +32,8 @@ public struct Endpoint<Path, Input: APIShape, Output: APIShape>: Sendable {
             responseHeaders: responseHeaders,
             problems: problems,
             scope: scope,
-            input: Input.shape.layout,
-            output: Output.shape.layout
+            inputShape: Input.self,
+            outputShape: Output.self
         )
     }
 }

@@ -56,8 +56,11 @@ package struct EndpointDetails: Sendable {
     /// The possible errors, apart from those that all endpoints of this kind can return.
     package var problems: [ProblemCode]
     package var scope: ScopeRule
-    package var input: Layout
-    package var output: Layout
+    let inputShape: any APIShape.Type
+    let outputShape: any APIShape.Type
+
+    package var input: Layout { inputShape.layout }
+    package var output: Layout { outputShape.layout }
 
     /// The method and path, such as `GET /v1/numbers`.
     package var name: String { "\(method.rawValue) \(path)" }

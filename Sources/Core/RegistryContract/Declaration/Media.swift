@@ -2,7 +2,7 @@
 package struct Media: Sendable, ExpressibleByStringLiteral {
     package let type: String
     /// The shape of the JSON values in a stream or a file, and how to extract those values.
-    package let items: (layout: Layout, about: String)?
+    package let items: (shape: any APIShape.Type, about: String)?
 
     package init(stringLiteral type: String) {
         self.type = type
@@ -11,6 +11,6 @@ package struct Media: Sendable, ExpressibleByStringLiteral {
 
     package init<Item: ResponseBody>(_ type: String, of _: Item.Type, _ about: String) {
         self.type = type
-        items = (Item.shape.layout, about)
+        items = (Item.self, about)
     }
 }

@@ -7,6 +7,11 @@ public protocol APIShape: Sendable {
     static var shape: Shape<Self> { get }
 }
 
+extension APIShape {
+    /// Built on first use. Don't read it while declaring an endpoint, or every command would build every layout.
+    package static var layout: Layout { shape.layout }
+}
+
 /// The shape of a request's JSON body, or of an object inside that body. Unknown members are rejected.
 public protocol RequestBody: APIShape {}
 

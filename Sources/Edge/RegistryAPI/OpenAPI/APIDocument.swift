@@ -57,7 +57,7 @@ struct APIDocument {
             API.Preview.shape.layout,
         ]
         for endpoint in endpoints {
-            pending += [endpoint.input, endpoint.output] + endpoint.media.compactMap(\.items?.layout)
+            pending += [endpoint.input, endpoint.output] + endpoint.media.compactMap { $0.items?.shape.layout }
         }
         while let layout = pending.popLast() {
             guard layout.role == .requestBody || layout.role == .response else { continue }

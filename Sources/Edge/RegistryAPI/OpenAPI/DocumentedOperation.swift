@@ -110,9 +110,9 @@ struct DocumentedOperation {
     /// OpenAPI 3.1 can't describe the values inside a stream or a file, so an extension refers to their schema.
     private static func content(_ media: Media) -> JSONValue.Member {
         let file = schema(ofFile: media.type)
-        guard let (layout, about) = media.items else { return .init(media.type, ["schema": file]) }
+        guard let (shape, about) = media.items else { return .init(media.type, ["schema": file]) }
         let described = file.setting("description", .string(about))
-        return .init(media.type, ["schema": described, "x-item-schema": layout.reference])
+        return .init(media.type, ["schema": described, "x-item-schema": shape.layout.reference])
     }
 
     /// The format `binary` tells client generators to pass the bytes through. CSV has it too, because an imported file
