@@ -36,7 +36,7 @@ extension NodeService {
         api.isClone = { peers.status.contains(where: \.refusesAsClone) && !peers.status.contains(where: \.isLinkUp) }
         api.isSignedByCA = { certificates.peers.isSignedByIssuer($0, signature: $1) }
         api.proxies = configuration.api.proxies.flatMap { TrustedProxies($0) } ?? .nobody
-        let site = try RegistryWeb.responder(
+        let site = RegistryWeb.responder(
             api: RegistryAPI.router(registry: registry, configuration: api).buildResponder(),
             registry: registry,
             configuration: webConfiguration(api, gate),

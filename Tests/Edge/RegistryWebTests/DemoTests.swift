@@ -45,7 +45,7 @@ struct DemoTests {
             var configuration = WebConfiguration(api: api, isSecure: false)
             configuration.assetFolders = []
             (configuration.templates, configuration.registrar) = (
-                try TemplateKeys.checked.get(), RegistryFixture.verizon
+                TemplateKeys.checked, RegistryFixture.verizon
             )
             configuration.demo = DemoConfiguration(
                 personas: personas,
@@ -53,7 +53,7 @@ struct DemoTests {
                 dnsPort: nil
             )
             let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-            let responder = try RegistryWeb.responder(
+            let responder = RegistryWeb.responder(
                 api: RegistryAPI.router(registry: web.core.registry, configuration: api).buildResponder(),
                 registry: web.core.registry,
                 configuration: configuration,

@@ -23,7 +23,7 @@ struct LivePageTests {
     ) async throws -> HTTPResponse.Status {
         var configuration = WebConfiguration(api: api, isSecure: false)
         configuration.assetFolders = []
-        let responder = try RegistryWeb.responder(
+        let responder = RegistryWeb.responder(
             api: RegistryAPI.router(registry: web.core.registry, configuration: api).buildResponder(),
             registry: web.core.registry,
             configuration: configuration,

@@ -7,12 +7,10 @@ enum TemplateKeys {
     /// A byte that no page has.
     private static let mark: UInt8 = 0x1E
 
-    static let checked = Result {
-        try TemplateLibrary { template in
-            // `typed` has only the fields that were submitted.
-            template.replacing(/\{\{(?!typed\.)([\w.-]+)\}\}/) {
-                "\($0.0){{^\($0.1)}}{{^\($0.1).isNull}}\u{1E}\($0.1)\u{1E}{{/\($0.1).isNull}}{{/\($0.1)}}"
-            }
+    static let checked = TemplateLibrary { template in
+        // `typed` has only the fields that were submitted.
+        template.replacing(/\{\{(?!typed\.)([\w.-]+)\}\}/) {
+            "\($0.0){{^\($0.1)}}{{^\($0.1).isNull}}\u{1E}\($0.1)\u{1E}{{/\($0.1).isNull}}{{/\($0.1)}}"
         }
     }
 

@@ -48,9 +48,9 @@ struct WebFixture: Sendable {
         var configuration = WebConfiguration(api: api, isSecure: isSecure)
         configuration.assetFolders = []
         configuration.hasOutbox = true
-        configuration.templates = try TemplateKeys.checked.get()
+        configuration.templates = TemplateKeys.checked
         configuration.registrar = RegistryFixture.verizon
-        let responder = try RegistryWeb.responder(
+        let responder = RegistryWeb.responder(
             api: RegistryAPI.router(registry: core.registry, configuration: api).buildResponder(),
             registry: core.registry,
             configuration: configuration,

@@ -2,15 +2,30 @@ import Compression
 import Crypto
 import FoundationEssentials
 import NIOCore
+import Synchronization
 
 /// The console's static files. The console's own files are embedded in the executable, and the other files are read
 /// from Debian packages at startup.
 struct AssetStore: Sendable {
-    struct Asset: Sendable {
+    final class Asset: Sendable {
         let type: String
         let content: ByteBuffer
-        /// The compressed content, or `nil` if compression saves nothing.
-        let gzip: ByteBuffer?
+        private let compressed = Mutex<ByteBuffer??>(.none)
+
+        init(type: String, content: ByteBuffer) {
+            (self.type, self.content) = (type, content)
+        }
+
+        /// The compressed content, or `nil` if compression saves nothing. Made at the first request, so that a node
+        /// starts sooner.
+        var gzip: ByteBuffer? {
+            compressed.withLock { compressed in
+                if let compressed { return compressed }
+                let made: ByteBuffer? = Gzip.compress(Array(buffer: content)).map { ByteBuffer(bytes: $0) }
+                compressed = .some(made)
+                return made
+            }
+        }
     }
 
     /// A file that was not found.
@@ -79,11 +94,7 @@ struct AssetStore: Sendable {
         let digits = hash.finalize().prefix(6).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
         base = "/assets/" + digits
         assets = files.reduce(into: [:]) { assets, file in
-            assets[file.key] = Asset(
-                type: Self.type(of: file.key),
-                content: ByteBuffer(bytes: file.value),
-                gzip: Gzip.compress(file.value).map { ByteBuffer(bytes: $0) }
-            )
+            assets[file.key] = Asset(type: Self.type(of: file.key), content: ByteBuffer(bytes: file.value))
         }
         self.missing = missing
     }

@@ -6,15 +6,13 @@ import RegistryHTTP
 /// The server-rendered web console for the public, subscribers, carriers and administrators.
 public enum RegistryWeb {
     /// Serves the API and the console on one address. Paths outside the API go to the console.
-    ///
-    /// - Throws: `WebFilesError` if a template is invalid, which tests catch before a release.
     public static func responder(
         api: RouterResponder<APIRequestContext>,
         registry: Registry,
         configuration: WebConfiguration,
         logger: Logger
-    ) throws -> SiteResponder {
-        let site = try Site(registry: registry, configuration: configuration, logger: logger)
+    ) -> SiteResponder {
+        let site = Site(registry: registry, configuration: configuration, logger: logger)
         let router = Router(context: APIRequestContext.self, options: .autoGenerateHeadEndpoints)
         router.add(middleware: ErrorPages(site: site))
         for (route, dryRun) in zip(routes(site, registry), routes(site, registry.dryRun())) {

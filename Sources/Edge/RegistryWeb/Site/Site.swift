@@ -35,7 +35,7 @@ package final class Site: Sendable {
     let largeForms = LargeForms()
     let numberTotals = NumberTotals()
 
-    init(registry: Registry, configuration: WebConfiguration, logger: Logger) throws {
+    init(registry: Registry, configuration: WebConfiguration, logger: Logger) {
         records = registry.records
         sessions = registry.sessions
         numbers = registry.numbers
@@ -50,7 +50,7 @@ package final class Site: Sendable {
         orders = registry.orders
         changes = registry.changes
         self.configuration = configuration
-        templates = try configuration.templates ?? TemplateLibrary.standard.get()
+        templates = configuration.templates ?? TemplateLibrary()
         assets = AssetStore(folders: configuration.assetFolders)
         streams = StreamGuard(sessions: registry.sessions, configuration: configuration.api)
         for missing in assets.missing {
@@ -74,9 +74,4 @@ package final class Site: Sendable {
             font-src 'self'; manifest-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'
             """
     }
-}
-
-/// An error in the console's embedded files.
-public struct WebFilesError: Error, CustomStringConvertible, Sendable {
-    public let description: String
 }

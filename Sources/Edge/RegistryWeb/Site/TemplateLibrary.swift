@@ -1,44 +1,46 @@
 import Mustache
 import Synchronization
 
-/// The templates, parsed once at startup.
+/// The templates. Each is parsed when a page first needs it, so that a node starts sooner.
 package final class TemplateLibrary: Sendable {
-    static let standard = Result { try TemplateLibrary { $0 } }
+    package static var names: [String] { WebFiles.templates.map(\.name) }
 
-    private let american: MustacheLibrary
-    /// The same without American terms, parsed when the first page about another country needs it.
-    private let neutral = Mutex<MustacheLibrary?>(nil)
+    /// What is parsed so far, with and without American terms.
+    private let libraries = Mutex<[Bool: MustacheLibrary]>([:])
     private let prepared: @Sendable (String) -> String
 
     /// Tests use `prepared` to add checks to each template.
-    package init(_ prepared: @escaping @Sendable (String) -> String) throws {
-        (self.prepared, american) = (prepared, try Self.library(prepared))
+    package init(_ prepared: @escaping @Sendable (String) -> String = { $0 }) {
+        MustacheContentTypes.register(PageText(), named: PageText.name)
+        self.prepared = prepared
     }
 
     /// `name` is the template's file name without the extension.
     func render(_ name: String, _ model: Model, isAmerican: Bool = true) -> String {
-        let library =
-            isAmerican
-            ? american
-            : neutral.withLock { known in
-                known = known ?? (try? Self.library { prepared(NeutralTerms.applied(to: $0)) })
-                return known ?? american
-            }
-        return library.render(Blank.replacing(model), withTemplate: name) ?? ""
+        // The templates are part of the program, and a test parses them all.
+        (try? library(with: name, isAmerican: isAmerican))?.render(Blank.replacing(model), withTemplate: name) ?? ""
     }
 
-    private static func library(_ reworded: (String) -> String) throws -> MustacheLibrary {
-        MustacheContentTypes.register(PageText(), named: PageText.name)
-        var library = MustacheLibrary()
-        for file in WebFiles.templates {
-            let text = Confirmation.addingFields(to: reworded(file.text))
-            do {
-                try library.register("{{% CONTENT_TYPE:\(PageText.name)}}" + text, named: file.name)
-            } catch {
-                throw WebFilesError(description: "the template \(file.name) cannot be read: \(error)")
+    /// Returns a library that has this template and all that it includes.
+    package func library(with name: String, isAmerican: Bool) throws -> MustacheLibrary {
+        try libraries.withLock { libraries in
+            var library: MustacheLibrary = libraries[isAmerican] ?? MustacheLibrary()
+            var pending: [String] = [name]
+            while let name = pending.popLast() {
+                guard library.getTemplate(named: name) == nil else { continue }
+                guard let file = WebFiles.templates.first(where: { $0.name == name }) else { throw Missing(name: name) }
+                let worded: String = isAmerican ? file.text : NeutralTerms.applied(to: file.text)
+                let text: String = Confirmation.addingFields(to: prepared(worded))
+                try library.register("{{% CONTENT_TYPE:\(PageText.name)}}" + text, named: name)
+                pending += worded.matches(of: /\{\{\s*[<>]\s*([^\s}]+)/).map { String($0.1) }
             }
+            libraries[isAmerican] = library
+            return library
         }
-        return library
+    }
+
+    private struct Missing: Error {
+        let name: String
     }
 }
 
