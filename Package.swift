@@ -387,7 +387,7 @@ let edge: [Target?] = [
         [
             "RegistryContract",
             "Compression", "Formats", "NumberingLists", "Paxos", "Replication", "Numbering", "Registry", "RegistryAPI",
-            "RegistryHTTP", "RegistryTestSupport", "Workbooks",
+            "RegistryHTTP", "RegistryTestSupport", "Wire", "Workbooks",
             hummingbird, hummingbirdTesting, httpTypes, nioCore, logging,
         ]
     ),

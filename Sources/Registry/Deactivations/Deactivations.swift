@@ -164,6 +164,8 @@ public final class Deactivations: Sendable {
             if let found = records.local(key, as: Record.self), found.version > latest.version { latest = found }
             return latest.record.deactivation == nil
         }
+        // The store can show a version before the tables hear of it, and the caller's next request relies on them.
+        if !records.isDryRun { latest.record.enter(records.tables, version: latest.version) }
         return .done(latest, isReplay: isReplay)
     }
 }

@@ -1,9 +1,11 @@
 import Formats
 import HTTPTypes
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
 import Testing
+import Wire
 
 @Suite("Blocks outside +1")
 struct ForeignBlockTests: CountryFixture {
@@ -191,6 +193,16 @@ struct ForeignBlockTests: CountryFixture {
         for query in ["country=ES", "areaCode=34-91", "country=GB&areaCode=212", "country=GB&zip=10025"] {
             #expect(try await api.ask(.get, "/v1/available?" + query, as: verizon).verdict == "field", "\(query)")
         }
+    }
+
+    @Test("A block can be used as soon as its grant is answered")
+    func usableAtOnce() async throws {
+        api.core.registers.leaveUnannounced { version in
+            (try? RecordCodec.decodeBlockListing(version.content))?.isChanging == false
+        }
+        try #require(try await grant(block(1)).status == 201)
+        api.core.registers.leaveUnannounced { _ in false }
+        #expect(try await allocate("+442079461000").verdict == "ok")
     }
 
     @Test("Numbers of two lengths that start alike are kept apart")

@@ -50,6 +50,7 @@ public final class MemoryRegisters: Registers {
         var arrivals: [(key: RegisterKey, continuation: CheckedContinuation<Void, Never>)] = []
         var mishaps: [Mishap] = []
         var unreadable: Set<RegisterKey> = []
+        var isUnannounced: @Sendable (Version) -> Bool = { _ in false }
         var isRetrying = false
         var isQuorumReachable = true
         /// Nodes with skewed clocks.
@@ -110,6 +111,12 @@ public final class MemoryRegisters: Registers {
     /// From now on, quorum reads of this register are refused.
     public func refuseReads(of key: RegisterKey) {
         state.withLock { _ = $0.unreadable.insert(key) }
+    }
+
+    /// From now on, these versions reach the store, but neither observers nor their proposer hear of them. On a real
+    /// node, that state lasts for a moment.
+    public func leaveUnannounced(where isUnannounced: @escaping @Sendable (Version) -> Bool) {
+        state.withLock { $0.isUnannounced = isUnannounced }
     }
 
     /// From now on every change runs twice and reports its second outcome, as when a node under load retries a write.
@@ -356,6 +363,7 @@ public final class MemoryRegisters: Registers {
         // A real node rewrites its history a moment later, and hides the difference until then.
         let history = Redaction(key, current: version).applied(to: state.store.registers[key] ?? [])
         state.store.put(key, history + [version])
+        if state.isUnannounced(version) { return (.unknown, []) }
         let entry = accepted(version)
         let behind = state.behind
         let news = Self.news(key, entry, of: state) { behind[$0] == nil }
