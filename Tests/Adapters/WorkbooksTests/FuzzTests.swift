@@ -11,21 +11,25 @@ import Workbooks
 struct FuzzTests {
     @Test("A parser survives damaged input", arguments: ["xlsx", "ods", "zip", "gzip", "csv", "json"])
     func fuzz(format: String) async {
-        let result = await #expect(processExitsWith: .success, observing: [\.standardErrorContent]) {
-            [format = format as String] in
+        // Swift Testing drops the output of a process that fails, so the seeds and any crash report go to a file.
+        let log = FileManager.default.temporaryDirectory.path + "/e164-fuzz-\(UUID().uuidString)"
+        defer { try? FileManager.default.removeItem(atPath: log) }
+        await #expect(processExitsWith: .success) { [format = format as String, log = log as String] in
+            dup2(open(log, O_WRONLY | O_CREAT | O_EXCL, 0o600), STDERR_FILENO)
             Fuzzer.run(format)
         }
-        let lines = String(decoding: result?.standardErrorContent ?? [], as: UTF8.self).split(separator: "\n")
-        let seed = lines.last { $0.hasPrefix("E164_TEST_SEED") || $0 == "done" }
-        #expect(seed == "done", "to repeat the failure, set \(seed ?? "")")
+        let output = String(decoding: FileManager.default.contents(atPath: log) ?? Data(), as: UTF8.self)
+        let last = output.components(separatedBy: "E164_TEST_SEED=").last ?? ""
+        #expect(last.contains("\ndone\n"), "to repeat the failure, set E164_TEST_SEED=\(last)")
     }
 }
 
 private struct Fuzzer {
+    private static let isSanitized = ProcessInfo.processInfo.environment["ASAN_OPTIONS"] != nil
     private static let memoryCap: rlim_t = 400 << 20
-    /// The processor time for one input. A debug build is many times slower.
+    /// The processor time for one input. A debug build is many times slower, and the sanitizer slows it again.
     #if DEBUG
-    private static let secondsCap: rlim_t = 20
+    private static let secondsCap: rlim_t = isSanitized ? 200 : 20
     #else
     private static let secondsCap: rlim_t = 3
     #endif
@@ -40,8 +44,8 @@ private struct Fuzzer {
 
     static func run(_ format: String) {
         // AddressSanitizer reserves terabytes of addresses, which count toward this limit.
-        if ProcessInfo.processInfo.environment["ASAN_OPTIONS"] == nil { cap(RLIMIT_DATA, at: memoryCap) }
-        for seed in Budget.seeds(brief: 40, deep: 401) {
+        if !isSanitized { cap(RLIMIT_DATA, at: memoryCap) }
+        for seed in Budget.seeds(brief: 40, deep: isSanitized ? 100 : 401) {
             FileHandle.standardError.write(Data("E164_TEST_SEED=\(seed)\n".utf8))
             cap(RLIMIT_CPU, at: rlim_t(clock() / 1_000_000) + 1 + secondsCap)
             var fuzzer = Fuzzer(random: SplitMix64(seed: seed))
