@@ -182,6 +182,19 @@ class SetupTests(unittest.TestCase):
         steps = "source scripts/lib/steps; enqueue lost sh -c 'kill -KILL 0'; wait"
         self.assertIn("Did not finish: lost", self.shell(steps, status=1))
 
+    def test_a_failed_preparation_in_the_background_ends_the_script(self):
+        steps = "set -e; source scripts/lib/steps; enqueue build {}; await_preparations; echo tests began"
+        self.assertNotIn("tests began", self.shell(steps.format("false"), status=1))
+        self.assertIn("tests began", self.shell(steps.format("true")))
+
+    def test_a_build_warns_only_about_our_own_stray_files(self):
+        self.pretend_swift("6.10.1")
+        warning = "warning: %s: found 1 file(s) which are unhandled\\n    %s\\n"
+        self.write("bin/swift", f"printf '{warning}' theirs /a/checkouts/theirs/x ours /a/Sources/y")
+        output = self.shell("scripts/build --dev")
+        self.assertIn("ours: found 1 file(s) which are unhandled\n    /a/Sources/y", output)
+        self.assertNotIn("theirs", output)
+
     def test_the_scripts_fix_the_version_of_every_package(self):
         command = ["env", "E164_BUILD=release", "swift", "package", "dump-package", "--scratch-path", self.home / "s"]
         sources = [each["sourceControl"][0] for each in json.loads(subprocess.check_output(command, cwd=ROOT))["dependencies"]]
