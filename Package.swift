@@ -14,7 +14,7 @@ let leftOut: [Substring] = Context.environment["E164_TESTS_LEFT_OUT"]?.split(sep
 enum Optimization {
     /// Also in the development build, because the demo or the first tier of tests would be slow without it.
     case always
-    /// The same, for a module that imports only such modules. Both builds give it the same flags, and compile it once.
+    /// Like `always`, for a module that imports only `once` modules. Both builds give it the same flags, and share it.
     case once
     case inRelease
     /// For code off the hot path. Its `@inlinable` parts are still optimized in the modules that call them.

@@ -165,7 +165,7 @@ public final class Deactivations: Sendable {
             return latest.record.deactivation == nil
         }
         // The store can show a version before the tables hear of it, and the caller's next request relies on them.
-        if !records.isDryRun { latest.record.enter(records.tables, version: latest.version) }
+        records.take(latest)
         return .done(latest, isReplay: isReplay)
     }
 }

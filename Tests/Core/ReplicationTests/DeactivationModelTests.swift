@@ -6,11 +6,11 @@ import Testing
 @Suite("Two-phase deactivation on three replicas")
 struct DeactivationModelTests {
     /// The seeds that fail if a step is omitted. A change to replication can move them, which makes `omission` slow.
-    static let telling: [UInt64] = [21, 93, 1_425]
+    static let omissionSeeds: [UInt64] = [21, 93, 1_425]
 
     @Test(
         "Late messages never allocate a number after deactivation",
-        arguments: Set(Budget.seeds(brief: 20, deep: 300)).union(telling).sorted()
+        arguments: Set(Budget.seeds(brief: 20, deep: 300)).union(omissionSeeds).sorted()
     )
     func closed(seed: UInt64) throws {
         var model = DeactivationModel(seed: seed, omission: nil)
@@ -21,7 +21,7 @@ struct DeactivationModelTests {
 
     @Test("Each step of a deactivation is necessary", arguments: DeactivationModel.Omission.allCases)
     func omission(omission: DeactivationModel.Omission) {
-        let seeds: [UInt64] = Self.telling + Array(1...2_000)
+        let seeds: [UInt64] = Self.omissionSeeds + Array(1...2_000)
         let broken = seeds.first { seed in
             var model = DeactivationModel(seed: seed, omission: omission)
             return model.run().map { $0.end != $0.closed } ?? false

@@ -8,7 +8,7 @@ public protocol APIShape: Sendable {
 }
 
 extension APIShape {
-    /// Built on first use. Don't read it while declaring an endpoint, or every command would build every layout.
+    /// Don't read this while declaring an endpoint, or every command would build every layout.
     package static var layout: Layout { shape.layout }
 }
 

@@ -23,7 +23,7 @@ struct AssetPages: Sendable {
         var headers: HTTPFields = [.contentType: asset.type, .vary: "Accept-Encoding"]
         headers[.cacheControl] = isPresent ? "public, max-age=31536000, immutable" : "public, max-age=300"
         var content = asset.content
-        if let gzip = asset.gzip, request.http.headers[.acceptEncoding]?.contains("gzip") ?? false {
+        if request.http.headers[.acceptEncoding]?.contains("gzip") ?? false, let gzip = asset.gzip {
             headers[.contentEncoding] = "gzip"
             content = gzip
         }

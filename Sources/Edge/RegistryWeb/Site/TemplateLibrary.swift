@@ -17,8 +17,13 @@ package final class TemplateLibrary: Sendable {
 
     /// `name` is the template's file name without the extension.
     func render(_ name: String, _ model: Model, isAmerican: Bool = true) -> String {
-        // The templates are part of the program, and a test parses them all.
-        (try? library(with: name, isAmerican: isAmerican))?.render(Blank.replacing(model), withTemplate: name) ?? ""
+        do {
+            let parsed: MustacheLibrary = try library(with: name, isAmerican: isAmerican)
+            return parsed.render(Blank.replacing(model), withTemplate: name) ?? ""
+        } catch {
+            // Only somebody who is editing a template sees this, because a test parses them all.
+            return PageText.escape("The template \(name) can't be read: \(error)")
+        }
     }
 
     /// Returns a library that has this template and all that it includes.
