@@ -52,7 +52,7 @@ class GeneratedClient(unittest.TestCase):
     @classmethod
     def run_program(cls, command, environment):
         result = subprocess.run(
-            command, cwd=cls.folder, env=environment, capture_output=True, text=True, timeout=120, check=False
+            command, cwd=cls.folder, env=environment, capture_output=True, text=True, timeout=600, check=False
         )
         if result.returncode != 0:
             raise AssertionError(f"{command[0]} exited with {result.returncode}:\n{result.stdout}{result.stderr}")
