@@ -33,11 +33,11 @@ jobs:
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           scripts/install-dependencies python3 procps
-      # GitHub never updates an existing cache, so each commit saves its own and starts from the latest one.
+      # GitHub never updates an existing cache, so each commit and command saves its own and starts from the latest one.
       - uses: actions/cache@v5
         with:
           path: ~/.cache/e164-build
-          key: e164-build-${{ runner.arch }}-${{ github.sha }}
+          key: e164-build-${{ runner.arch }}-${{ github.sha }}-${{ inputs.command }}
           restore-keys: e164-build-${{ runner.arch }}-
       - run: $COMMAND
         env:
