@@ -34,6 +34,8 @@ public struct ColumnMapping: Hashable, Sendable {
     package var customFields: [CustomField] = []
     /// Whether a list of numbers can describe customers that don't exist yet.
     package var addsCustomers = false
+    /// Whether a person is there to answer, so that every doubt about a column stops the reading.
+    package var isReviewed: Bool = false
 
     /// The fields that a list of numbers has only with this mapping.
     package var moreTargets: [String] {

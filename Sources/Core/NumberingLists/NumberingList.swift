@@ -41,6 +41,8 @@ public protocol NumberingList: Sendable {
     /// The columns that this list ignores, as they are named in the table.
     var unusedColumns: [String] { get }
     var places: ColumnPlaces { get }
+    /// What the rows so far say about the unused columns, or `nil` if there is nothing to judge.
+    var survey: ColumnSurvey? { get }
     /// The columns that hold telephone numbers and ranges, or `nil` if the list is not about numbers.
     var numberColumns: NumberColumns? { get }
 
@@ -68,6 +70,7 @@ extension NumberingList {
     public static var optionalColumnCount: Int { 0 }
     public static func isRowWithoutHeading(_ fields: [String]) -> Bool { true }
     public var unusedColumns: [String] { places.unused }
+    public var survey: ColumnSurvey? { nil }
     public var numberColumns: NumberColumns? { nil }
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) { try self.init(header) }

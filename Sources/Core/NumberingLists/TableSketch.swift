@@ -12,6 +12,8 @@ public struct TableSketch: Sendable {
         public let recognized: String?
         /// Whether the heading alone did not settle the field.
         public let isGuess: Bool
+        /// A sentence that says why the user has to map or ignore the column.
+        package var doubt: String?
     }
 
     /// A status or a line type.

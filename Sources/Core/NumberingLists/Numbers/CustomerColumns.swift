@@ -59,10 +59,6 @@ extension NumberList.Entry {
     /// The text for the number's `customer` field, and the customer to add if there is none like it. Returns `nil` if the row says
     /// nothing about customers.
     package var describedCustomer: (text: String, customer: ListedCustomer?)? {
-        func filled(_ cell: String?) -> String? {
-            let text = InventoryList.said((cell ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " "))
-            return ["n/a", "-", "none"].contains(text?.lowercased()) ? nil : text
-        }
         let own = values.first { $0.field == .customer }?.text
         let isID = own.flatMap { CustomerID($0) } != nil
         // Next to one of the other two, a column that is headed `Customer` has what that one lacks.
@@ -74,7 +70,19 @@ extension NumberList.Entry {
         }
         // Without its account number, a customer can't be told from one that another row adds.
         guard account == nil || reference != nil else { return (name, nil) }
-        let mail = filled(customer[.mail])?.split { ",; ".contains($0) }.first.map(String.init)
         return (reference ?? name, ListedCustomer(name: name, reference: reference, mail: mail))
+    }
+
+    /// The cell for the customer's email address, if it has something else.
+    package var unreadMail: String? { mail == nil ? filled(customer[.mail]) : nil }
+
+    /// The first address in a cell such as `Front Desk <desk@example.com>; bills@example.com`.
+    private var mail: String? {
+        filled(customer[.mail])?.split { ",;: <>()[]\"".contains($0) }.map(String.init).first { $0.contains("@") }
+    }
+
+    private func filled(_ cell: String?) -> String? {
+        let text = InventoryList.said((cell ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " "))
+        return ["n/a", "-", "none"].contains(text?.lowercased()) ? nil : text
     }
 }

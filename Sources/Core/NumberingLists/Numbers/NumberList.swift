@@ -9,6 +9,8 @@ public struct NumberList: MappableList {
         /// The cells of custom fields, by key.
         package var custom: [String: String] = [:]
         package var customer: [CustomerColumns.Column: String] = [:]
+        /// When the row's service ended or will end.
+        package var disconnectedAt: Timestamp?
 
         /// The number as it is written in the table.
         public var number: String { values.first { $0.field == .number }?.text ?? "" }
@@ -43,7 +45,7 @@ public struct NumberList: MappableList {
     private let custom: CustomColumns
     private let customer: CustomerColumns
     /// What the rows so far say about the columns that may be the status, or `nil` if there are no such columns.
-    public private(set) var survey: StatusSurvey?
+    public private(set) var survey: ColumnSurvey?
     public var numberColumns: NumberColumns? { numbers }
     /// The names of the table's columns that contain secrets, which are never imported.
     public let secretColumns: [String]
@@ -87,7 +89,7 @@ public struct NumberList: MappableList {
         fields = found.map(\.field)
         columns = found.map(\.column)
         secretColumns = secrets
-        survey = StatusSurvey(places, status, numbers)
+        survey = ColumnSurvey(places, status, numbers)
         self.places = places
     }
 
@@ -117,6 +119,14 @@ public struct NumberList: MappableList {
             custom: try custom.texts(in: record, places),
             customer: try customer.texts(in: record, places)
         )
+    }
+
+    /// The text of a row's number, even if another cell is wrong.
+    package func numberText(in record: CSVRecord) -> String? {
+        guard numbers.targets.keys.allSatisfy({ $0 < record.fields.count }),
+            case .plain(let text) = numbers.written(in: record, places), !text.isEmpty
+        else { return nil }
+        return text
     }
 
     /// The error for an entry's state that is neither empty nor `assigned`.

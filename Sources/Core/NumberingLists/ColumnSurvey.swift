@@ -5,7 +5,7 @@ import Numbering
 ///
 /// A value that is not recognized is harmless only if every row has it, so the survey must see the whole file before any
 /// row is imported.
-public struct StatusSurvey: Sendable {
+public struct ColumnSurvey: Sendable {
     /// A column that is ignored although some of its values are not recognized.
     public struct Warning: Hashable, Sendable {
         public let text: String
@@ -35,6 +35,9 @@ public struct StatusSurvey: Sendable {
             guard suspects[index].accepts(cell, state) else { throw StatusColumn.doubt(about: places.name(place)) }
         }
     }
+
+    /// Throws if the rows as a whole raise a doubt that stops the import.
+    public func finish() throws(FieldError) {}
 
     public var warnings: [Warning] {
         suspects.compactMap { suspect in
