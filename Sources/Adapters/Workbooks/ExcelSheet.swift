@@ -3,6 +3,8 @@ struct ExcelValues {
     var strings: [String] = []
     /// The format of each cell style.
     var formats: [CellFormat] = []
+    /// The indexes of the strings and of the cell styles that are struck through.
+    var (struckStrings, struckStyles) = (Set<Int>(), Set<Int>())
     var is1904 = false
     /// Whether the workbook asks to be calculated when it is opened. Libraries that write formulas without calculating
     /// them set this flag and store 0 as each result.
@@ -14,8 +16,11 @@ struct ExcelText {
     private var bytes: [UInt8] = []
     private var isInText = false
     private var isInHint = false
+    /// Whether any run is struck through.
+    private(set) var isStruck = false
 
-    mutating func start(_ name: String) {
+    mutating func start(_ name: String, _ attributes: XMLAttributes) {
+        isStruck = isStruck || name == "strike" && attributes.isSwitchedOn
         isInHint = isInHint || name == "rPh"
         isInText = name == "t" && !isInHint
     }
@@ -31,8 +36,17 @@ struct ExcelText {
 
     mutating func take() -> String {
         defer { bytes.removeAll(keepingCapacity: true) }
+        isStruck = false
         return CellText.unescaped(bytes)
     }
+}
+
+extension XMLAttributes {
+    /// Whether a font's property, such as `<strike/>`, is on.
+    var isSwitchedOn: Bool { self["val"] == nil || isTrue("val") }
+
+    /// Whether a row or column is hidden, or has no height or width.
+    fileprivate func isHidden(size: String) -> Bool { isTrue("hidden") || self[size].flatMap { Double($0) } == 0 }
 }
 
 /// Reads the cells of one sheet of an .xlsx workbook.
@@ -52,20 +66,29 @@ final class ExcelSheet: XMLHandler {
         self.values = values
     }
 
-    func start(_ name: String, _ attributes: XMLAttributes) {
+    func start(_ name: String, _ attributes: XMLAttributes) throws {
         isInData = isInData || name == "sheetData"
-        guard isInData else { return }
+        guard isInData else { return try readLayout(name, attributes) }
         element = name
         switch name {
-        case "row": rows.skip(to: attributes["r"].flatMap { Int($0) } ?? 0)
+        case "row":
+            rows.skip(to: attributes["r"].flatMap { Int($0) } ?? 0)
+            rows.isRowHidden = attributes.isHidden(size: "ht")
         case "c":
-            let letters = (attributes["r"] ?? "").utf8.prefix { $0 >= 0x41 }.prefix(3)
-            if !letters.isEmpty { rows.column = max(letters.reduce(0) { $0 * 26 + Int($1 & 0x1F) } - 1, 0) }
+            if let column = attributes["r"].flatMap(CellName.column) { rows.column = column }
             (type, style, formula) = (attributes["t"], attributes["s"].flatMap { Int($0) } ?? 0, nil)
             stored.removeAll(keepingCapacity: true)
         case "f": formula = []
-        default: inline.start(name)
+        default: inline.start(name, attributes)
         }
+    }
+
+    private func readLayout(_ name: String, _ attributes: XMLAttributes) throws {
+        if name == "mergeCell", let range = attributes["ref"].flatMap(CellName.range) { try rows.merge(range) }
+        guard name == "col", attributes.isHidden(size: "width"), let first = attributes["min"].flatMap({ Int($0) }),
+            let last = attributes["max"].flatMap({ Int($0) }), 0 < first, first <= last
+        else { return }
+        rows.hide(columns: first - 1..<last)
     }
 
     func end(_ name: String) throws {
@@ -74,7 +97,9 @@ final class ExcelSheet: XMLHandler {
         switch name {
         case "sheetData": isInData = false
         case "row": try rows.endRow()
-        case "c": try rows.add(try cell())
+        case "c":
+            let isStruck = isStruck
+            try rows.add(try cell(), isStruck: isStruck)
         default: inline.end(name)
         }
     }
@@ -85,6 +110,12 @@ final class ExcelSheet: XMLHandler {
         case "f": try formula?.appendToCell(bytes)
         default: try inline.add(bytes)
         }
+    }
+
+    private var isStruck: Bool {
+        if inline.isStruck || values.struckStyles.contains(style) { return true }
+        guard !values.struckStrings.isEmpty, type == "s" else { return false }
+        return Int(CellText.unescaped(stored)).map(values.struckStrings.contains) ?? false
     }
 
     private func cell() throws -> String {

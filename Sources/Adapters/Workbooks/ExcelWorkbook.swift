@@ -38,14 +38,14 @@ struct ExcelWorkbook<Source: ByteSource>: Workbook {
         if let link = links.first(where: { $0.type.hasSuffix("/styles") }) {
             let styles = ExcelStyles(parts.budget)
             try parts.read(link.path, into: styles)
-            values.formats = styles.formats
+            (values.formats, values.struckStyles) = (styles.formats, styles.struck)
         }
         if let link = links.first(where: { $0.type.hasSuffix("/sharedStrings") }) {
             // Markup rarely takes more room than the strings, so a part that can't fit is refused without reading it.
             try parts.budget.checkMemory(parts.size(of: link.path) / 2)
             let strings = ExcelStrings(parts.budget)
             try parts.read(link.path, into: strings)
-            values.strings = strings.strings
+            (values.strings, values.struckStrings) = (strings.strings, strings.struck)
         }
         (self.sheets, self.paths, self.values) = (sheets, paths, values)
     }
@@ -95,6 +95,9 @@ struct ExcelWorkbook<Source: ByteSource>: Workbook {
 /// The formats of an .xlsx workbook's cell styles.
 private final class ExcelStyles: XMLHandler {
     private(set) var formats: [CellFormat] = []
+    private(set) var struck: Set<Int> = []
+    /// Whether each font is struck through.
+    private var fonts: [Bool] = []
     private var custom: [Int: CellFormat] = [:]
     /// Other sections use the same element names for named styles and conditional formatting.
     private var section = ""
@@ -105,13 +108,21 @@ private final class ExcelStyles: XMLHandler {
     func start(_ name: String, _ attributes: XMLAttributes) throws {
         let id = attributes["numFmtId"].flatMap { Int($0) } ?? 0
         switch (section, name) {
-        case (_, "numFmts"), (_, "cellXfs"): section = name
+        case (_, "numFmts"), (_, "fonts"), (_, "cellXfs"): section = name
+        case ("fonts", "font"):
+            try budget.keep(2)
+            fonts.append(false)
+        case ("fonts", "strike") where !fonts.isEmpty: fonts[fonts.count - 1] = attributes.isSwitchedOn
         case ("numFmts", "numFmt"):
             let code = attributes["formatCode"] ?? ""
             try budget.keep(512 + 8 * code.utf8.count)
             custom[id] = CellFormat(code: code)
         case ("cellXfs", "xf"):
             try budget.keep(2 * MemoryLayout<CellFormat>.stride)
+            if let font = attributes["fontId"].flatMap({ Int($0) }), fonts.indices.contains(font), fonts[font] {
+                try budget.keep(32)
+                struck.insert(formats.count)
+            }
             formats.append(custom[id] ?? CellFormat(builtIn: id))
         default: break
         }
@@ -125,16 +136,21 @@ private final class ExcelStyles: XMLHandler {
 /// The shared strings of an .xlsx workbook, which its cells refer to by index.
 private final class ExcelStrings: XMLHandler {
     private(set) var strings: [String] = []
+    private(set) var struck: Set<Int> = []
     private let budget: WorkbookBudget
     private var text = ExcelText()
 
     init(_ budget: WorkbookBudget) { self.budget = budget }
 
-    func start(_ name: String, _ attributes: XMLAttributes) { text.start(name) }
+    func start(_ name: String, _ attributes: XMLAttributes) { text.start(name, attributes) }
 
     func end(_ name: String) throws {
         text.end(name)
         guard name == "si" else { return }
+        if text.isStruck {
+            try budget.keep(32)
+            struck.insert(strings.count)
+        }
         let string = text.take()
         // Up to 15 bytes are stored in the array itself. A longer string has its own allocation, with a header.
         try budget.keep(MemoryLayout<String>.stride + (string.utf8.count > 15 ? 32 + string.utf8.count : 0))

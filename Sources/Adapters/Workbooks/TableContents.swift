@@ -11,6 +11,8 @@ public final class TableContents<Source: ByteSource> {
     }
 
     private let reader: Reader
+    /// Sentences that say where a sheet looks different from what is read, such as its hidden rows.
+    package let warnings: [String]
 
     /// Opens a file. A workbook is checked against its limits here, which takes as long as reading the sheet.
     ///
@@ -20,11 +22,19 @@ public final class TableContents<Source: ByteSource> {
     ///   - sheet: The name of the sheet to read, if the file is a workbook.
     ///   - isList: Whether the first rows of a sheet look like the wanted list. It chooses a sheet if none is named.
     /// - Throws: `WorkbookProblem`, `UnpackingProblem`, or an error of the source.
-    public init(_ source: Source, sizeLimit: Int, sheet: String? = nil, isList: ([UInt8]) -> Bool) throws {
+    public convenience init(_ source: Source, sizeLimit: Int, sheet: String? = nil, isList: ([UInt8]) -> Bool) throws {
+        try self.init(source, sizeLimit: sizeLimit, sheet: sheet, knows: { _ in false }, isList: isList)
+    }
+
+    /// `knows` says whether the list has a use for a heading, which decides how a header of two rows is joined.
+    package init(_ source: Source, sizeLimit: Int, sheet: String?, knows: (String) -> Bool, isList: ([UInt8]) -> Bool)
+        throws
+    {
         if let workbook = try Self.workbook(source, sizeLimit: sizeLimit) {
-            reader = .sheet(try workbook.open(named: sheet, isList: isList))
+            let opened = try workbook.open(workbook.sheet(named: sheet, isList: isList), knows: knows)
+            (reader, warnings) = (.sheet(opened.stream), opened.warnings)
         } else {
-            reader = .text(try Unpacker(source, sizeLimit: sizeLimit))
+            (reader, warnings) = (.text(try Unpacker(source, sizeLimit: sizeLimit)), [])
         }
     }
 
@@ -39,7 +49,10 @@ public final class TableContents<Source: ByteSource> {
     /// Returns all the remaining text. A file that is truncated or corrupt is an error.
     public func readAll() throws -> [UInt8] {
         var contents: [UInt8] = []
-        while let piece = try read() { contents += piece }
+        while let piece = try read() {
+            try Task.checkCancellation()
+            contents += piece
+        }
         guard end == .complete else { throw UnpackingProblem.damagedArchive }
         return contents
     }

@@ -39,6 +39,7 @@ struct SheetStream {
 
     /// Returns the next complete rows, or `nil` at the end.
     func read() throws -> [UInt8]? {
+        try Task.checkCancellation()
         var hasMore = true
         while rows.bufferedSize == 0, hasMore { hasMore = try advance() }
         return rows.bufferedSize == 0 ? nil : rows.take()
@@ -46,32 +47,42 @@ struct SheetStream {
 }
 
 extension Workbook {
-    /// Opens the sheet with the given name. Without a name, opens the only visible sheet that holds a list, so that
+    /// Finds the sheet with the given name. Without a name, finds the only visible sheet that holds a list, so that
     /// cover pages and instructions are skipped but no list is ever left out silently.
-    func open(named name: String?, isList: ([UInt8]) -> Bool) throws -> SheetStream {
+    func sheet(named name: String?, isList: ([UInt8]) -> Bool) throws -> Int {
         if let name {
             let index = sheets.firstIndex { $0.name == name }
             guard let index = index ?? sheets.firstIndex(where: { $0.name.lowercased() == name.lowercased() }) else {
                 throw WorkbookProblem.noSuchSheet(name, sheets: sheets.map(\.name))
             }
-            return try open(index)
+            return index
         }
         guard !sheets.isEmpty else { throw WorkbookProblem.damaged }
         let visible = sheets.indices.filter { !sheets[$0].isHidden }
-        guard visible.count > 1 else { return try open(visible.first ?? 0) }
+        guard visible.count > 1 else { return visible.first ?? 0 }
         let filled = try visible.map { (index: $0, text: try beginning(of: $0)) }.filter { !$0.text.isEmpty }
         let lists = filled.filter { isList($0.text) }
         let candidates = (lists.isEmpty ? filled : lists).map(\.index)
         guard candidates.count <= 1 else { throw WorkbookProblem.severalSheets(candidates.map { sheets[$0].name }) }
-        return try open(candidates.first ?? visible[0])
+        return candidates.first ?? visible[0]
     }
 
-    /// Reads the whole sheet once to find its widest row, because a spreadsheet pads every row of a CSV file to that
-    /// width. A sheet that is corrupt or exceeds a limit is therefore refused before any of its rows is used.
-    private func open(_ index: Int) throws -> SheetStream {
-        let measured = SheetRows(budget, isWritten: false)
-        _ = try open(index, into: measured).read()
-        budget.renew()
-        return try open(index, into: SheetRows(budget, width: measured.width))
+    /// Reads the whole sheet in advance, because every row is padded to the widest one, and an .xlsx sheet lists its merged
+    /// cells last. A sheet that is corrupt or exceeds a limit is therefore refused before any of its rows is used.
+    func open(_ index: Int, knows: (String) -> Bool) throws -> (stream: SheetStream, warnings: [String]) {
+        func read(_ rows: SheetRows) throws -> SheetRows {
+            _ = try open(index, into: rows).read()
+            budget.renew()
+            return rows
+        }
+        let first = try read(SheetRows(budget, pass: .survey))
+        let shape = SheetRows.Shape(
+            width: first.shape.width,
+            merged: MergedCells(first.merges),
+            header: first.header.joined(by: first.merges, knows: knows)
+        )
+        // Values that are merged down make the table larger.
+        let checked = shape.merged.isEmpty ? first : try read(SheetRows(budget, shape, pass: .check))
+        return (try open(index, into: SheetRows(budget, shape)), checked.marks.warnings)
     }
 }

@@ -50,6 +50,7 @@ final class WorkbookParts<Source: ByteSource> {
 
         /// Parses the next piece. Returns `false` at the end of the part.
         func advance() throws -> Bool {
+            try Task.checkCancellation()
             guard unpacker.end == .open else { return false }
             let bytes = try unpacker.read()
             guard bytes != nil || unpacker.end == .complete else { throw WorkbookProblem.damaged }

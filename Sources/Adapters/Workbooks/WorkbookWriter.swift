@@ -69,7 +69,7 @@ package final class WorkbookWriter {
         // Without this, Excel marks every telephone number as a mistake.
         xml +=
             """
-            </sheetData><ignoredErrors><ignoredError sqref="A1:\(Self.letters(max(columns.count, 1) - 1))\(rowCount)" \
+            </sheetData><ignoredErrors><ignoredError sqref="A1:\(CellName.letters(max(columns.count, 1) - 1))\(rowCount)" \
             numberStoredAsText="1"/></ignoredErrors></worksheet>
             """.utf8
         flush()
@@ -81,7 +81,7 @@ package final class WorkbookWriter {
         let rest = #"\#(rowCount)" s="\#(style)" t="inlineStr"><is><t xml:space="preserve">"#
         for (index, field) in fields.enumerated() where !field.isEmpty {
             xml += #"<c r=""#.utf8
-            xml += Self.letters(index).utf8
+            xml += CellName.letters(index).utf8
             xml += rest.utf8
             CellText.append(field, to: &xml)
             xml += "</t></is></c>".utf8
@@ -92,11 +92,6 @@ package final class WorkbookWriter {
     private func flush() {
         zip.write(xml)
         xml.removeAll(keepingCapacity: true)
-    }
-
-    /// The name of a column, such as `A` or `AB`.
-    private static func letters(_ index: Int) -> String {
-        (index < 26 ? "" : letters(index / 26 - 1)) + String(Unicode.Scalar(UInt8(0x41 + index % 26)))
     }
 
     // MARK: - The other parts
