@@ -24,14 +24,14 @@ struct ExportController: Controller {
         // Fetch the first page before streaming, while an error can still set the HTTP status.
         let first = try await numbers.list(holdings, caller: caller).get()
         let start = holdings
-        let custom = await records.customFields.latest(for: caller).active
+        let columns = ExportColumns(for: caller.role, custom: await records.customFields.latest(for: caller))
         let tableFormat = TableWriter.Format(rawValue: format.rawValue)
         let body = Hummingbird.ResponseBody { writer in
             var holdings = start
             var page = first
-            var table = tableFormat.map { TableWriter($0, columns: Self.fields.map(\.name) + custom.map(\.name)) }
+            var table = tableFormat.map { TableWriter($0, columns: columns.names) }
             while true {
-                let buffer = text(page, custom, caller: caller, &table)
+                let buffer = text(page, columns, caller: caller, &table)
                 if buffer.readableBytes > 0 { try await writer.write(buffer) }
                 guard let next = page.next else { break }
                 holdings.after = next
@@ -43,13 +43,10 @@ struct ExportController: Controller {
         return Reply(raw: Response(status: .ok, headers: [.contentType: type, .cacheControl: "no-store"], body: body))
     }
 
-    /// The columns: every field except secrets.
-    private static let fields = NumberField.allCases.filter { $0.access != .secret }
-
     /// Returns a page as rows of `table`, or as lines of JSON if there is no table.
     private func text(
         _ page: Page<Versioned<NumberRecord>, HoldingsCursor>,
-        _ custom: [CustomField],
+        _ columns: ExportColumns,
         caller: Caller,
         _ table: inout TableWriter?
     ) -> ByteBuffer {
@@ -64,10 +61,10 @@ struct ExportController: Controller {
         }
         for entry in page.items {
             table?.write(
-                Self.fields.map { field in
+                columns.fields.map { field in
                     guard field.isVisible(to: caller, in: entry.record) else { return "" }
                     return numbers.text(of: field, entry, now: page.asOf) ?? ""
-                } + custom.map { entry.record.text(of: $0, shownTo: caller) }
+                } + columns.custom.map { entry.record.text(of: $0, shownTo: caller) }
             )
         }
         return ByteBuffer(bytes: (page.next == nil ? table?.finish() : table?.take()) ?? [])

@@ -45,7 +45,8 @@ struct HoldingsColumns: Sendable {
 
     /// Every field that an import can read back.
     var exported: [String] {
-        NumberField.allCases.filter { $0.access != .secret }.map(\.name) + request.customFields.active.map(\.key)
+        let columns = ExportColumns(for: request.caller?.role, custom: request.customFields)
+        return columns.fields.map(\.name) + columns.custom.map(\.key)
     }
 
     /// Makes the browser keep the columns that the user has just chosen.

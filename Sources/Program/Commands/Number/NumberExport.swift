@@ -54,8 +54,7 @@ struct NumberExport: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
-            var columns = try await client.columns(named: fields) ?? NumberTable.columns
-            if fields == nil { columns += try await client.customFields().active.map(\.name) }
+            let columns = try await columns(client)
             // Write to a temporary name, and rename the file only when it is complete.
             let handle = try file.map { try NumberExport.create($0 + ".partial") }
             var count = 0
@@ -80,6 +79,12 @@ struct NumberExport: AsyncParsableCommand {
                 Terminal.say("\(ProgressText.grouped(count)) numbers exported.")
             }
         }
+    }
+
+    private func columns(_ client: RegistryClient) async throws -> [String] {
+        if let chosen = try await client.columns(named: fields) { return chosen }
+        return try await ExportColumns(for: client.v1.sessions.whoAmI().identity.role, custom: client.customFields())
+            .names
     }
 
     private func text(_ records: [JSONValue], _ columns: [String], _ writer: inout TableWriter?) -> [UInt8] {

@@ -1,0 +1,14 @@
+/// The columns of an export. A field that its author can't see is left out, because importing blank cells would clear it.
+package struct ExportColumns: Sendable {
+    package let fields: [NumberField]
+    package let custom: [CustomField]
+
+    package init(for role: Role?, custom defined: [CustomField]) {
+        let isHidden = { (access: FieldAccess) in access == .secret || access == .own && role?.isForAllCarriers == true
+        }
+        fields = NumberField.allCases.filter { !isHidden($0.access) }
+        custom = defined.active.filter { !isHidden($0.handling.privacy.access) }
+    }
+
+    package var names: [String] { fields.map(\.name) + custom.map(\.name) }
+}
