@@ -120,7 +120,7 @@ public final class Registry: Sendable {
         // A dry run sees the state of the registry that it stands in for.
         let quota = original?.numbers.quota ?? PoolQuota(records: records)
         orderBook = OrderBook(records: records)
-        customers = Customers(records: records)
+        customers = Customers(records: records, messenger: messenger)
         routes = Routes(records: records, orderBook: orderBook)
         numbers = Numbers(
             orderBook: orderBook,

@@ -8,9 +8,11 @@ import Wire
 /// There can be too many customers to keep in an in-memory table.
 public final class Customers: Sendable {
     let records: Records
+    let messenger: any Messenger
 
-    init(records: Records) {
+    init(records: Records, messenger: any Messenger) {
         self.records = records
+        self.messenger = messenger
     }
 
     // MARK: - Changing
@@ -53,7 +55,9 @@ public final class Customers: Sendable {
             return .rejected(.field(FieldError(field: "reference", value: reference, rule: rule)))
         }
         let put = PutCustomer(context: records.context(request), id: id, draft: draft, mustExist: mustExist)
-        return await records.run(RegisterKeys.key(id), put.decide)
+        let answer = await records.run(RegisterKeys.key(id), put.decide)
+        if case .done(let entry, isReplay: false) = answer { await announce(entry) }
+        return answer
     }
 
     // MARK: - Reading

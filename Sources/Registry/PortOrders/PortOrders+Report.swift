@@ -33,9 +33,9 @@ extension PortOrders {
                 requestedUnder: plan
             )
             if obstacles.isEmpty, let pin = report.pin, let hash = pin.hash, let record {
-                obstacles = record.obstacles(toMovingBy: hash, dueAt: place.dueAt, ports.policy, at: now)
+                obstacles = record.obstacles(toMovingBy: hash, dueAt: place.dueAt, place.policy, at: now)
                 if obstacles.isEmpty {
-                    report.pin?.coolsUntil = max(pin.coolsUntil, record.coolsUntil(ports.policy, at: now))
+                    report.pin?.coolsUntil = max(pin.coolsUntil, record.coolsUntil(place.policy, at: now))
                 }
             }
             if !obstacles.isEmpty {

@@ -67,6 +67,9 @@ public final class PortOrders: Sendable {
             wanted = WantedNumbers(numbers: listed ?? [], records: try await orderBook.latest(listed ?? []))
         }
         var checked = if let early { early } else { try await routed(wanted.numbers) }
+        if wanted.pinHash != nil {
+            checked.place.policy = await ports.numbers.customers.protecting(wanted.records, under: checked.place.policy)
+        }
         if draft.dueAt == nil {
             let pinned = wanted.pinHash.map { hash in wanted.records.compactMap(\.self).filter { $0.pin?.hash == hash }
             }

@@ -57,6 +57,7 @@ extension Ports {
                     return .rejected(.requestIDReused(.setPIN))
                 }
             }
+            let careful = await numbers.customers.protecting([try answer.value().record], under: policy)
             return answer.map { entry in
                 let isThis = entry.record.pin?.hash == hash
                 return IssuedPIN(
@@ -64,7 +65,7 @@ extension Ports {
                     pin: isThis && kind == .generated ? pin : nil,
                     kind: kind,
                     cooling: entry.record.pin.map {
-                        policy.cooling(after: $0, entry.record.portProtection, at: records.now)
+                        careful.cooling(after: $0, entry.record.portProtection, at: records.now)
                     } ?? 0
                 )
             }

@@ -151,6 +151,7 @@ public final class Ports: Sendable {
             // A port that has become due may have consumed the PIN.
             let hash = current?.settled(at: port.context.now).pin?.hash
             port.proof = .init(comparedHash: hash, isCorrect: try await secrets.hasher.matches(pin.secret, hash))
+            port.policy = await numbers.customers.protecting([current], under: port.policy)
             let attempt = port
             let answer = await records.run(key, attempt.decide)
             switch answer {

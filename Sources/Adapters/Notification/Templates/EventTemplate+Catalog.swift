@@ -13,6 +13,7 @@ extension EventTemplate {
         case .accessCode: accessCode
         case .pinChanged(_, let isSet): isSet ? pinSet : pinCleared
         case .customerPINSet: customerPINSet
+        case .customerContactChanged: customerContactChanged
         case .blockRequested: blockRequested
         case .blockRequestAnswered: blockRequestAnswered
         case .contactChanged(_, let isSet): isSet ? contactSet : contactRemoved
@@ -148,6 +149,17 @@ extension EventTemplate {
         ],
         sms: "{service}: the porting {pin} for {number} was cleared. " + notYou,
         voice: ["This is {service}. The porting {pin} was cleared for the number", "{number}", notYou]
+    )
+
+    private static let customerContactChanged = EventTemplate(
+        subject: "The contact address for {customer} was changed",
+        mail: [
+            "{carrier} changed the contact address for {customer}.",
+            "This address is no longer the contact that is warned before its telephone numbers are ported.",
+            notYou,
+        ],
+        sms: "{service}: the contact address for {customer} was changed. " + notYou,
+        voice: ["This is {service}. The contact address for {customer} was changed.", notYou]
     )
 
     private static let customerPINSet = EventTemplate(

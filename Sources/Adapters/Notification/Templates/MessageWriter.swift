@@ -93,6 +93,8 @@ public struct MessageWriter: Sendable {
         case .pinChanged(let number, _), .contactChanged(let number, _), .portLockChanged(let number, _),
             .subscriberPasswordReset(let number):
             values["number"] = number.description
+        case .customerContactChanged(let customer, let carrier):
+            values.merge(["customer": customer, "carrier": carrier]) { $1 }
         case .customerPINSet(let customer, let count):
             values.merge(["customer": customer, "count": "\(count)"]) { $1 }
         case .blockRequested(let carrier, let areaCode, let purpose):

@@ -19,6 +19,8 @@ public enum NotificationEvent: Hashable, Sendable {
     case pinChanged(number: TelephoneNumber, isSet: Bool)
     /// One port-out PIN was set for many numbers of a carrier's customer.
     case customerPINSet(customer: String, count: Int)
+    /// A customer's email address was replaced or removed.
+    case customerContactChanged(customer: String, carrier: String)
     /// A carrier requested a block and is waiting for a decision.
     case blockRequested(carrier: String, areaCode: String, purpose: String)
     /// A block request was granted or refused. `outcome` describes the decision in a complete sentence.
@@ -70,6 +72,7 @@ public enum NotificationEvent: Hashable, Sendable {
         case .accessCode: "access-code"
         case .pinChanged: "pin-changed"
         case .customerPINSet: "customer-pin-set"
+        case .customerContactChanged: "customer-contact-changed"
         case .blockRequested: "block-requested"
         case .blockRequestAnswered: "block-request-answered"
         case .contactChanged: "contact-changed"
