@@ -20,7 +20,8 @@ package struct ListShape<Status: RawRepresentable<String> & CaseIterable & Senda
             $0.utf8.count == 1 && $0 != "\"" && $0.listKey.isEmpty ? $0.utf8.first : nil
         }
         let encodings = [0, 1, 2, 3, 4, 7].map { "windows-125\($0)" } + ["iso-8859-2"]
-        encoding = try list["encoding"]?.one("must be one of " + encodings.joined(separator: ", ")) {
+        let advice = " (save a file in any other encoding as UTF-8 or as a workbook)"
+        encoding = try list["encoding"]?.one("must be one of " + encodings.joined(separator: ", ") + advice) {
             encodings.contains($0.lowercased()) ? $0.lowercased() : nil
         }
         ignored =

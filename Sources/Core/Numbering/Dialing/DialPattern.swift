@@ -23,8 +23,10 @@ struct DialPattern: Sendable {
         }
     }
 
-    func matches(_ digits: String) -> Bool {
-        (allowsMore ? digits.utf8.count >= places.count : digits.utf8.count == places.count)
+    /// With a `length`, the digits are only the start of a number that has so many.
+    func matches(_ digits: String, length: Int? = nil) -> Bool {
+        let length = length ?? digits.utf8.count
+        return (allowsMore ? length >= places.count : length == places.count)
             && zip(places, digits.utf8).allSatisfy { $0.digits.admits($1 - 0x30) }
     }
 

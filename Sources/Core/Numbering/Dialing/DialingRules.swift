@@ -38,6 +38,9 @@ struct DialingRules: Sendable {
     /// Whether numbers like this one are known to be in use, which decides between two readings of a text.
     func isUsual(_ digits: String) -> Bool { usual.isEmpty || usual.contains { $0.matches(digits) } }
 
+    /// Whether any numbers with this start and length are known to be in use.
+    func isUsual(_ start: String, length: Int) -> Bool { usual.contains { $0.matches(start, length: length) } }
+
     /// Whether people put the trunk prefix before this number.
     func needsTrunkPrefix(_ digits: String) -> Bool {
         trunkPrefix != nil && !withoutTrunkPrefix.contains { $0.matches(digits) }

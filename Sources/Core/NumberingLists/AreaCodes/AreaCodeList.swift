@@ -37,6 +37,10 @@ public struct AreaCodeList: NumberingList {
     /// area codes are in the overlay complex column.
     private static let flagNames: Set<String> = ["overlay"]
 
+    private static let targets = [
+        "npa", "in_service", "status", "kind", "place", "country", "latitude", "longitude", "time_zone", "overlay",
+    ]
+
     public let places: ColumnPlaces
     private let code: Int
     private let service: Int?
@@ -50,8 +54,10 @@ public struct AreaCodeList: NumberingList {
     private let timeZone: Int?
     private let overlay: Int?
 
-    public init(_ header: CSVHeader) throws(FieldError) {
-        var places = ColumnPlaces(header)
+    public init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
+
+    public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
+        var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         guard let code = try places.take(Self.codeNames) else {
             throw FieldError(field: "npa", value: "", rule: "is missing: the header row must include this column")
         }

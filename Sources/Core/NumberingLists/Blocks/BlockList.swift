@@ -69,6 +69,11 @@ public struct BlockList: NumberingList {
     /// Placeholders that lists use instead of an OCN.
     private static let nobody = Set(["MULT", "NONE"].compactMap { OCN($0) })
 
+    private static let targets = [
+        "npa", "nxx", "npa-nxx", "x", "ocn", "company", "company_type", "status", "routing_number", "rate_center",
+        "state",
+    ]
+
     public let places: ColumnPlaces
     private let areaCode: Int?
     private let officeCode: Int?
@@ -83,8 +88,10 @@ public struct BlockList: NumberingList {
     private let rateCenter: Int?
     private let state: Int?
 
-    public init(_ header: CSVHeader) throws(FieldError) {
-        var places = ColumnPlaces(header)
+    public init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
+
+    public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
+        var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         areaCode = try places.take(Self.areaCodeNames)
         officeCode = try places.take(Self.officeCodeNames)
         code = try places.take(Self.codeNames)
@@ -113,7 +120,7 @@ public struct BlockList: NumberingList {
                 rule: "is missing: the header row must include npa and nxx, or npa-nxx"
             )
         }
-        if block == nil { try Self.checkForBlocks(places.unused) }
+        if block == nil { try Self.checkForBlocks(places.unknown) }
         company = places.takeFirst(Self.companyNames)
         routingNumber = try places.take(Self.routingNames)
         rateCenter = places.takeFirst(Self.rateCenterNames)

@@ -26,6 +26,8 @@ public struct CarrierList: NumberingList {
     private static let statusNames: Set<String> = ["status"]
     private static let routingNames: Set<String> = ["routingnumber", "lrn", "locationroutingnumber"]
 
+    private static let targets = ["ocn", "company", "state", "company_type", "status", "routing_number"]
+
     public let places: ColumnPlaces
     private let ocn: Int
     private let company: Int
@@ -34,8 +36,10 @@ public struct CarrierList: NumberingList {
     private let status: Int?
     private let routingNumber: Int?
 
-    public init(_ header: CSVHeader) throws(FieldError) {
-        var places = ColumnPlaces(header)
+    public init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
+
+    public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
+        var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
         guard let ocn = try places.take(Self.ocnNames) else {
             throw FieldError(field: "ocn", value: "", rule: "is missing: the header row must include this column")
         }

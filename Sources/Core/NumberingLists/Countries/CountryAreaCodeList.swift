@@ -11,14 +11,14 @@ package struct CountryAreaCodeList: NumberingList {
     private let columns: [String?: Int]
 
     package static func vocabulary(_ mapping: ColumnMapping) -> TableVocabulary {
-        TableVocabulary(mapping.plan.areaCodeLists.map { ($0.shape, $0.headings) })
+        TableVocabulary(mapping.plan.areaCodeLists.map { ($0.shape, $0.headings) }, others: Array(mapping.columns.keys))
     }
 
     package init(_ header: CSVHeader) throws(FieldError) { try self.init(header, mapping: ColumnMapping()) }
 
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
-        var places = ColumnPlaces(header)
         let plan = mapping.plan
+        var places = try ColumnPlaces(header, mapping: mapping, targets: plan.areaCodeLists.flatMap(\.headings))
         guard let layout = places.closest(of: plan.areaCodeLists, headings: \.headings) else {
             throw FieldError(field: "country", value: "", rule: "must have a plan with areaCodeLists")
         }

@@ -18,7 +18,7 @@ package struct CountryBlockList: NumberingList {
     private let columns: [String?: Int]
 
     package static func vocabulary(_ mapping: ColumnMapping) -> TableVocabulary {
-        TableVocabulary(layouts(mapping).map { ($0.shape, $0.headings) }, others: ownColumns)
+        TableVocabulary(layouts(mapping).map { ($0.shape, $0.headings) }, others: ownColumns + mapping.columns.keys)
     }
 
     private static func layouts(_ mapping: ColumnMapping) -> [BlockListLayout] {
@@ -32,9 +32,10 @@ package struct CountryBlockList: NumberingList {
     package init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         let plan = mapping.plan
         guard !plan.has(.builtIn) else { throw FieldError(field: "country", value: "", rule: "is required") }
-        var places = ColumnPlaces(header)
-        let own = Self.ownColumns.filter { !places.find([$0.listKey]).isEmpty }
         let layouts = Self.layouts(mapping)
+        let targets = Set(layouts.flatMap(\.headings) + Self.ownColumns).sorted()
+        var places = try ColumnPlaces(header, mapping: mapping, targets: targets)
+        let own = Self.ownColumns.filter { !places.find([$0.listKey]).isEmpty }
         let closest =
             layouts.first { $0.shape.columns?.map(\.listKey) == header.columns.map(\.listKey) }
             ?? places.closest(of: layouts, headings: \.headings)
@@ -52,6 +53,9 @@ package struct CountryBlockList: NumberingList {
         (self.places, self.plan, otherPlans) = (places, plan, mapping.otherPlans)
     }
 
+    /// Whether the regulator's layout has no status, so that every row counts as held.
+    package var lacksStatus: Bool { layout != nil && layout?.shape.status == nil }
+
     package func entry(_ record: CSVRecord) throws(FieldError) -> ListedBlock? {
         guard let layout else { return try ownEntry(record) }
         return try RegulatorRow(
@@ -62,6 +66,18 @@ package struct CountryBlockList: NumberingList {
             plan: plan,
             otherPlans: otherPlans
         ).block()
+    }
+
+    /// Returns a row for each prefix of a cell such as `571(1-4)`, or `nil` if the row is about one block.
+    package func parts(of record: CSVRecord) -> [CSVRecord]? {
+        guard let layout, layout.first == nil, let place = columns[layout.range ?? layout.prefix.last],
+            places.fits(record)
+        else { return nil }
+        return PrefixAlternatives.prefixes(in: places.text(place, record))?.map { prefix in
+            var part = record
+            part.fields[place] = prefix
+            return part
+        }
     }
 
     private func problem(_ heading: String?, _ record: CSVRecord, _ rule: String) -> FieldError {

@@ -3,8 +3,8 @@ import Numbering
 
 extension ListShape {
     static var digitsRule: String {
-        "must be only digits; a layout can name a column of ranges under range, and punctuation that means nothing under "
-            + "ignore; if a spreadsheet changed the cell, use the original file"
+        "must be only digits; if it stands for several blocks, give each its own row, or name a column of ranges under range "
+            + "in the plan's layout; if a spreadsheet changed it, use the original file"
     }
 
     /// Returns a cell that should have digits. A spreadsheet adds `.0` to an integer, but where periods group digits, the 0
@@ -21,6 +21,9 @@ extension ListShape {
     /// `20-29`, `20/21` or `7400 (2)`. `isWhole` tells a complete number, whose punctuation only groups its digits.
     func digits(in cell: String, isWhole: (String) -> Bool = { _ in false }) -> String? {
         let text = cell.filter { $0 != " " && !ignored.contains($0) }
+        // Brackets around a list or a range always mean something, whatever the layout ignores.
+        let bracketed = cell.drop { !$0.isNumber }.drop { !"([".contains($0) }.prefix { !")]".contains($0) }
+        guard !bracketed.contains(where: ",;-–".contains) else { return nil }
         let isMark = { (character: Character) in "-./()".contains(character) }
         let groups = text.split(whereSeparator: isMark)
         let digits = groups.joined()

@@ -16,10 +16,11 @@ extension ListShape {
     }
 
     private func meaning(of cell: String) -> Status? {
-        let found =
-            statuses.first { $0.text == cell } ?? statuses.first { $0.text.listKey == cell.listKey }
-            ?? statuses.first { $0.text.hasSuffix("*") && cell.listKey.hasPrefix($0.text.listKey) }
-        return found?.meaning
+        if let found = statuses.first(where: { $0.text == cell }) { return found.meaning }
+        // The longest text wins, so that `Reserve*` is an exception to `*`.
+        let key = cell.listKey
+        return statuses.filter { $0.text.hasSuffix("*") ? key.hasPrefix($0.text.listKey) : key == $0.text.listKey }
+            .max { $0.text.listKey.count < $1.text.listKey.count }?.meaning
     }
 
     /// Whether a row of a file without a header has a known status where this shape expects one.
@@ -53,7 +54,7 @@ extension ColumnPlaces {
         return layouts.indices.min { ranks[$0] < ranks[$1] }.map { layouts[$0] }
     }
 
-    /// Finds the columns that a plan names.
+    /// Finds the columns that a plan names. A column that is mapped to another layout's heading is an error.
     mutating func take(headings: [String]) throws(FieldError) -> [String?: Int] {
         var found: [String?: Int] = [:]
         for heading in headings where found[heading] == nil {
@@ -65,6 +66,15 @@ extension ColumnPlaces {
                 )
             }
             found[heading] = place
+        }
+        let ignored = Set(find([ColumnMapping.ignore]))
+        let others = header.columns.indices.filter { isMapped($0) && !found.values.contains($0) }
+        if let place = others.first(where: { !ignored.contains($0) }) {
+            throw FieldError(
+                field: name(place),
+                value: "",
+                rule: "must be mapped to ignore or to one of " + headings.joined(separator: ", ")
+            )
         }
         return found
     }

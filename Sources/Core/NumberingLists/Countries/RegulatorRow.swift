@@ -60,7 +60,8 @@ struct RegulatorRow {
         if start.isEmpty { ends = ends.map(plan.national) }
         if !start.isEmpty || layout.padding == .right {
             let known = added + (start.isEmpty ? ends[0] : start)
-            ends = try padded(ends, to: length(known, territory) - added.count - start.count)
+            let length = if let stated = try statedLength() { stated } else { try length(known, ends, territory) }
+            ends = try padded(ends, to: length - added.count - start.count)
         }
         ends = ends.map { added + start + $0 }
         guard let first = Self.number(ends[0], territory), var last = Self.number(ends[1], territory) else {
@@ -185,23 +186,37 @@ struct RegulatorRow {
         return found
     }
 
-    /// Returns the count of digits after the country code, from a cell such as `10 digit numbers` or `4+6`, or else
-    /// from the plan.
-    private func length(_ start: String, _ plan: NumberingPlan)
-        throws(FieldError) -> Int
-    {
-        let cell = cell(layout.digits)
-        guard !cell.isEmpty else {
-            let lengths = TelephoneNumber(digits: "\(plan.code)" + start).map(plan.lengths) ?? []
-            guard lengths.count == 1 else {
+    /// Returns the count of digits after the country code for a row that doesn't state it.
+    private func length(_ start: String, _ ends: [String], _ plan: NumberingPlan) throws(FieldError) -> Int {
+        let isWrittenOut = layout.padding == nil && ends[0].count == ends[1].count && ends[1].contains { $0 != "0" }
+        // The digits after an area code can decide which of the plan's ranges applies.
+        let lengths = plan.lengths(startingWith: isWrittenOut ? start + ends[0] : start)
+        guard !lengths.isEmpty else { throw problem(heading, "is in no range of the plan") }
+        var allowed: String { lengths.map(String.init).joined(separator: ", ") }
+        if isWrittenOut {
+            let length = start.count + ends[0].count
+            guard lengths.contains(length) else {
                 throw problem(
                     heading,
-                    lengths.isEmpty
-                        ? "is in no range of the plan" : "has several lengths in the plan, and the row gives none"
+                    "makes numbers of \(length) digits, but the plan allows \(allowed); add that length under numbers in the plan, unless the list leaves digits out and its layout needs pad"
                 )
             }
-            return lengths[0]
+            return length
         }
+        let usual = lengths.count == 1 ? lengths : plan.usualLengths(startingWith: start)
+        guard usual.count == 1 else {
+            throw problem(
+                heading,
+                "has several lengths in the plan (\(allowed)), and the row gives none; give its prefix one length under numbers in the plan, or name a column of lengths under digits in the layout"
+            )
+        }
+        return usual[0]
+    }
+
+    /// Reads the count of digits after the country code from a cell such as `10 digit numbers` or `4+6`.
+    private func statedLength() throws(FieldError) -> Int? {
+        let cell = cell(layout.digits)
+        guard !cell.isEmpty else { return nil }
         let terms = cell.split(separator: "+").map { $0.split { !$0.isNumber }.compactMap { UInt8($0) } }
         guard terms.allSatisfy({ $0.count == 1 }) else {
             throw problem(layout.digits, "must be one length, such as 10 or 4+6")

@@ -7,6 +7,7 @@ package struct BlockComparison: Sendable {
     private let client: RegistryClient
     private let country: String
     private let names: CarrierNames
+    private let labels: CarrierLabels
     /// The held and withheld blocks.
     private var stored = BlockMap<ListedBlock>()
     /// The carriers that the user says have a new name, by that name's `listKey`.
@@ -15,6 +16,7 @@ package struct BlockComparison: Sendable {
     package init(_ survey: CountryBlockSurvey, country: String, _ client: RegistryClient) async throws {
         (self.survey, self.country, self.client) = (survey, country, client)
         names = try await client.carrierNames(in: country)
+        labels = await CarrierLabels(client)
         for code in survey.countryCodes {
             for try await item in client.v1.blocks.list.items({ ($0.country, $0.limit) = ("\(code)", 1_000) }) {
                 var block = ListedBlock(item.block)
@@ -77,21 +79,28 @@ package struct BlockComparison: Sendable {
             [$0.ocn?.description, $0.holderName, $0.holderID]
         }.values
         let named = Set(groups.compactMap { holder(of: $0[0]) })
-        var (likely, others) = ([String](), [String]())
+        var (likely, others) = ([String](), [(name: String, size: Int)]())
         for rows in groups where holder(of: rows[0]) == nil {
             let (name, formers) = (
                 rows[0].holderName ?? "", Set(rows.flatMap { stored.values(in: $0.prefix.numbers) }.compactMap(\.ocn))
             )
             if formers.count == 1, let former = formers.subtracting(named).first {
                 likely.append(
-                    "\(name), in place of \(former). If it is the same company, add --rename '\(former)=\(name.filter { $0 != "'" })'."
+                    "\(name), in place of \(labels.label(former)). If it is the same company, add --rename '\(former)=\(name.filter { $0 != "'" })'."
                 )
             } else {
-                others.append(name)
+                others.append((name, rows.reduce(0) { $0 + $1.prefix.size }))
             }
         }
-        return (likely.sorted() + others.sorted()).listed(as: "Holders that are new to the registry")
-            + renamed.values.map { "\($0.ocn) as \($0.name)" }.sorted().listed(as: "Carriers with a new name")
+        // A regulator's reserve is among the largest holders, so it is among the few that are shown.
+        others.sort { ($1.size, $0.name) < ($0.size, $1.name) }
+        let advice =
+            "If one is a status, such as the regulator's reserve, name the holder's column under status in the plan's layout."
+        return (likely.sorted() + others.map(\.name)).listed(as: "Holders that are new to the registry")
+            + (survey.lacksStatus && !others.isEmpty ? [advice] : [])
+            + renamed.values.map { "\(labels.label($0.ocn)) as \($0.name)" }.sorted().listed(
+                as: "Carriers with a new name"
+            )
     }
 
     // MARK: - Blocks
@@ -125,7 +134,7 @@ package struct BlockComparison: Sendable {
             row.routingNumber == nil && Set(olds.filter { $0.ocn == holder }.map(\.routingNumber)).count > 1
         let changes = [
             staysApart ? nil : change("numbers", to: row.prefix.written, \.prefix.written),
-            change("ocn", to: holder?.description ?? row.holderName, \.ocn?.description),
+            change("ocn", to: holder.map { labels.label($0) } ?? row.holderName) { $0.ocn.map { labels.label($0) } },
             change("availability", to: row.availability.rawValue, \.availability.rawValue),
             change("routingNumber", to: row.routingNumber?.description) {
                 $0.ocn == holder && row.routingNumber == nil ? nil : $0.routingNumber?.description

@@ -50,16 +50,16 @@ package struct BlockSurvey: Sendable {
     package private(set) var contested = ContestedCodes()
 
     /// Scans the whole file.
-    package init(path: String, plan: BlockPlan) throws {
-        try read(path, plan)
+    package init(path: String, plan: BlockPlan, mapping: ColumnMapping = ColumnMapping()) throws {
+        try read(path, plan, mapping)
         guard !contested.isEmpty else { return }
         // Scan the file again, because the list of holders depends on which CO codes have conflicting rows.
         (count, unopened, holders) = (0, [:], [:])
-        try read(path, plan)
+        try read(path, plan, mapping)
     }
 
-    private mutating func read(_ path: String, _ plan: BlockPlan) throws {
-        let table = try TableFile<BlockList>(path: path)
+    private mutating func read(_ path: String, _ plan: BlockPlan, _ mapping: ColumnMapping) throws {
+        let table = try TableFile<BlockList>(path: path, mapping: mapping)
         while let record = try table.next() {
             guard case .entry(let entry) = table.list.read(record) else { continue }
             count += 1

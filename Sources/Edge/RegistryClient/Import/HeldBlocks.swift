@@ -12,6 +12,7 @@ actor HeldBlocks {
 
     private let client: RegistryClient
     private var areaCodes: [UInt16: Task<[BlockPrefix: Held], any Error>] = [:]
+    private lazy var labels = Task { [client] in await CarrierLabels(client) }
 
     init(client: RegistryClient) { self.client = client }
 
@@ -20,8 +21,13 @@ actor HeldBlocks {
         guard let held = try await blocks(in: row.prefix.areaCode)[row.prefix] else { return nil }
         // A new holder does not inherit the old holder's LRN.
         let routingNumber = row.routingNumber ?? (row.ocn == held.ocn ? held.routingNumber : nil)
+        let labels = row.ocn == held.ocn ? nil : await labels.value
         let changes = [
-            RowOverwrite.Change(field: "ocn", old: held.ocn.description, new: row.ocn.description),
+            RowOverwrite.Change(
+                field: "ocn",
+                old: labels?.label(held.ocn),
+                new: labels?.label(row.ocn, listed: row.company)
+            ),
             .init(field: "routingNumber", old: held.routingNumber?.description, new: routingNumber?.description),
             .init(field: "rateCentre", old: held.rateCenter, new: row.rateCenter?.text ?? held.rateCenter),
         ].filter { $0.old != nil && $0.old != $0.new }

@@ -48,6 +48,7 @@ struct AreaImport: AsyncParsableCommand {
     var country: String?
 
     @OptionGroup var replacement: ReplacementOptions
+    @OptionGroup var columns: ListColumnOptions
     @OptionGroup var confirmation: Confirmation
     @OptionGroup(title: "Import") var options: ImportRunOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -90,6 +91,7 @@ struct AreaImport: AsyncParsableCommand {
             if self.path != nil, country != nil {
                 run.mapping = try await ClusterPlans(client).mapping(country: country)
             }
+            run.mapping = try columns.mapping(from: run.mapping)
             if run.mapping.plan.has(.builtIn) {
                 try await run.run(
                     RecordImport<AreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),

@@ -57,6 +57,7 @@ struct BlockImportCommand: AsyncParsableCommand {
     @OptionGroup(title: "A newer list") var newer: NewerListOptions
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
+    @OptionGroup var columns: ListColumnOptions
     @OptionGroup var confirmation: Confirmation
     @OptionGroup(title: "Import") var options: ImportRunOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -64,7 +65,7 @@ struct BlockImportCommand: AsyncParsableCommand {
     func run() async throws {
         try await client.run(change: { ($0.rounds, $0.isDryRun) = (40, dryRun.isOn) }) { client in
             let plans = try await ClusterPlans(client)
-            var mapping = try plans.mapping(country: origin.country)
+            var mapping = try columns.mapping(from: plans.mapping(country: origin.country))
             mapping.layout = layout
             if let layout, layout < 1 || layout > mapping.plan.blockLists.count {
                 throw UsageProblem("The plan of \(mapping.plan.country) has no layout \(layout) under blockLists.")
@@ -75,7 +76,7 @@ struct BlockImportCommand: AsyncParsableCommand {
                     "--rename and --free-omitted need a list from outside +1. Name its country with --country."
                 )
             }
-            let (plan, survey) = try await look(client)
+            let (plan, survey) = try await look(mapping, client)
             let left = survey.unopened.values.reduce(0, +)
             if left > 0 {
                 say(survey.unopened, blocks: left)
@@ -140,13 +141,13 @@ struct BlockImportCommand: AsyncParsableCommand {
 
     /// Scans the file to find the area codes and OCNs it needs. Retries once, because a node may not have learned yet
     /// that an area code was just opened.
-    private func look(_ client: RegistryClient) async throws -> (BlockPlan, BlockSurvey) {
+    private func look(_ mapping: ColumnMapping, _ client: RegistryClient) async throws -> (BlockPlan, BlockSurvey) {
         let plan = try await BlockPlan(client)
-        let survey = try BlockSurvey(path: path, plan: plan)
+        let survey = try BlockSurvey(path: path, plan: plan, mapping: mapping)
         guard !survey.unopened.isEmpty else { return (plan, survey) }
         try await Task.sleep(for: .seconds(1))
         let second = try await BlockPlan(client)
-        return (second, try BlockSurvey(path: path, plan: second))
+        return (second, try BlockSurvey(path: path, plan: second, mapping: mapping))
     }
 
     private func say(_ unopened: [UInt16: Int], blocks: Int) {

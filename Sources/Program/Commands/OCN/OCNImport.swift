@@ -26,6 +26,7 @@ struct OCNImport: AsyncParsableCommand {
     var path: String
 
     @OptionGroup var replacement: ReplacementOptions
+    @OptionGroup var columns: ListColumnOptions
     @OptionGroup var confirmation: Confirmation
     @OptionGroup(title: "Import") var options: ImportRunOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -33,7 +34,7 @@ struct OCNImport: AsyncParsableCommand {
     func run() async throws {
         try await client.run(change: { $0.rounds = 40 }) { client in
             let format = RecordImport(carriersOf: client, replaces: replacement.replace)
-            try await ImportRun(path: path, options: options, confirmation: confirmation)
+            try await ImportRun(path: path, options: options, mapping: columns.mapping(), confirmation: confirmation)
                 .run(format, nodes: client.configuration.nodes.count)
         }
     }

@@ -1,0 +1,22 @@
+import ArgumentParser
+import NumberingLists
+
+/// The option that maps the columns of a list of blocks, area codes or carriers.
+struct ListColumnOptions: ParsableArguments, Sendable {
+    @Option(
+        help: ArgumentHelp(
+            "Read a column as one that the list should have, as in 'Usage=status', or skip it with 'Name=ignore'. Can be repeated.",
+            valueName: "name=field"
+        )
+    )
+    var column: [String] = []
+
+    /// Returns the user's columns together with the plans of `origin`.
+    func mapping(from origin: ColumnMapping = ColumnMapping()) throws -> ColumnMapping {
+        var mapping = try MappingOptions.mapping(columns: column, states: [])
+        (mapping.plan, mapping.otherPlans) = (origin.plan, origin.otherPlans)
+        return mapping
+    }
+
+    func validate() throws { _ = try mapping() }
+}
