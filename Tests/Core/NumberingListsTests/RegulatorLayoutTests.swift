@@ -1,0 +1,84 @@
+import Formats
+import Numbering
+import NumberingLists
+import Testing
+
+/// Made-up rows in the layouts of regulators for which the program has no plan.
+struct RegulatorLayoutTests {
+    private func mapping(_ layout: PlanValue, digits: PlanValue = "9", columns: [String] = []) throws -> ColumnMapping {
+        var mapping = try ColumnMapping(columns: columns, states: [])
+        mapping.plan = try NumberingPlan([
+            "country": "JP", "code": "81", "trunkPrefix": "0", "timeZone": "UTC",
+            "numbers": ["prefix": "[1-9]", "digits": digits], "blockLists": layout,
+        ])
+        return mapping
+    }
+
+    /// Each row's block and its holder or availability, or the rule that it breaks.
+    private func rows(_ mapping: ColumnMapping, _ lines: String...) throws -> [String] {
+        let table = try ListTable<CountryBlockList>(Array(lines.joined(separator: "\n").utf8), mapping: mapping)
+        return table.records.map { record in
+            switch table.list.read(record) {
+            case .entry(let block):
+                "\(block.prefix.written.dropFirst(4)) \(block.holderName ?? block.availability.rawValue)"
+            case .wrong(let error): error.rule
+            case .nothing, .malformed: "-"
+            }
+        }
+    }
+
+    private let prefixes: PlanValue = ["prefix": "Block", "holder": "Name"]
+
+    @Test("An area code with a first and a last number gives the length")
+    func writtenLength() throws {
+        let layout: PlanValue = ["prefix": "Area", "first": "From", "last": "To", "holder": "Name"]
+        let list = "Area;From;To;Name\n1;3100000;3100999;A\n316;410000;410999;B\n316;0;99999;C"
+        let read = try rows(mapping(layout, digits: ["8", "9"]), list)
+        #expect(read.prefix(2) == ["13100xxx A", "316410xxx B"] && read[2].contains("pad: left"))
+        let advice = try rows(mapping(layout), list)[0]
+        #expect(advice.contains("add that length under numbers") && !advice.contains("pad: left"))
+    }
+
+    @Test("A prefix has its only usual length, or the message says what to edit")
+    func usualLength() throws {
+        let read = try rows(mapping(prefixes, digits: ["8", "9", "10"]), "Block,Name", "064250,A", "09012,A", "05,A")
+        #expect(read.prefix(2) == ["64250xxxx A", "9012xxxxxx A"] && read[2].contains("one length under numbers"))
+    }
+
+    @Test(
+        "Last digits in brackets are several blocks, whatever the layout ignores",
+        arguments: [
+            ("571(1-3)", ["5711", "5712", "5713"]), ("572 (3, 8-0)", ["5723", "5728", "5729", "5720"]),
+            ("57[09-10]", ["5709", "5710"]), ("571(4-1)", []), ("571(1,1)", []), ("571(1-)", []), ("57(1-2)3", []),
+        ] as [(String, [String])]
+    )
+    func alternatives(cell: String, expected: [String]) throws {
+        for layout in [prefixes, prefixes.setting("ignore", "(-,)")] {
+            let read = try rows(mapping(layout), "Block;Name", cell + ";A")
+            #expect(read.filter { !$0.contains("give each its own row") } == expected.map { $0 + "xxxxx A" })
+        }
+    }
+
+    @Test("The holder's column can have statuses")
+    func statusAsHolder() throws {
+        let layout = prefixes.setting("status", "Name").setting("held", "*").setting("withheld", "Kwarantanna*")
+        #expect(
+            try rows(mapping(layout), "Block;Name", "570;A", "574;Kwarantanna (A)") == [
+                "570xxxxxx A", "574xxxxxx withheld",
+            ]
+        )
+    }
+
+    @Test("A column can take the place of one that the layout names, but of no other")
+    func mappedColumn() throws {
+        #expect(try rows(mapping(prefixes, columns: ["Now=Name"]), "Block;Name;Now", "570;A;B") == ["570xxxxxx B"])
+        #expect(throws: ListProblem.self) {
+            try rows(mapping(prefixes, columns: ["Now=holderID"]), "Block;Name;Now", "570;A;B")
+        }
+    }
+
+    @Test func unsupportedEncoding() {
+        let error = #expect(throws: PlanError.self) { try mapping(prefixes.setting("encoding", "shift_jis")) }
+        #expect(String(describing: error).contains("as UTF-8 or as a workbook"))
+    }
+}
