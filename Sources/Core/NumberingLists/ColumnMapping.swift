@@ -36,6 +36,12 @@ public struct ColumnMapping: Hashable, Sendable {
     package var addsCustomers = false
     /// Whether a person is there to answer, so that every doubt about a column stops the reading.
     package var isReviewed: Bool = false
+    /// The time that tells past dates from future ones. Without it, any date may be either.
+    package var now: Timestamp?
+    /// What a list of numbers is read for.
+    package var listUse: TableUse = .lookUp
+    /// The columns whose cells contradict their headings. They are not read, but they are still judged.
+    var unread: Set<Int> = []
 
     /// The fields that a list of numbers has only with this mapping.
     package var moreTargets: [String] {

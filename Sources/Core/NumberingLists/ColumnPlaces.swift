@@ -8,6 +8,7 @@ public struct ColumnPlaces: Hashable, Sendable {
     private let names: [String]
     private let mapped: Set<Int>
     private var lineTypes: [String: String] = [:]
+    private var unread: Set<Int> = []
     private var used: Set<Int> = []
     /// The index of the last used column, or -1 if none is used.
     private var last = -1
@@ -27,7 +28,10 @@ public struct ColumnPlaces: Hashable, Sendable {
 
     /// Applies a mapping. `targets` are the names of the fields that a column can be mapped to.
     init(_ header: CSVHeader, mapping: ColumnMapping, targets: [String]) throws(FieldError) {
-        let written = header.columns.map(Self.plainName)
+        // A column without a heading goes by its position.
+        let written = header.columns.map(Self.plainName).enumerated().map { place, name in
+            name.isEmpty && mapping.columns["\(place + 1)"] != nil ? "\(place + 1)" : name
+        }
         for (name, field) in mapping.columns.sorted(by: <) {
             guard written.contains(name) else {
                 throw FieldError(field: name, value: "", rule: "is mapped, but the header row has no such column")
@@ -52,7 +56,7 @@ public struct ColumnPlaces: Hashable, Sendable {
         let known = isKazoo ? Self.kazooNames.filter { taken.isDisjoint(with: $0.value) }.mapValues { $0[0] } : [:]
         names = written.map { mapping.columns[$0] ?? known[$0] ?? $0 }
         mapped = Set(written.indices.filter { mapping.columns[written[$0]] != nil })
-        lineTypes = mapping.lineTypes
+        (lineTypes, unread) = (mapping.lineTypes, mapping.unread)
     }
 
     /// The columns that are neither used nor mapped.
@@ -104,7 +108,7 @@ public struct ColumnPlaces: Hashable, Sendable {
     /// Returns the unused columns that match one of `candidates`, without marking them as used. A column that the user
     /// mapped takes precedence over columns that match by name.
     func find(_ candidates: Set<String>) -> [Int] {
-        let places = names.indices.filter { candidates.contains(names[$0]) && !used.contains($0) }
+        let places = names.indices.filter { candidates.contains(names[$0]) && !used.contains($0) && !unread.contains($0) }
         return places.contains(where: mapped.contains) ? places.filter(mapped.contains) : places
     }
 
@@ -171,6 +175,8 @@ public struct ColumnPlaces: Hashable, Sendable {
 
         case .reference where SpreadsheetDigits.isScientific(record.fields[place]):
             throw problem(place, record, "was rounded by a spreadsheet: format the column as text and enter it again")
+        case .customer where CellWords.isDitto(record.fields[place]):
+            throw problem(place, record, "must name the customer in every row, without ditto marks")
         case .type:
             let word = word(place, record)
             let mapped = lineTypes.isEmpty ? nil : lineTypes[Self.plainName(word)]

@@ -3,7 +3,7 @@ import Numbering
 
 /// A list that is parsed entirely into memory.
 public struct ListTable<List: NumberingList>: Sendable {
-    public let list: List
+    public private(set) var list: List
     /// The records, excluding the header row and blank lines. A range has one record for each of its numbers.
     public private(set) var records: [CSVRecord]
     /// The line number of the header row, or `nil` if the table has none.
@@ -27,35 +27,28 @@ public struct ListTable<List: NumberingList>: Sendable {
     public init(_ bytes: [UInt8], firstLine: Int = 1, limit: Int = 1_000_000, mapping: ColumnMapping = ColumnMapping())
         throws(ListProblem)
     {
-        var records: [CSVRecord] = []
-        var (limit, isTooLong) = (limit, false)
-        let add = { (record: CSVRecord) in
-            if record.isEmpty { return }
-            // Every cell takes memory, even if it is empty, and a range copies its row for each number.
-            if record.fields.count > 200 { limit = min(limit, 4_000_000 / record.fields.count) }
-            if records.count < limit { records.append(record) } else { isTooLong = true }
-        }
-        var reader = TableReader(List.vocabulary(mapping), firstLine: firstLine)
-        do throws(TableProblem) {
-            try reader.read(bytes, add)
-            try reader.finish(add)
-        } catch {
-            throw .table(error)
-        }
-        guard !isTooLong else { throw .tooManyRows(limit: limit) }
+        try self.init(unjudged: bytes, firstLine: firstLine, limit: limit, mapping: mapping)
+        guard var survey = list.survey else { return }
         do throws(FieldError) {
-            list = try List(reader.header ?? CSVHeader([]), mapping: mapping, firstRecords: records)
+            for record in records where !Reading.isAbandoned { try survey.add(record) }
+            try survey.finish()
         } catch {
-            throw .heading(error, line: reader.headingLine ?? firstLine)
+            throw .heading(error, line: headingLine ?? firstLine)
         }
-        var rows: [CSVRecord] = []
-        for record in records {
-            let range = list.expanded(record)
-            guard rows.count + (range?.count ?? 1) <= limit else { throw .tooManyRows(limit: limit) }
-            if let range { rows += range } else { rows.append(record) }
+        guard !Reading.isAbandoned else { throw .table(.abandoned) }
+        list.survey = survey
+    }
+
+    /// Parses a table, and leaves the survey of its unused columns to the caller.
+    init(unjudged bytes: [UInt8], firstLine: Int = 1, limit: Int, mapping: ColumnMapping) throws(ListProblem) {
+        do {
+            let rows = TableRows(bytes, TableReader(List.vocabulary(mapping), firstLine: firstLine))
+            var reader = try ListReader<List>(rows, limit: .rows(limit), mapping: mapping)
+            (list, headingLine, records) = (reader.list, reader.rows.reader.headingLine, [])
+            while let record = try reader.next() { records.append(record) }
+        } catch {
+            throw error as? ListProblem ?? .table(error as? TableProblem ?? .abandoned)
         }
-        self.records = rows
-        headingLine = reader.headingLine
     }
 }
 

@@ -42,7 +42,7 @@ public protocol NumberingList: Sendable {
     var unusedColumns: [String] { get }
     var places: ColumnPlaces { get }
     /// What the rows so far say about the unused columns, or `nil` if there is nothing to judge.
-    var survey: ColumnSurvey? { get }
+    var survey: ColumnSurvey? { get set }
     /// The columns that hold telephone numbers and ranges, or `nil` if the list is not about numbers.
     var numberColumns: NumberColumns? { get }
 
@@ -70,7 +70,10 @@ extension NumberingList {
     public static var optionalColumnCount: Int { 0 }
     public static func isRowWithoutHeading(_ fields: [String]) -> Bool { true }
     public var unusedColumns: [String] { places.unused }
-    public var survey: ColumnSurvey? { nil }
+    public var survey: ColumnSurvey? {
+ get { nil }
+ set {}
+ }
     public var numberColumns: NumberColumns? { nil }
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) { try self.init(header) }
@@ -107,11 +110,8 @@ extension NumberingList {
 
     /// Whether the start of a workbook's sheet holds this kind of list.
     public static func isList(_ beginning: [UInt8], mapping: ColumnMapping = ColumnMapping()) -> Bool {
-        var reader = TableReader(vocabulary(mapping))
-        var records: [CSVRecord] = []
-        try? reader.read(beginning) { if !$0.isEmpty { records.append($0) } }
-        try? reader.finish { if !$0.isEmpty { records.append($0) } }
-        guard !records.isEmpty, let header = reader.header else { return false }
+        var rows = TableRows(beginning, TableReader(vocabulary(mapping)))
+        guard let records = try? rows.peek(TableRows.sampleSize), !records.isEmpty, let header = rows.reader.header else { return false }
         return (try? Self(header, mapping: ColumnGuess(header, records, mapping, for: Self.self).mapping)) != nil
     }
 

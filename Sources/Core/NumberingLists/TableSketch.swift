@@ -13,7 +13,7 @@ public struct TableSketch: Sendable {
         /// Whether the heading alone did not settle the field.
         public let isGuess: Bool
         /// A sentence that says why the user has to map or ignore the column.
-        package var doubt: String?
+        package let doubt: String?
     }
 
     /// A status or a line type.
@@ -44,10 +44,17 @@ public struct TableSketch: Sendable {
         if suggests { guess.addSuggestions(for: List.self) }
         let fields = guess.fields
         guesses = fields.sorted { $0.key < $1.key }.map { "\(ColumnPlaces.plainName(header.columns[$0]))=\($1)" }
-        let targets = (try? List(header, mapping: guess.mapping))?.targets
-        columns = header.columns.indices.prefix(Self.limit).compactMap { place in
+        var reviewed = guess.mapping
+        reviewed.isReviewed = true
+        let list = try? List(header, mapping: reviewed)
+        var survey = list?.survey
+        for record in records where !Reading.isAbandoned { try? survey?.add(record) }
+        let (targets, doubts) = (list?.targets, survey?.open ?? [])
+        columns = header.columns.indices.filter { place in
+ place < Self.limit || doubts.contains { $0.place == place } || mapping.columns[header.columns[place].listKey] != nil }.compactMap { place in
             let (heading, name) = (header.columns[place], ColumnPlaces.plainName(header.columns[place]))
-            guard !name.isEmpty else { return nil }
+            let doubt = doubts.first { $0.place == place }
+            guard !name.isEmpty || doubt != nil || mapping.columns["\(place + 1)"] != nil else { return nil }
             // While one column stops the import, the others are still known by their own headings.
             let isSettled = targets != nil && mapping.columns[name] == nil
             let field = isSettled ? targets?[place] : fields[place] ?? List.field(of: heading)
@@ -56,10 +63,11 @@ public struct TableSketch: Sendable {
                     List.targets.contains($0) || mapping.moreTargets.contains($0) || $0 == NumberParts.target
                 } ?? false
             return Column(
-                name: heading,
+                name: name.isEmpty ? "\(place + 1)" : heading,
                 examples: Array(Self.values(at: place, in: records.prefix(200)).filter { !$0.isEmpty }.prefix(3)),
                 recognized: isImported ? field : nil,
-                isGuess: fields[place] != nil
+                isGuess: fields[place] != nil,
+ doubt: doubt?.sentence
             )
         }
         let place = { (field: NumberField) in targets?.first { $0.value == field.name }?.key }
@@ -80,10 +88,8 @@ public struct TableSketch: Sendable {
     }
 
     private static func read(_ bytes: [UInt8], _ vocabulary: TableVocabulary) -> (TableReader, [CSVRecord])? {
-        var (reader, records) = (TableReader(vocabulary), [CSVRecord]())
-        let add = { (record: CSVRecord) in if !record.isEmpty, records.count < 20_000 { records.append(record) } }
-        guard (try? reader.read(bytes, add)) != nil, (try? reader.finish(add)) != nil else { return nil }
-        return (reader, records)
+        var rows = TableRows(bytes, TableReader(vocabulary))
+        return (try? rows.peek(20_000)).map { (rows.reader, $0) }
     }
 
     /// The different values of a column, in the order in which they first appear.

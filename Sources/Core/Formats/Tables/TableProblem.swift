@@ -8,9 +8,11 @@ public enum TableProblem: Error, Hashable, Sendable, CustomStringConvertible {
     case noHeading(line: Int, text: String)
     case lineTooLong(line: Int)
     case tooManyColumns(Int, line: Int)
+    case abandoned
 
     public var description: String {
         switch self {
+        case .abandoned: "the client left before it was read"
         case .empty: "it is empty"
         case .notText: "it is not a text file or an .xlsx or .ods workbook"
         case .noHeading(let line, let text):

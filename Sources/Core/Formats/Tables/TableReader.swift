@@ -28,6 +28,12 @@ public struct TableReader: Sendable {
         decoder.codePage = vocabulary.codePage ?? .western
     }
 
+    /// Creates a reader that passes on every row, for text whose delimiter is known and whose header row is not.
+    package init(separator: UInt8) {
+        self.init(TableVocabulary { _ in false })
+        (reader, headingLine) = (CSVReader(separator: separator), 0)
+    }
+
     /// The detected encoding, or `nil` while all input so far is ASCII.
     public var encoding: TextEncoding? { decoder.encoding }
 

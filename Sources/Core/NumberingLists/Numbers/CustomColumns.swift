@@ -7,11 +7,14 @@ package struct CustomColumns: Hashable, Sendable {
 
     init(_ places: inout ColumnPlaces, _ mapping: ColumnMapping) throws(FieldError) {
         let defined = mapping.customFields.active
+        let isExport = !defined.isEmpty && OwnHeadings.isExport(places.header, mapping)
         for field in defined {
             let names: Set = [field.name.listKey, field.key.listKey]
-            // A merger can bring `costcenter` to a carrier that has `cost_center`.
-            let others = places.find(names).filter {
-                !places.isMapped($0) && defined.named(places.name($0)) ?? field != field
+            let others = places.find(names).filter { place in
+                // A billing file's `Category` must not be published because a public field happens to have that name.
+                let isMeant = field.handling.privacy == .private || isExport || places.name(place) == field.key
+                // A merger can bring `costcenter` to a carrier that has `cost_center`.
+                return !places.isMapped(place) && (!isMeant || defined.named(places.name(place)) ?? field != field)
             }
             if let place = try places.take(names, except: others) { fields[place] = field }
         }
@@ -36,7 +39,21 @@ package struct CustomColumns: Hashable, Sendable {
     func texts(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> [String: String] {
         var texts: [String: String] = [:]
         // Spreadsheets damage these cells in the same ways as references.
-        for (place, field) in fields { texts[field.key] = try places.text(of: .reference, place, record) }
+        for (place, field) in fields {
+            let text = try places.text(of: .reference, place, record)
+            texts[field.key] = field.kind == .number ? Self.withDecimalPoint(text) : text
+        }
         return texts
+    }
+
+    /// Rewrites `12,5` and `1.200,50`. It leaves `1,200` to be rejected, because that comma may group thousands.
+    private static func withDecimalPoint(_ text: String) -> String {
+        let sides = text.split(separator: ",", omittingEmptySubsequences: false)
+        guard sides.count == 2, !sides[1].isEmpty, sides[1].allSatisfy(\.isNumber) else { return text }
+        let groups = sides[0].split { $0 == "." || $0.isWhitespace }
+        guard let whole = Int(groups.joined()), groups.dropFirst().allSatisfy({ $0.count == 3 }),
+            sides[1].count != 3 || !(1...999).contains(whole.magnitude)
+        else { return text }
+        return groups.joined() + "." + sides[1]
     }
 }

@@ -47,8 +47,9 @@ package struct CustomerColumns: Hashable, Sendable {
     func texts(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> [Column: String] {
         var texts: [Column: String] = [:]
         for (column, place) in columns {
-            // This refuses a cell that a spreadsheet has damaged.
+            // These refuse a cell that a spreadsheet has damaged, and a ditto mark.
             _ = try places.text(of: .reference, place, record)
+            _ = try places.text(of: .customer, place, record)
             texts[column] = places.text(place, record)
         }
         return texts
@@ -78,7 +79,7 @@ extension NumberList.Entry {
 
     /// The first address in a cell such as `Front Desk <desk@example.com>; bills@example.com`.
     private var mail: String? {
-        filled(customer[.mail])?.split { ",;: <>()[]\"".contains($0) }.map(String.init).first { $0.contains("@") }
+        filled(customer[.mail])?.split { ",;: <>()[]\"".contains($0) }.map(String.init).first { MailAddress($0) != nil }
     }
 
     private func filled(_ cell: String?) -> String? {

@@ -113,16 +113,18 @@ public struct InventoryList: MappableList {
     private let isNPAC: Bool
     private let versionID: Int?
     private var times = InventoryTime()
+    private var disconnect: DisconnectColumn?
+    public var survey: ColumnSurvey?
 
     public static let importsAllStates = true
     public static let targets =
         NumberColumns.targets + ["ocn", StatusColumn.ownName] + Column.allCases.map(\.rawValue) + ["reference"]
-        + otherFields.map(\.name)
+        + otherFields.map(\.name) + [DisconnectColumn.target]
 
     private let mapping: ColumnMapping
 
     public var targets: [Int: String] {
-        let named = [(ocn, "ocn"), (status.place, StatusColumn.ownName), (reference, "reference")]
+        let named = [(ocn, "ocn"), (status.place, StatusColumn.ownName), (reference, "reference"), (disconnect?.place, DisconnectColumn.target)]
         var targets = numbers.targets.merging(custom.targets) { $1 }
         for (place, name) in named { if let place { targets[place] = name } }
         for (column, place) in columns { targets[place] = column.rawValue }
@@ -131,7 +133,7 @@ public struct InventoryList: MappableList {
     }
 
     /// Whether nothing in the table says what state its numbers are in, so that all of them are imported as assigned.
-    public var lacksStatus: Bool { status.place == nil && columns[.downloadReason] == nil }
+    public var lacksStatus: Bool { status.place == nil && columns[.downloadReason] == nil && disconnect == nil }
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
         var places = try ColumnPlaces(header, mapping: mapping, targets: Self.targets)
@@ -157,11 +159,16 @@ public struct InventoryList: MappableList {
             Set(columns.keys) == [.since, .portingType, .downloadReason] && reference == nil && status.place == nil
             && fields.map(\.field) == [.routingNumber]
         versionID = isNPAC ? places.takeFirst(["versionid"]) : nil
+        disconnect = try DisconnectColumn(&places)
         self.places = places
+        guard !isNPAC else { return }
+        survey = ColumnSurvey(.migration, places, mapping, numbers: numbers, targets: targets) { [status, disconnect, places] in
+            !status.isOutOfService($0, places) && disconnect?.hasDate(in: $0, places) != true
+        }
     }
 
-    public mutating func learn(from records: [CSVRecord]) throws(FieldError) {
-        if !isNPAC { try status.checkOtherColumns(places, records, byName: true) }
+    public mutating func learn(from records: [CSVRecord]) {
+        disconnect?.learn(from: records)
         let columns = [columns[.stateUntil], columns[.since]].compactMap(\.self)
         times.learn(
             from: records.lazy.flatMap { record in
@@ -173,7 +180,7 @@ public struct InventoryList: MappableList {
     public func entry(_ record: CSVRecord) throws(FieldError) -> Entry? {
         if isNPAC { return try npacEntry(record) }
         // NPAC uses download reason 1 for a number that is no longer ported.
-        guard word(.downloadReason, record) != "1" else { return nil }
+        guard word(.downloadReason, record) != "1", !numbers.isTotal(record) else { return nil }
         guard case .held(let state, let isPortedIn) = try state(record) else { return nil }
         let isPorted = try isPorted(record)
         let number = try numbers.text(in: record, places)
@@ -248,7 +255,16 @@ public struct InventoryList: MappableList {
         return value
     }
 
+    /// A service that has ended leaves its number aging, or free if that was more than a year ago.
     private func state(_ record: CSVRecord) throws(FieldError) -> InventoryState {
+        let written = try writtenState(record)
+        guard case .held(let state, let isPorted) = written, state == .assigned || state == .suspended,
+            let end = try disconnect?.time(in: record, places), end <= mapping.now ?? end
+        else { return written }
+        return end.adding(milliseconds: 365 * 86_400_000) < mapping.now ?? end ? .notHeld : .held(.aging, isPorted: isPorted)
+    }
+
+    private func writtenState(_ record: CSVRecord) throws(FieldError) -> InventoryState {
         guard let place = status.place else { return .held(.assigned, isPorted: false) }
         let word = places.word(place, record)
         if let state = status.state(at: place, in: record, places) { return state }

@@ -11,7 +11,7 @@ struct InventoryTime {
         "must be a date or time in 1970 or later, such as 2024-01-31 or 2024-01-31 12:00:05; reformat the column"
 
     /// The order of month and day, or `nil` if the sample dates were inconclusive or contradictory.
-    private var order: WrittenDay.Order?
+    private(set) var order: WrittenDay.Order?
 
     /// The start of the year 9999, which databases use to mean "never".
     private static let never = Timestamp(millisecondsSinceEpoch: 253_370_764_800_000)
@@ -31,6 +31,30 @@ struct InventoryTime {
     func end(_ text: String) -> Timestamp?? {
         guard let time = read(text) else { return nil }
         return time >= Self.never ? .some(nil) : .some(time)
+    }
+
+    /// Whether a cell for an end date says that there is none. Databases write their first or last day for that.
+    static func isNever(_ text: String) -> Bool {
+        guard InventoryList.said(text) != nil else { return true }
+        let day = WrittenDay(text)?.text(.day) ?? text
+        // `#####` and `#N/A` stand for a date that a spreadsheet couldn't show.
+        return !text.hasPrefix("#") && ["", "0", "na", "none", "never", "open"].contains(text.listKey)
+            || ["0000", "0001", "1753-", "1899", "1900", "1969-12-31", "1970-01-01", "19700101", "2099", "2999", "9999"].contains(where: day.hasPrefix)
+    }
+
+    /// Returns every day that a cell can mean, even with a short year or an unknown order of month and day.
+    static func possibleDays(_ text: String) -> [Timestamp] {
+        guard (6...40).contains(text.utf8.count) else { return [] }
+        var texts = [text]
+        let parts = text.prefix { $0 != " " }.split { "/.-年月日".contains($0) }
+        if parts.count == 3, WrittenDay(text) == nil {
+            let century = parts[0].count > 2 || parts[2].count != 2 ? "" : parts[2] < "70" ? "20" : "19"
+            texts.append("\(parts[0])/\(parts[1])/\(century)\(parts[2])")
+        }
+        return texts.flatMap { text in
+            [WrittenDay.Order.month, .day].compactMap { InventoryTime(order: $0).standard(text)?.prefix(10) }
+        }
+        .filter { $0.hasPrefix("19") || $0.hasPrefix("20") }.compactMap { Timestamp(typed: $0, day: .beginning) }
     }
 
     /// Converts a recognized format to ISO 8601 and returns other text unchanged. Returns `nil` for an ambiguous date.

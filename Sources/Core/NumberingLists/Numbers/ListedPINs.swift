@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 
 /// Takes the PINs out of a list of numbers, before anything reads it that could quote one in an error.
@@ -11,6 +12,8 @@ package struct ListedPINs {
     package private(set) var masked = ""
     /// The different PINs as they were written, in the order of their masks. One that was lost is empty.
     package private(set) var pins: [String] = []
+    /// Why the list was not read. Its PINs could be anywhere, so `text` and `masked` are empty.
+    package private(set) var problem: NumberTexts.Problem?
     private var places: [Int: Int] = [:]
     private var unclearLine: Int?
 
@@ -24,7 +27,11 @@ package struct ListedPINs {
     private static let otherUses: Set = ["voicemail", "voice", "vm", "mailbox", "conference", "conf"]
 
     /// `kept` are the `pins` of the list that had these masks. A column that the `mapping` names has no PINs.
-    package init(_ list: String, kept: [String] = [], mapping: ColumnMapping = ColumnMapping()) {
+    package init(_ list: String, kept: [String] = [], limit: Int = .max, mapping: ColumnMapping = ColumnMapping()) {
+        guard !ListLength.exceeds(limit, list) else {
+            problem = .tooMany(limit: limit)
+            return
+        }
         func unmapped(_ cells: [Substring], where isWanted: (Substring) -> Bool) -> [Int] {
             cells.indices.filter { place in
                 isWanted(cells[place]) && mapping.columns["\(place + 1)"] == nil
@@ -34,6 +41,10 @@ package struct ListedPINs {
         var (column, separator, hasHeader, hasRows): (Int?, Character?, Bool, Bool) = (nil, nil, false, false)
         var known: [String: Int] = [:]
         for (index, line) in list.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline).enumerated() {
+            guard !Reading.isAbandoned else {
+                (text, masked, problem) = ("", "", .abandoned)
+                return
+            }
             if index > 0 { append("\n", masked: "\n") }
             let cells = Self.cells(line, separator)
             hasRows = hasRows || cells.contains { Self.isNumber(Self.bare($0)) }

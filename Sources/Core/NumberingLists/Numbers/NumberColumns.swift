@@ -88,6 +88,19 @@ public struct NumberColumns: Hashable, Sendable {
         return .plain(parts.whole(text, in: record, places))
     }
 
+    /// The text of a row's number, even if the row is short or another cell is wrong.
+    func writtenText(in record: CSVRecord, _ places: ColumnPlaces) -> String? {
+        guard max(first, parts?.places.max() ?? 0) < record.fields.count, case .plain(let text) = written(in: record, places) else { return nil }
+        return text.isEmpty ? nil : text
+    }
+
+    /// Whether a row is one of a report's sums, and not about a number.
+    func isTotal(_ record: CSVRecord) -> Bool {
+        let cell = record.fields[first].utf8
+        if cell.count >= 10, cell.first ?? 0 <= 0x39 { return false }
+        return cell.count { (0x30...0x39).contains($0) } < 6 && record.fields.contains(where: CellWords.isTotal)
+    }
+
     /// Returns the range that a row describes, or `nil` if its number column holds a single number.
     func range(in record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) -> NumberRange? {
         guard case .plain(let text) = written(in: record, places) else { return nil }

@@ -15,9 +15,6 @@ public struct NumberGrid: Sendable {
         public var description: String { "\(excerpt(name)) (such as \(excerpt(example)))" }
     }
 
-    /// How many rows are examined to tell what a column holds.
-    static let sampleSize = 2_000
-
     /// The columns that have telephone numbers, from left to right.
     public let columns: [Column]
     /// Whether the text is a table, as opposed to a plain list that has several numbers on a line.
@@ -28,7 +25,13 @@ public struct NumberGrid: Sendable {
     /// How many rows have a telephone number in each column.
     private let counts: [Int: Int]
 
-    public init(_ text: String) {
+    /// The columns of a text's first rows, for a menu.
+    package static func columns(of text: String) -> [Column] {
+        NumberGrid(String(decoding: text.utf8.prefix(CSVReader.maximumRecordLength), as: UTF8.self)).columns
+    }
+
+    /// If the reading is abandoned, rows are missing, and `NumberTexts.read` throws.
+    init(_ text: String) {
         let bytes = Array(text.utf8)
         let start = Array(bytes.prefix(CSVReader.maximumRecordLength))
         let sizes = ",;\t|".utf8.map { separator in
@@ -45,7 +48,7 @@ public struct NumberGrid: Sendable {
         let isNarrow = header == nil && rows.allSatisfy { $0.fields.count == 1 }
         var (counts, examples): ([Int: Int], [Int: String]) = ([:], [:])
         var (widths, hasWords, numberRows, mostInRow): (Set<Int>, Bool, Int, Int) = ([], false, 0, 0)
-        for row in rows where !isNarrow {
+        for row in rows where !isNarrow && !Reading.isAbandoned {
             let places = row.fields.indices.filter { isNumber(row.fields[$0]) }
             guard !places.isEmpty else { continue }
             for place in places {
@@ -99,7 +102,7 @@ public struct NumberGrid: Sendable {
             throw .invalid(error, line: nil)
         }
         var texts: [String] = []
-        for var row in rows {
+        for var row in rows where !Reading.isAbandoned {
             // A spreadsheet leaves out the empty cells at the end of a row.
             let needed = (list.numberColumns?.targets.keys.max() ?? 0) + 1
             row.fields += Array(repeating: "", count: max(needed - row.fields.count, 0))
@@ -118,9 +121,8 @@ public struct NumberGrid: Sendable {
     }
 
     private static func records(_ bytes: [UInt8], _ separator: UInt8) -> [CSVRecord] {
-        var (reader, records) = (CSVReader(separator: separator), [CSVRecord]())
-        reader.read(bytes) { if !$0.isEmpty { records.append($0) } }
-        reader.finish { if !$0.isEmpty { records.append($0) } }
+        var (rows, records) = (TableRows(bytes, TableReader(separator: separator)), [CSVRecord]())
+        while let record = try? rows.next() { records.append(record) }
         return records
     }
 

@@ -37,6 +37,7 @@ enum NumberHeading {
 
 extension String {
     func hasAny(of parts: [String]) -> Bool {
-        parts.contains { part in indices.contains { self[$0...].hasPrefix(part) } }
+        let endings = indices.map { String(self[$0...]) }
+        return parts.contains { part in endings.contains { $0.hasPrefix(part) } }
     }
 }

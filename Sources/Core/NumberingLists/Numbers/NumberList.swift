@@ -44,8 +44,10 @@ public struct NumberList: MappableList {
     private let status: StatusColumn
     private let custom: CustomColumns
     private let customer: CustomerColumns
-    /// What the rows so far say about the columns that may be the status, or `nil` if there are no such columns.
-    public private(set) var survey: ColumnSurvey?
+    private var disconnect: DisconnectColumn?
+    /// Whether a blank status says nothing about the number, as opposed to being one that the user has to map.
+    private var allowsBlankStatus: Bool
+    public var survey: ColumnSurvey?
     public var numberColumns: NumberColumns? { numbers }
     /// The names of the table's columns that contain secrets, which are never imported.
     public let secretColumns: [String]
@@ -61,12 +63,12 @@ public struct NumberList: MappableList {
         + NumberField.allCases.filter {
             $0 == .ocn || $0 == .state || ($0.editors != .registry && $0.access != .secret)
         }
-        .map(\.name)
+        .map(\.name) + [DisconnectColumn.target]
 
     public var targets: [Int: String] {
         Dictionary(uniqueKeysWithValues: zip(columns, fields.map(\.name))).merging(numbers.targets) { $1 }.merging(
             custom.targets
-        ) { $1 }.merging(customer.targets) { $1 }
+        ) { $1 }.merging(customer.targets) { $1 }.merging(disconnect.map { [$0.place: DisconnectColumn.target] } ?? [:]) { $1 }
     }
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
@@ -77,7 +79,9 @@ public struct NumberList: MappableList {
         customer = try CustomerColumns(places, mapping)
         custom = try CustomColumns(&places, mapping)
         var found: [(field: NumberField, column: Int)] = [(.number, numbers.first)]
-        status = try StatusColumn(&places, otherNames: [], mapping: mapping)
+        status = try StatusColumn(&places, otherNames: StatusColumn.otherNames, mapping: mapping)
+        allowsBlankStatus = status.allowsEmpty(places)
+        disconnect = try DisconnectColumn(&places)
         if let place = status.place { found.append((.state, place)) }
         var secrets: [String] = []
         for field in NumberField.allCases where field != .number && field != .state {
@@ -89,21 +93,23 @@ public struct NumberList: MappableList {
         fields = found.map(\.field)
         columns = found.map(\.column)
         secretColumns = secrets
-        survey = ColumnSurvey(places, status, numbers)
         self.places = places
+        survey = ColumnSurvey(.numberImport, places, mapping, numbers: numbers, targets: targets) { [status, disconnect, places] in
+            !status.isOutOfService($0, places) && disconnect?.hasDate(in: $0, places) != true
+        }
     }
 
-    public mutating func learn(from records: [CSVRecord]) throws(FieldError) {
-        if let state = status.mappedOtherState {
-            let rule = "must be mapped to assigned or skip, not to \(state); \(Self.otherStates)"
-            throw FieldError(field: "status", value: "", rule: rule)
-        }
-        try status.checkOtherColumns(places, records, byName: false)
-        for record in records { try survey?.add(record) }
+    public mutating func learn(from records: [CSVRecord]) {
+        disconnect?.learn(from: records)
+        guard !allowsBlankStatus, let place = status.place, !places.isMapped(place) else { return }
+        // Below `Suspended`, a blank cell may mean the same again.
+        allowsBlankStatus = !records.contains { status.isOutOfService($0, places) }
     }
 
     public func entry(_ record: CSVRecord) throws(FieldError) -> Entry? {
-        if let place = status.place, status.skips(places.word(place, record)) { return nil }
+        guard !numbers.isTotal(record) else { return nil }
+        let state = try state(record)
+        if case .notHeld? = state { return nil }
         var values: [Value] = []
         values.reserveCapacity(fields.count)
         for (field, column) in zip(fields, columns) {
@@ -112,21 +118,19 @@ public struct NumberList: MappableList {
             guard field != .number || !text.isEmpty else {
                 throw places.problem(column, record, "must be a telephone number")
             }
-            values.append(Value(field: field, text: field == .state ? try state(text, column, record) : text))
+            values.append(Value(field: field, text: field == .state ? state?.name ?? "" : text))
         }
         return Entry(
             values: values,
             custom: try custom.texts(in: record, places),
-            customer: try customer.texts(in: record, places)
+            customer: try customer.texts(in: record, places),
+ disconnectedAt: try disconnect?.time(in: record, places)
         )
     }
 
     /// The text of a row's number, even if another cell is wrong.
     package func numberText(in record: CSVRecord) -> String? {
-        guard numbers.targets.keys.allSatisfy({ $0 < record.fields.count }),
-            case .plain(let text) = numbers.written(in: record, places), !text.isEmpty
-        else { return nil }
-        return text
+        numbers.writtenText(in: record, places)
     }
 
     /// The error for an entry's state that is neither empty nor `assigned`.
@@ -137,12 +141,14 @@ public struct NumberList: MappableList {
         return FieldError(field: StatusColumn.ownName, value: text, rule: rule)
     }
 
-    /// Returns `assigned` for a status that means it. Any other status stays as written, so that errors can quote it.
-    private func state(_ text: String, _ place: Int, _ record: CSVRecord) throws(FieldError) -> String {
-        if let state = status.state(at: place, in: record, places), state.isAssigned { return state.name }
-        guard !text.isEmpty || status.allowsEmpty(places) else {
-            throw places.problem(place, record, "is empty; map the empty value to assigned or skip")
+    /// Returns `nil` if the row says nothing about its state.
+    private func state(_ record: CSVRecord) throws(FieldError) -> InventoryState? {
+        guard let place = status.place else { return nil }
+        if let state = status.state(at: place, in: record, places) { return state }
+        guard places.word(place, record).isEmpty else {
+            throw places.problem(place, record, "is not recognized; map it to a state or to skip")
         }
-        return places.word(place, record)
+        guard allowsBlankStatus else { throw places.problem(place, record, "is empty; map the empty value to a state or to skip") }
+        return nil
     }
 }

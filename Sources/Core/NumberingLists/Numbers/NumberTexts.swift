@@ -15,14 +15,17 @@ public enum NumberTexts {
         case unclearColumns(line: Int)
         /// The text is a table, and no heading says which of these columns has the numbers.
         case whichColumn([NumberGrid.Column])
+        /// These unused columns have to be chosen or ignored first.
+        case doubts([ColumnDoubt])
         case notText
+        case abandoned
 
         /// Whether choosing a column may solve the problem.
         public var isAboutColumns: Bool {
             switch self {
-            case .whichColumn, .unclearColumns: true
+            case .whichColumn, .unclearColumns, .doubts: true
             case .invalid(let error, _): error.field != NumberField.number.name || error.value.isEmpty
-            case .tooMany, .notText: false
+            case .tooMany, .notText, .abandoned: false
             }
         }
 
@@ -37,6 +40,8 @@ public enum NumberTexts {
                 (columns.count > 1 ? "it has numbers in several columns" : "no column clearly has your numbers")
                     + "; choose the column to use"
                     + (columns.isEmpty ? "" : ": " + columns.map(\.description).joined(separator: " or "))
+            case .doubts(let doubts): doubts.prefix(10).map(\.error.sentence).joined(separator: ". Also, ")
+            case .abandoned: TableProblem.abandoned.description
             case .notText: TableProblem.notText.description
             }
         }
@@ -45,8 +50,8 @@ public enum NumberTexts {
     /// Reads a table with a number column or From and To columns, or a list that is separated by line breaks, commas,
     /// semicolons or tabs. `limit` is the maximum count of numbers.
     ///
-    /// The numbers of a table never come from more than one column. If it is not certain that the column is the one
-    /// that the user means, `doubt` is called with a clause that names it.
+    /// The numbers of a table never come from more than one column. `doubt` is called with a sentence for each
+    /// doubt about a column that doesn't stop the reading.
     public static func read(
         _ text: String,
         limit: Int,
@@ -63,6 +68,12 @@ public enum NumberTexts {
         let list: NumberColumnList
         /// The header row as it was written, or empty if the table has none.
         let headings: [String]
+
+        /// An empty survey of the row's table, which goes by the headings even if the list goes by positions.
+        fileprivate func survey(_ mapping: ColumnMapping) -> ColumnSurvey? {
+            guard list.places.header != CSVHeader(headings) else { return list.survey }
+            return ColumnSurvey(mapping.listUse, list.places, mapping, numbers: list.numberColumns, headings: headings)
+        }
     }
 
     /// Also calls `onRow` for each number, unless the text is a plain list.
@@ -73,7 +84,22 @@ public enum NumberTexts {
         doubt: (String) -> Void,
         onRow: (TableRow) -> Void
     ) throws(Problem) -> [String] {
-        guard !mapping.namesPositions, let table = try table(text, limit: limit, mapping) else {
+        guard !ListLength.exceeds(limit, text) else { throw .tooMany(limit: limit) }
+        var (survey, isFirst): (ColumnSurvey?, Bool) = (nil, true)
+        let texts = try texts(in: text, limit: limit, mapping, doubt) { row in
+            if isFirst { (survey, isFirst) = (row.survey(mapping), false) }
+            // No single row stops a list.
+            try? survey?.add(row.record)
+            onRow(row)
+        }
+        guard !Reading.isAbandoned else { throw .abandoned }
+        if let open = survey?.open, !open.isEmpty { throw .doubts(open) }
+        for warning in survey?.warnings ?? [] { doubt(warning.text) }
+        return texts
+    }
+
+    private static func texts(in text: String, limit: Int, _ mapping: ColumnMapping, _ doubt: (String) -> Void, _ onRow: (TableRow) -> Void) throws(Problem) -> [String] {
+        guard !mapping.namesPositions || ignoresOnlyUnnamed(mapping, in: text), let table = try table(text, limit: limit, mapping) else {
             return try readWithoutKnownHeading(text, limit: limit, mapping, doubt, onRow)
         }
         var texts: [String] = []
@@ -82,8 +108,12 @@ public enum NumberTexts {
             texts.append(text)
             onRow(TableRow(text: text, record: record, list: table.list, headings: table.list.places.header.columns))
         }
-        table.list.doubt.map(doubt)
         return texts
+    }
+
+    /// Whether a mapping uses positions only to ignore columns that have no heading, so that the header row still counts.
+    private static func ignoresOnlyUnnamed(_ mapping: ColumnMapping, in text: String) -> Bool {
+        !mapping.choosesColumns && NumberColumnList.isList(Array(text.utf8), mapping: mapping)
     }
 
     /// Returns `nil` if the text has no header row that names the number column.
@@ -91,9 +121,10 @@ public enum NumberTexts {
         -> ListTable<NumberColumnList>?
     {
         do throws(ListProblem) {
-            return try ListTable<NumberColumnList>(Array(text.utf8), limit: limit, mapping: mapping)
+            return try ListTable<NumberColumnList>(unjudged: Array(text.utf8), limit: limit, mapping: mapping)
         } catch {
             if case .tooManyRows = error { throw .tooMany(limit: limit) }
+            if case .table(.abandoned) = error { throw .abandoned }
             if case .table(.notText) = error { throw .notText }
             if case .heading(let error, let line) = error, error != NumberColumnList.noColumn {
                 throw .invalid(error, line: line)
@@ -149,7 +180,7 @@ public enum NumberTexts {
         if mapping.choosesColumns { return try grid.texts(mapping, limit: limit, onRow) }
         guard grid.isTable || mapping.mapsAnything else { return try expand(try cells(of: text), limit: limit) }
         let column = try grid.onlyColumn(mapping)
-        if column.heading != nil { doubt("the numbers are read from the column \(column)") }
+        if column.heading != nil { doubt("The numbers are read from the column \(column).") }
         return try grid.texts(ColumnMapping(numbersAt: column.position), limit: limit, onRow)
     }
 
@@ -165,6 +196,7 @@ public enum NumberTexts {
         if let line = unclearLine(rows) { throw .unclearColumns(line: line) }
         var cells: [(line: Int?, text: String)] = []
         for row in rows {
+            guard !Reading.isAbandoned else { throw .abandoned }
             for cell in row.cells where cell.contains(where: \.isNumber) {
                 do throws(FieldError) {
                     if let text = try DialPlanText(cell).entry(for: cell) { cells.append((row.line, text)) }

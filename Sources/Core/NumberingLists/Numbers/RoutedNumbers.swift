@@ -20,20 +20,20 @@ public struct RoutedNumbers: Sendable {
     public let groups: [Group]
     /// The headings or positions of the columns that have data but were neither read nor ignored by the user.
     public let unusedColumns: [String]
-    /// A clause that names the column of the numbers, unless that is certain.
+    /// A sentence for each doubt about a column that didn't stop the reading.
     public let doubt: String?
 
     /// Reads any list that `NumberTexts.read` does. The mapping can also name the routing's fields.
     public init(_ text: String, limit: Int, mapping: ColumnMapping = ColumnMapping()) throws(NumberTexts.Problem) {
         var rows: [NumberTexts.TableRow] = []
-        var doubt: String?
+        var doubts: [String] = []
         var forNumbers = mapping.keeping(NumberColumns.targets)
-        if forNumbers.namesPositions, !forNumbers.choosesColumns {
+        if forNumbers.namesPositions, !forNumbers.choosesColumns, !ListLength.exceeds(limit, text) {
             // Positions bypass the header row, which may say that the rows are ranges.
             forNumbers = forNumbers.naming(NumberGrid(text).headings)
         }
-        texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { doubt = $0 }) { rows.append($0) }
-        self.doubt = doubt
+        texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { doubts.append($0) }) { rows.append($0) }
+        doubt = doubts.isEmpty ? nil : doubts.joined(separator: " ")
         lines = rows.count == texts.count ? rows.map(\.record.line) : try NumberTexts.lines(ofPlain: text, limit: limit)
         guard let first = rows.first else {
             if !texts.isEmpty { try Self.checkPlainList(text) }
@@ -93,7 +93,7 @@ public struct RoutedNumbers: Sendable {
         }
         // Nobody lists a number to port again and again, but many numbers share an LRN.
         let seconds = rows.compactMap { $0.cells.filter(NumberTexts.isNumber).dropFirst().first }
-        if seconds.count > 1, 2 * Set(seconds).count <= seconds.count { throw .whichColumn(NumberGrid(text).columns) }
+        if seconds.count > 1, 2 * Set(seconds).count <= seconds.count { throw .whichColumn(NumberGrid.columns(of: text)) }
     }
 }
 

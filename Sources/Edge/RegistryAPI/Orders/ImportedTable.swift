@@ -27,6 +27,7 @@ enum ImportedTable {
             throw Problem(error)
         }
         (mapping.plan, mapping.otherPlans) = (plan ?? mapping.plan, call.records.tables.policy.numbering.plans)
+        mapping.now = call.records.now
         adjust(&mapping)
         let body = try await call.csv()
         do {

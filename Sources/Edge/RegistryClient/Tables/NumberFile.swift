@@ -9,7 +9,7 @@ package struct NumberFile {
     /// The maximum size of a plain list in bytes, enough for a few million numbers.
     package static let listLimit = 64 << 20
 
-    package static let columnAdvice = "To choose a column, use --column NAME=number, with its heading or its position."
+    package static let columnAdvice = "To choose a column, use --column NAME=number, with its heading or its position. To ignore one, use --column NAME=ignore."
 
     private enum Source {
         case table(TableFile<NumberColumnList>)
@@ -18,7 +18,7 @@ package struct NumberFile {
 
     private var source: Source
 
-    /// Opens a file. `doubt` is called with a clause that names the column of the numbers, unless that is certain.
+    /// Opens a file. `doubt` is called with a sentence for each doubt about a column that doesn't stop the reading.
     package init(path: String, mapping: ColumnMapping = ColumnMapping(), doubt: (String) -> Void = { _ in })
         throws(FileProblem)
     {
@@ -26,7 +26,12 @@ package struct NumberFile {
             let table = try? TableFile<NumberColumnList>(path: path, mapping: mapping, isList: NumberTexts.isList)
         {
             source = .table(table)
-            table.list.doubt.map(doubt)
+            guard var survey = table.list.survey else { return }
+            // The last row can raise a doubt, so the file is read twice.
+            do { while let record = try table.next() { try survey.add(record) } } catch { throw FileProblem(error, path: path) }
+            guard survey.open.isEmpty else { throw Self.problem(.doubts(survey.open), at: path) }
+            for warning in survey.warnings { doubt(warning.text) }
+            source = .table(try TableFile(path: path, mapping: mapping, isList: NumberTexts.isList))
             return
         }
         let (text, limit) = (try Self.text(at: path), TableFile<NumberColumnList>.rangeLimit)

@@ -1,5 +1,6 @@
 import Compression
 import Formats
+import Foundation
 import Numbering
 import NumberingLists
 import Workbooks
@@ -19,40 +20,25 @@ package final class TableFile<List: NumberingList> {
 
     private let file: FileSource
     private let contents: TableContents<FileSource>
-    private var reader: TableReader
-    /// Records that have been read but not yet returned, in reverse order.
-    private var waiting: [CSVRecord] = []
-    /// The rows of the current range that have not been returned yet, in reverse order.
-    private var range: [CSVRecord] = []
-    private var rangeTotal = 0
-    private var isFinished = false
+    private var reader: ListReader<List>
 
     /// Opens a file and detects its format. `isList` replaces the list's own way to choose a workbook's sheet.
     package init(path: String, mapping: ColumnMapping = ColumnMapping(), isList: (([UInt8]) -> Bool)? = nil)
         throws(FileProblem)
     {
-        reader = TableReader(List.vocabulary(mapping))
+        var mapping = mapping
+        mapping.now = mapping.now ?? Timestamp(millisecondsSinceEpoch: .init(Date().timeIntervalSince1970 * 1_000))
         self.path = path
         file = try FileSource(path: path)
         do {
             contents = try TableContents(file, sizeLimit: TableFile.sizeLimit, sheet: file.sheet) {
                 isList?($0) ?? List.isList($0, mapping: mapping)
             }
-            while reader.header == nil {
-                let bytes = try contents.read()
-                var records: [CSVRecord] = []
-                if let bytes {
-                    try reader.read(bytes) { records.append($0) }
-                } else {
-                    isFinished = true
-                    try reader.finish { records.append($0) }
-                }
-                waiting = records.reversed()
-            }
-            list = try List(reader.header ?? CSVHeader([]), mapping: mapping, firstRecords: waiting.reversed())
-        } catch let error as FieldError {
-            let line = reader.headingLine.map { "line \($0): " } ?? ""
-            throw FileProblem("\(path): \(line)\(error.field) \(error.rule)" + Self.mappingAdvice)
+            let rows = TableRows(TableReader(List.vocabulary(mapping))) { [contents] in try contents.read() }
+            reader = try ListReader(rows, limit: .numbersInRanges(Self.rangeLimit), mapping: mapping)
+            list = reader.list
+        } catch ListProblem.heading(let error, let line) {
+            throw FileProblem("\(path): \(ListProblem.heading(error, line: line))" + Self.mappingAdvice)
         } catch TableProblem.noHeading(let line, let text) {
             let advice =
                 switch List.self {
@@ -80,55 +66,23 @@ package final class TableFile<List: NumberingList> {
     }
 
     /// The text encoding, if it had to be guessed.
-    package var guessedEncoding: TextEncoding? { reader.isEncodingGuessed ? .windows1252 : nil }
+    package var guessedEncoding: TextEncoding? { reader.rows.reader.isEncodingGuessed ? .windows1252 : nil }
 
     /// Returns the next nonempty record, or `nil` at the end. A truncated record is not returned. A range has one
     /// record for each of its numbers.
     package func next() throws -> CSVRecord? {
-        if let record = range.popLast() { return record }
-        guard let record = try nextWritten() else { return nil }
-        guard let rows = list.expanded(record) else { return record }
-        rangeTotal += rows.count
-        guard rangeTotal <= Self.rangeLimit else {
-            throw FileProblem(
-                "\(path): its ranges have more than \(Self.rangeLimit) numbers; split it into smaller files"
-            )
-        }
-        range = rows.reversed()
-        return range.popLast()
-    }
-
-    private func nextWritten() throws -> CSVRecord? {
-        while true {
-            while let record = waiting.popLast() {
-                if record.isEmpty { continue }
-                guard !isCutOff(record) else {
-                    end = contentsEnd == .damaged ? .damaged : .truncated
-                    continue
-                }
-                return record
-            }
-            if isFinished {
-                end = end ?? contentsEnd
-                return nil
-            }
-            try readOn()
-        }
-    }
-
-    private func readOn() throws {
-        var records: [CSVRecord] = []
         do {
-            if let bytes = try contents.read() {
-                try reader.read(bytes) { records.append($0) }
-            } else {
-                isFinished = true
-                try reader.finish { records.append($0) }
+            while let record = try reader.next() {
+                guard isCutOff(record) else { return record }
+                end = contentsEnd == .damaged ? .damaged : .truncated
             }
+        } catch ListProblem.tooManyRows(let limit) {
+            throw FileProblem("\(path): its ranges have more than \(limit) numbers; split it into smaller files")
         } catch {
             throw FileProblem(error, path: path)
         }
-        waiting = records.reversed()
+        end = end ?? contentsEnd
+        return nil
     }
 
     private var contentsEnd: TableEnd {
@@ -144,10 +98,10 @@ package final class TableFile<List: NumberingList> {
     private func isCutOff(_ record: CSVRecord) -> Bool {
         guard !record.isTerminated else { return false }
         guard contentsEnd == .complete else { return true }
-        switch list.read(list.expanded(record)?.first ?? record) {
+        switch list.read(record) {
         case .entry, .nothing: return false
         case .malformed: return true
-        case .wrong(let error): return list.places.header.columns[record.fields.count - 1] == error.field
+        case .wrong(let error): return list.places.header.columns.prefix(record.fields.count).last == error.field
         }
     }
 }

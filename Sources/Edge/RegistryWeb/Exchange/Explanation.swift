@@ -19,6 +19,8 @@ package struct Explanation: Error, Sendable {
     var advice = ""
     /// The form field that caused the error, if any.
     var field: String?
+    /// The columns of a list that the form offers to ignore.
+    var doubtedColumns: [String] = []
     /// Whether the change may have taken effect.
     var isUnknown = false
     /// The requested number, if it is already allocated. The error page then suggests similar numbers.

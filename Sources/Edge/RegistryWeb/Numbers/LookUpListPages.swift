@@ -28,7 +28,7 @@ struct LookUpListPages: Sendable {
 
     private func lookUp(_ request: PageRequest) async throws -> Response {
         do {
-            let texts = try request.numberTexts(limit: request.records.limits.lookUpSize)
+            let texts = try request.numberTexts(for: .lookUp, limit: request.records.limits.lookUpSize)
             guard !texts.isEmpty else { throw Explanation.field("list", "must include a telephone number") }
             let since = try request.form.read("since", "must be a date, such as 2026-01-31") {
                 Timestamp(typed: $0, day: .beginning)

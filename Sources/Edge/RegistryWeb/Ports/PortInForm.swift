@@ -17,7 +17,8 @@ struct PortInForm {
     init(_ request: PageRequest, _ pins: PortInPINs, _ orders: PortOrders) async throws {
         let (form, api) = (request.form, request.site.configuration.api)
         guard pins.common != "" else { throw Explanation.field("pin", "must be entered again") }
-        let routed = try request.routedNumbers(in: pins.list.text, limit: PortOrderRecord.maximumCount)
+        if let problem = pins.list.problem { throw PageRequest.explanation(of: problem) }
+        let routed = try request.routedNumbers(in: pins.list.text, for: .port(due: form["due"]), limit: PortOrderRecord.maximumCount)
         unusedColumns = PortRoutingForm.unusedColumns(of: routed)
         do {
             let listed = zip(routed.texts, try pins.list.pins(of: routed)).compactMap { text, pin in

@@ -49,7 +49,7 @@ struct CustomerPIN: AsyncParsableCommand {
         try await client.run(change: dryRun.apply) { client in
             var texts = try NumberArguments.expanded(numbers)
             if let file {
-                var source = try list.open(file)
+                var source = try list.open(file, for: .order, isReviewed: confirmation.hasAudience)
                 texts += try source.next(atMost: Self.limit + 1)
                 guard !texts.isEmpty else { throw UsageProblem("\(file) has no numbers") }
             }

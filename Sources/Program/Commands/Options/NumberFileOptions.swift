@@ -8,7 +8,7 @@ struct NumberFileOptions: ParsableArguments, Sendable {
         help: ArgumentHelp(
             """
             Read the numbers from this column of the file, such as 'extension=number' or '2=number'. For ranges, \
-            repeat the option with the fields from and to, or from and count.
+            repeat the option with the fields from and to, or from and count. To ignore a column, use 'NAME=ignore'.
             """,
             valueName: "name=field"
         )
@@ -17,10 +17,12 @@ struct NumberFileOptions: ParsableArguments, Sendable {
 
     func validate() throws { _ = try mapping() }
 
-    /// Opens a list, and says which column it reads if there is any doubt.
-    func open(_ path: String) throws -> NumberFile {
-        try NumberFile(path: path, mapping: try mapping()) {
-            Terminal.complain("\(path): \($0). \(NumberFile.columnAdvice)")
+    /// Opens a list, and reports any doubt about its columns. If `isReviewed`, the user has to settle it first.
+    func open(_ path: String, for use: TableUse, isReviewed: Bool) throws -> NumberFile {
+        var mapping = try mapping()
+        (mapping.listUse, mapping.isReviewed) = (use, isReviewed)
+        return try NumberFile(path: path, mapping: mapping) {
+            Terminal.complain("\(path): \($0) \(NumberFile.columnAdvice)")
         }
     }
 

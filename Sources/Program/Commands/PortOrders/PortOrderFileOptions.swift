@@ -1,4 +1,5 @@
 import ArgumentParser
+import Node
 import Numbering
 import NumberingLists
 import RegistryClient
@@ -22,20 +23,21 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
     func validate() throws { _ = try mapping() }
 
     /// Reads a file, and says which columns it doesn't use. `routing` is `nil` if the file has no column for it.
-    func read(_ path: String, _ client: RegistryClient) async throws -> (
+    func read(_ path: String, for use: TableUse, isReviewed: Bool, _ client: RegistryClient) async throws -> (
         numbers: [String], routing: [Model<API.NumberRoutingDraft>]?
     ) {
-        let (list, routing) = try await read(NumberFile.text(at: path), from: path, client)
+        let (list, routing) = try await read(NumberFile.text(at: path), from: path, for: use, isReviewed: isReviewed, client)
         return (list.texts, routing)
     }
 
-    func read(_ text: String, from path: String, _ client: RegistryClient) async throws -> (
+    func read(_ text: String, from path: String, for use: TableUse, isReviewed: Bool, _ client: RegistryClient) async throws -> (
         list: RoutedNumbers, routing: [Model<API.NumberRoutingDraft>]?
     ) {
         let given = try mapping()
         // Without a node, a fault in the file is still reported first.
         var (mapping, failure): (ColumnMapping, (any Error)?) = (given, nil)
         do { mapping = try await ClusterPlans(client).mapping(given, country: nil) } catch { failure = error }
+        (mapping.listUse, mapping.isReviewed, mapping.now) = (use, isReviewed, WallClock.now)
         let list: RoutedNumbers
         do throws(NumberTexts.Problem) {
             list = try RoutedNumbers(text, limit: PortOrderRecord.maximumCount, mapping: mapping)
@@ -45,7 +47,7 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
         }
         guard !list.texts.isEmpty else { throw PortOrderPrinter.noNumbers }
         if let failure { throw failure }
-        if let doubt = list.doubt { Terminal.complain("\(path): \(doubt). \(NumberFile.columnAdvice)") }
+        if let doubt = list.doubt { Terminal.complain("\(path): \(doubt) \(NumberFile.columnAdvice)") }
         if let values = list.groups.first?.values {
             let names = PortRouting.Changes.fields.filter(values.keys.contains).map(\.name).joined(separator: ", ")
             Terminal.say("\(path): each row sets its own \(names). To skip a column, use --column NAME=ignore.")

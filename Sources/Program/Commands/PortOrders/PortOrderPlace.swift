@@ -58,7 +58,7 @@ struct PortOrderPlace: AsyncParsableCommand {
         let (dryRun, leaveOut) = (draft.dryRun, draft.leaveOut)
         try await client.run { client in
             var table: (numbers: [String], routing: [Model<API.NumberRoutingDraft>]?)?
-            if let file = draft.file { table = try await draft.list.read(file, client) }
+            if let file = draft.file { table = try await draft.list.read(file, for: .port(due: due), isReviewed: confirmation.hasAudience, client) }
             let numbers = table?.numbers ?? given
             let pin = try draft.readPIN()
             func place(isDryRun: Bool) async throws -> Model<API.PortOrderStatus> {

@@ -90,9 +90,9 @@ struct PortOrderPrinter {
     }
 
     /// Returns the unparsed numbers from the command line or a file.
-    static func numbers(_ numbers: [String], _ file: String?, _ list: NumberFileOptions) throws -> [String] {
+    static func numbers(_ numbers: [String], _ file: String?, _ list: NumberFileOptions, isReviewed: Bool) throws -> [String] {
         guard let file else { return try NumberArguments.expanded(numbers) }
-        var reader = try list.open(file)
+        var reader = try list.open(file, for: .order, isReviewed: isReviewed)
         let limit = PortOrderRecord.maximumCount
         let texts = try reader.next(atMost: limit + 1)
         guard !texts.isEmpty else { throw noNumbers }

@@ -1,3 +1,4 @@
+import Formats
 import HTTPTypes
 import HummingbirdCore
 import Logging
@@ -18,6 +19,7 @@ package struct ClientChannel: ServerChildChannel {
     package struct Value: ServerChildChannelValue {
         package let channel: any Channel
         let requests: NIOLoopBound<RequestCollector>
+        let departure: ClientDeparture
     }
 
     let answer: RequestHandler
@@ -68,7 +70,7 @@ package struct ClientChannel: ServerChildChannel {
                 watch: try connections.watch(channel)
             )
             try pipeline.addHandler(requests)
-            return Value(channel: channel, requests: NIOLoopBound(requests, eventLoop: channel.eventLoop))
+            return Value(channel: channel, requests: NIOLoopBound(requests, eventLoop: channel.eventLoop), departure: requests.departure)
         }
     }
 
@@ -77,7 +79,8 @@ package struct ClientChannel: ServerChildChannel {
         await withTaskExecutorPreference(EventLoopTaskExecutor(channel.eventLoop)) {
             await withTaskCancellationHandler {
                 do {
-                    try await serve(value, logger)
+                    let hasLeft: @Sendable () -> Bool = { value.departure.hasHappened }
+ try await Reading.$hasClientLeft.withValue(hasLeft) { try await serve(value, logger) }
                 } catch {
                     logger.trace("Connection failed", metadata: ["error": "\(error)"])
                     try? await channel.close()

@@ -29,6 +29,7 @@ final class RequestCollector: ChannelDuplexHandler {
     /// on a client that never completes its TLS handshake.
     private static let timeout = TimeAmount.seconds(1)
 
+    let departure: ClientDeparture = ClientDeparture()
     private let watch: ConnectionWatch
     private var context: ChannelHandlerContext?
     /// The context for writing complete responses. They bypass the HTTP encoder because they are already encoded.
@@ -170,6 +171,7 @@ final class RequestCollector: ChannelDuplexHandler {
     func handlerRemoved(context: ChannelHandlerContext) {
         self.context = nil
         encoder = nil
+        departure.note()
         end(.end)
     }
 
@@ -206,6 +208,7 @@ final class RequestCollector: ChannelDuplexHandler {
     }
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+        if case ChannelEvent.inputClosed = event { departure.note() }
         if !isHandedOver, case ChannelEvent.inputClosed = event { end(.end) }
         if !isHandedOver, event is ChannelShouldQuiesceEvent {
             isStopping = true

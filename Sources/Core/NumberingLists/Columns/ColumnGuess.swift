@@ -9,35 +9,43 @@ struct ColumnGuess {
     private let header: CSVHeader
     private let names: [String]
     private let rows: ArraySlice<CSVRecord>
-    private let given: ColumnMapping
-
-    /// The states and provinces, without `AS`, which is also the industry's status for an assigned number.
-    private static let regions = Set(
-        """
-        AB AK AL AR AZ BC CA CO CT DC DE FL GA GU HI IA ID IL IN KS KY LA MA MB MD ME MI MN MO MP MS MT NB NC ND NE NH \
-        NJ NL NM NS NT NU NV NY OH OK ON OR PA PE PR QC RI SC SD SK TN TX UT VA VI VT WA WI WV WY YT
-        """.split(separator: " ").map(String.init)
-    )
+    private var given: ColumnMapping
 
     /// The user's mapping together with the guesses.
     var mapping: ColumnMapping {
-        given.adding(guesses: fields.map { (names[$0.key], ColumnPlaces.plainName($0.value)) })
+        var mapping = given.adding(guesses: fields.map { (names[$0.key], ColumnPlaces.plainName($0.value)) })
+        mapping.unread.subtract(fields.keys)
+        return mapping
     }
 
     /// Makes the guesses on which heading and cells agree, which are safe even if nobody reviews them.
     init<List: NumberingList>(_ header: CSVHeader, _ records: [CSVRecord], _ given: ColumnMapping, for _: List.Type) {
         (self.header, self.given) = (header, given)
         names = header.columns.map(ColumnPlaces.plainName)
-        rows = records.prefix(NumberGrid.sampleSize)
+        rows = records.prefix(TableRows.sampleSize)
         guard List.isAboutNumbers else { return }
         if let place = numberColumn() { fields[place] = NumberField.number.name }
         // Next to a city, `State` is part of the address.
         if names.contains(where: { $0 == "city" || $0 == "ratecenter" }),
-            let place = open.first(where: { names[$0] == StatusColumn.ownName }), !cells(place).isEmpty,
-            cells(place).allSatisfy({ Self.regions.contains($0.uppercased()) && given.state(for: $0) == nil })
+            let place = open.first(where: isAddressState)
         {
             fields[place] = ColumnMapping.ignore
         }
+        if List.self == NumberList.self { self.given.unread = falseStatuses() }
+    }
+
+    private func isAddressState(_ place: Int) -> Bool {
+        names[place] == StatusColumn.ownName && cells(place).hasRegions && cells(place).values.allSatisfy { given.state(for: $0) == nil }
+    }
+
+    /// Returns the columns that are headed like the status, except the one to read. An import needs no status, so
+    /// another system's heading counts only above a state that we know.
+    private func falseStatuses() -> Set<Int> {
+        let own = open.filter { names[$0] == StatusColumn.ownName }
+        let named = own + open.filter { StatusColumn.otherNames.contains(names[$0]) }.sorted { names[$0].count > names[$1].count }
+        let known = named.first { cells($0).values.contains { InventoryState(given.state(for: $0) ?? $0) != nil } }
+        let read = known ?? own.first { !isAddressState($0) }
+        return Set(named.filter { names[$0] != read.map { names[$0] } })
     }
 
     /// Adds the guesses that a user has to review before anything is imported.
@@ -94,7 +102,9 @@ struct ColumnGuess {
         let isValid = { (cell: String) in (try? NumberChanges([field.name: cell], plan: given.plan)) != nil }
         switch field {
         case .state:
-            return SuspectColumn(place, ColumnPlaces(header)) != nil && isMostly(place) { InventoryState($0) != nil }
+            // A guess must not release a number.
+            return ColumnHeading(name).status != nil && isMostly(place) { InventoryState($0) != nil }
+                && !cells(place).values.contains { InventoryState($0)?.name == NumberState.aging.rawValue }
         case .type:
             // A PBX says `SIP` about its devices and routes too.
             return !name.hasAny(of: ["tech", "protocol", "calltype"]) && isMostly(place) { LineType(listed: $0) != nil }
@@ -111,21 +121,9 @@ struct ColumnGuess {
         YesOrNo.read(cell) == nil && (try? NumberChanges([NumberField.cnam.name: cell], plan: given.plan)) != nil
     }
 
-    private func cells(_ place: Int) -> [String] {
-        rows.compactMap { place < $0.fields.count && !$0.fields[place].isEmpty ? $0.fields[place] : nil }
-    }
+    private func cells(_ place: Int) -> ColumnCells { ColumnCells(at: place, in: rows) }
 
-    private func isMostly(_ place: Int, _ test: (String) -> Bool) -> Bool {
-        let sample = cells(place).prefix(200)
-        return 2 * sample.count(where: test) > sample.count
-    }
+    private func isMostly(_ place: Int, _ test: (String) -> Bool) -> Bool { cells(place).isMostly(test) }
 
-    /// Whether a cell has a whole number, as opposed to an extension or an ID of eight digits or more.
-    private func isTelephoneNumber(_ cell: String) -> Bool {
-        if !given.plan.has(.fixedNotation), NumberTexts.hasTrunkPrefix(cell) { return true }
-        guard NumberTexts.isNumber(cell), case .plain(let text) = DialPlanText(cell),
-            let number = try? NumberText((try? NumberRange(text))?.first ?? text)
-        else { return false }
-        return number.hasCountryCode || number.digits.utf8.count == (number.digits.first == "1" ? 11 : 10)
-    }
+    private func isTelephoneNumber(_ cell: String) -> Bool { CellWords.isTelephoneNumber(cell, in: given.plan) }
 }

@@ -1,0 +1,112 @@
+import Numbering
+
+/// What a heading hints at.
+///
+/// Cells raise a doubt under any heading. A known word only settles the doubt or makes it graver, so a word that is
+/// missing here costs a question or a warning.
+struct ColumnHeading: Sendable {
+    /// Words of up to four letters must stand alone. Longer ones can be a part of the heading.
+    enum Topic: String {
+        case feature = """
+            emergency e911 sms mms messaging call cnam voice vm fax forward record roaming listed listing publish \
+            privacy tax taxable exempt autopay paperless payment paid marketing international dnd ported portable pool \
+            pooled pooling contaminated retained lock locked primary main tollfree
+            """
+        case attribute = """
+            plan tarif product produkt produit package bundle rate price preis prix precio amount betrag charge fee \
+            cost mrc nrc balance total currency quantity qty minutes data type typ tipo class category cycle term city \
+            town ort stadt ville ciudad county country region address street zip postal site location floor room \
+            building warehouse department dept description label note notes comment remark email mail language zone \
+            device model trunk switch lata ext extension rep agent sales invoice order destination friendly display
+            """
+        case ordinaryDay = """
+            start begin activat install creat updated modified changed bill billed billing invoice paid payment last \
+            next birth dob since from ported order signed signup loa authoriz purchase renew assigned allocat period \
+            inservice connected opened added contract promo alta inicio début seit
+            """
+        case disconnection = """
+            disconn disco disc terminat cancel cease deactiv churn portout portedout withdraw revoked kündig kuendig \
+            abschalt résili resili baja cessaz opzeg
+            """
+        case end = "end ended enddate endedat stop stopped stopdate closed until thru to expir release ende bis fin hasta"
+        case portDay = "port porting portdate portier portab portage foc focdate due duedate ddd cutover desired"
+        case otherDeadline = "bill billing invoice payment renew contract promo expir vertrag contrat"
+        case customer = """
+            customer cust custno custid client account acct ban company business organi subscriber tenant owner \
+            enduser surname lastname kunde firma konto société abonn empresa cuenta titular klant klient
+            """
+        case carrier = "carrier operator provider spid ocn holder licensee assignee transferred betreiber opérateur operador"
+        case contact = "contact fax kontakt"
+        case service = "service line linenumber did didnumber ddi directory assigned wtn working mdn toport porting"
+    }
+
+    /// The heading, normalized.
+    let name: String
+    private let written: String
+
+    init(_ written: String) { (name, self.written) = (written.listKey, written) }
+
+    func isAbout(_ topics: Topic...) -> Bool {
+        let words = written.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
+        let hints = topics.flatMap { CellWords.list($0.rawValue) }
+        return words.contains(where: hints.contains) || name.hasAny(of: hints.filter { $0.count > 4 })
+    }
+
+    var namesCustomer: Bool { (name == "name" || isAbout(.customer)) && !isAbout(.attribute, .feature) && !suggestsStatus }
+
+    /// Whether a billing file could as well have a contact's number under this heading.
+    var isAnyPhone: Bool { ["phone", "telephone", "phonenumber", "telephonenumber", "phoneno"].contains(name) }
+
+    // MARK: - Statuses
+
+    enum Status: Equatable {
+        case status
+        /// A status, or the state of an address.
+        case state
+        /// A status, or an amount.
+        case usage
+        /// A status, or a yes that means that the number is free.
+        case availability
+        /// A yes or no, with the answer that a number in service has.
+        case flag(inService: Bool)
+    }
+
+    private static let numberSubjects: [String] = [
+        "", "line", "number", "phone", "phonenumber", "tn", "did", "service", "current", "inventory", "assignment",
+        "pstnassignment", "lifecycle", "is",
+    ]
+    private static let otherSubjects: [String] = ["subscriber", "subscription", "account"]
+    private static let statuses: [String: Status] = [
+        "status": .status, "statuscode": .status, "stat": .status, "disposition": .status, "lifecycle": .status,
+        "availability": .availability, "state": .state, "usage": .usage,
+    ]
+    private static let foreignStatuses: [String] = CellWords.list("estado estatus statut état etat stato zustand situação статус")
+    private static let flags: [Bool: [String]] = [
+        true: CellWords.list("active inservice inuse assigned aktiv actif activo ativo attivo actief"),
+        false: CellWords.list("available spare disconnected suspended inactive terminated canceled cancelled gekündigt"),
+    ]
+
+    /// The kind of status that the heading plainly names, and whether it is surely the number's, unlike `Account Status`.
+    var status: (kind: Status, isOfNumber: Bool)? {
+        if Self.foreignStatuses.contains(name) { return (.state, false) }
+        for subject in Self.numberSubjects + Self.otherSubjects where name.hasPrefix(subject) {
+            let rest = String(name.dropFirst(subject.count))
+            let flag = Self.flags.first { $0.value.contains(rest) }.map { Status.flag(inService: $0.key) }
+            if let kind = Self.statuses[rest] ?? flag {
+                return (kind, !Self.otherSubjects.contains(subject) && name != "usage")
+            }
+        }
+        return nil
+    }
+
+    /// A wider test than `status`, for inventories, which are expected to have one.
+    var suggestsStatus: Bool {
+        let words = [
+            "status", "state", "stat", "usage", "use", "used", "disposition", "lifecycle", "active", "assigned",
+            "assignment", "available", "availability", "inservice", "spare", "enabled",
+        ]
+        // The state of an address, and the status of a feature, say nothing about the number itself.
+        let others = ["emergency", "e911", "sms", "messaging", "call", "cnam", "port", "address", "rc", "ratecenter"]
+        return (words.contains(where: name.hasSuffix) || name.hasPrefix("status")) && !name.hasAny(of: others)
+    }
+}

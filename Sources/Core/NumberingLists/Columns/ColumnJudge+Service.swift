@@ -1,0 +1,91 @@
+import Numbering
+
+/// Whether an unused column may say that a row is not in service.
+extension ColumnJudge {
+    private var hasStatus: Bool { fields.contains(StatusColumn.ownName) }
+
+    /// A column whose heading plainly names a status. No later row can lift the stop that it causes.
+    func namedStatus(_ column: Column) -> ColumnDoubt? {
+        guard !use.isList, !(use == .blocks && hasStatus), let (kind, isOfNumber) = column.heading.status else { return nil }
+        let telling = column.live.values.filter { !(state($0)?.isAssigned ?? isNeutral($0, kind)) }
+        guard let first = telling.first else { return nil }
+        if telling.contains(where: { state($0) != nil || isNegative($0, kind) }) { return status(column, stops: !hasStatus) }
+        guard !hasStatus, kind != .state || use != .blocks else { return nil }
+        var doubt = status(column, stops: isOfNumber && column.live.isMixed && use != .blocks)
+        guard use != .blocks else { return column.live.isMixed ? doubt : nil }
+        let finding = isOfNumber ? "the unrecognized value '\(excerpt(first))' in every row" : "unrecognized values, such as '\(excerpt(first))'"
+        doubt.text = "The column '\(excerpt(column.label))' has \(finding). It is ignored, and every number counts as assigned."
+        doubt.problemOfPart = isOfNumber ? doubt.error : nil
+        return doubt
+    }
+
+    /// A column whose cells are states that we know, under any heading.
+    func states(_ column: Column) -> ColumnDoubt? {
+        let (cells, heading) = (column.cells, column.heading)
+        guard !hasStatus || heading.name == StatusColumn.ownName else { return nil }
+        let hasStates = cells.share { state($0) != nil } >= 0.5
+        guard use == .migration else {
+            return hasStates && cells.values.contains { state($0)?.isAssigned == false } ? status(column, stops: true) : nil
+        }
+        let isRegion = heading.name.hasSuffix(StatusColumn.ownName) && cells.values.allSatisfy { isNeutral($0, .state) }
+        return hasStates || !hasStatus && !isRegion && heading.suggestsStatus ? status(column, stops: true) : nil
+    }
+
+    /// A column that divides the rows as a status would, in words that we may not know.
+    func hiddenStatus(_ column: Column) -> ColumnDoubt? {
+        let (cells, heading) = (column.live, column.heading)
+        guard !hasStatus, !heading.isAbout(.feature) else { return nil }
+        let isDivided = (cells.isSwitch || cells.isCoded && use != .blocks) && !cells.values.allSatisfy(CellWords.isInService)
+        return hasOutages(cells) || isDivided && !heading.isAbout(.attribute, .carrier) ? status(column, stops: false) : nil
+    }
+
+    func endDate(_ column: Column) -> ColumnDoubt? {
+        let (cells, heading) = (column.live, column.heading)
+        guard !fields.contains(DisconnectColumn.target), !(use == .blocks && hasStatus) else { return nil }
+        let days = cells.days.joined()
+        let isPast = { (day: Timestamp) in mapping.now.map { day <= $0 } ?? true }
+        let isDisconnection = heading.isAbout(.disconnection) && !heading.isAbout(.attribute)
+        let isOrdinary = heading.isAbout(.ordinaryDay)
+        var stops = false
+        if days.isEmpty {
+            // The dates may be in a format that we don't know.
+            guard isDisconnection, cells.values.contains(where: { $0.count(where: \.isNumber) > 3 && !InventoryTime.isNever($0) }) else { return nil }
+        } else if isDisconnection || heading.isAbout(.end) && (!isOrdinary || cells.hasOpenDates) {
+            guard days.contains(where: isPast) || cells.isFull else { return nil }
+            stops = !hasStatus && days.contains(where: isPast) && (isDisconnection || !isOrdinary && cells.hasOpenDates)
+        } else {
+            guard !hasStatus, !isOrdinary, days.contains(where: isPast), cells.hasOpenDates || !days.allSatisfy(isPast) else { return nil }
+        }
+        return doubt(column, stops: stops, "may say when service ended", remedy: remedy(mappingTo: DisconnectColumn.target))
+    }
+
+    /// Whether a column of few values says that some rows are not in service.
+    func hasOutages(_ cells: ColumnCells) -> Bool {
+        guard cells.values.count <= 20 else { return false }
+        return cells.values.contains(where: CellWords.isOutOfService)
+            || cells.values.contains(where: CellWords.isInService) && !cells.values.allSatisfy(CellWords.isInService)
+    }
+
+    private func status(_ column: Column, stops: Bool) -> ColumnDoubt {
+        let finding = "may be the status of the " + (use == .blocks ? "blocks" : "numbers")
+        return doubt(column, stops: stops, finding, remedy: remedy(mappingTo: StatusColumn.ownName))
+    }
+
+    private func state(_ cell: String) -> InventoryState? { InventoryState(mapping.state(for: cell) ?? cell) }
+
+    /// Whether a cell that is not a state says nothing against the number being in service.
+    private func isNeutral(_ cell: String, _ kind: ColumnHeading.Status) -> Bool {
+        switch kind {
+        case .status, .availability: false
+        case .state: cell.utf8.count == 2 || CellWords.isRegion(cell)
+        case .usage: cell.first?.isNumber == true
+        case .flag(let inService): CellWords.answer(cell) != !inService
+        }
+    }
+
+    private func isNegative(_ cell: String, _ kind: ColumnHeading.Status) -> Bool {
+        if case .flag = kind { return true }
+        return kind == .availability && YesOrNo.read(cell) == true || CellWords.isOutOfService(cell)
+            || ["no", "n", "false", "0", "off"].contains(cell.listKey)
+    }
+}

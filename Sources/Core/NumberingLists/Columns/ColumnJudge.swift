@@ -1,0 +1,160 @@
+import Numbering
+
+/// Decides whether an unused column could change which number is meant, whose it is, whether it is in service, or when
+/// it ports. A doubt about a list never quotes a cell, which could be a PIN.
+struct ColumnJudge: Sendable {
+    typealias Column = ColumnSurvey.Column
+
+    static let customerFields: Set<String> = [
+        NumberField.customer.name, CustomerColumns.Column.name.rawValue, CustomerColumns.Column.reference.rawValue,
+    ]
+
+    let use: TableUse
+    let mapping: ColumnMapping
+    /// The fields that are read from other columns.
+    var fields: Set<String>
+    let numbers: NumberColumns?
+    let places: ColumnPlaces
+    var rowCount: Int = 0
+    /// How many rows have the same number as the row above.
+    var repeatCount: Int = 0
+
+    func doubt(about column: Column) -> ColumnDoubt? {
+        guard column.cells.filled > 0 else { return nil }
+        let tests: [(Column) -> ColumnDoubt?] =
+            switch use {
+            case .numberImport: [otherNumbers, namedStatus, states, publicField, endDate, carrier, customer, hiddenStatus]
+            case .migration: [otherNumbers, states, namedStatus, publicField, endDate, carrier, hiddenStatus]
+            case .blocks: [namedStatus, states, endDate, secondHolder, hiddenStatus]
+            case .lookUp: [otherNumbers]
+            case .order: [otherNumbers, selection]
+            case .port: [otherNumbers, portDate, selection, accounts]
+            }
+        let doubts = tests.compactMap { $0(column) }
+        return doubts.first { $0.weight == .stop } ?? doubts.first
+    }
+
+    func doubt(_ column: Column, stops: Bool = false, _ finding: String, remedy: String) -> ColumnDoubt {
+        ColumnDoubt(stops ? .stop : .question, at: column.place, column: column.label, finding, remedy: remedy)
+    }
+
+    func remedy(mappingTo field: String) -> String {
+        use == .blocks ? "describe the column in the list's layout, or ignore it" : "map the column to \(field), or to ignore"
+    }
+
+    // MARK: - Which number
+
+    private func otherNumbers(_ column: Column) -> ColumnDoubt? {
+        guard let numbers, !places.isMapped(numbers.first) || mapping.isNumberGuessed else { return nil }
+        let used = places.name(numbers.first)
+        let (own, heading) = (ColumnHeading(used), column.heading)
+        let isNamed = NumberColumns.numberNames.contains(heading.name)
+        guard isNamed || !isOtherKind(heading, beside: own), column.cells.values.contains(where: isNumber) else { return nil }
+        let isService = (isNamed || NumberHeading.isLikely(heading.name)) && heading.isAbout(.service)
+        // A contact's number recurs on each of its customer's lines.
+        let isFiner = 4 * repeatCount > rowCount && column.cells.values.count > min(rowCount - repeatCount, 99)
+        let isBetter = own.isAnyPhone && (isService || isFiner) && column.cells.filled > column.cells.blanks
+        // Next to the two ends of a range, a column such as `Range` usually repeats them.
+        let stops = !numbers.isRange && (isBetter || isNamed && use.isList)
+        var doubt = doubt(column, stops: stops, "has telephone numbers too", remedy: remedy(mappingTo: "number"))
+        if use.isList {
+            let rule = "and \(column.label) both have telephone numbers: choose the column to use"
+            doubt.error = FieldError(field: used, value: "", rule: rule)
+        }
+        doubt.text = "The numbers are read from the column '\(excerpt(used))', but '\(excerpt(column.label))' \(doubt.finding)."
+        doubt.isAboutNumbers = true
+        return doubt
+    }
+
+    /// Whether a heading says that its numbers are something else, such as LRNs or callers.
+    private func isOtherKind(_ heading: ColumnHeading, beside own: ColumnHeading) -> Bool {
+        if NumberList.columnNames.contains(heading.name) { return true }
+        // In a list, a bare `Number` can be anything.
+        if use.isList { return own.name != "number" && NumberHeading.isUnrelated(heading.name) }
+        return NumberHeading.isUnrelated(heading.name) || heading.isAbout(.contact)
+            || heading.name == "btn" && !own.isAnyPhone
+    }
+
+    private func isNumber(_ cell: String) -> Bool {
+        guard cell.utf8.count >= 8 else { return false }
+        if CellWords.isTelephoneNumber(cell, in: mapping.plan) { return true }
+        // The reader of a list may not know the country, and some countries have short numbers without a trunk prefix.
+        let fewest = mapping.plan.has(.fixedNotation) ? (use.isList ? 10 : .max) : 8
+        return cell.count(where: \.isNumber) >= fewest && NumberTexts.isNumber(cell) && InventoryTime.possibleDays(cell).isEmpty
+    }
+
+    /// A column such as `Port?` or `Action`, which may say that only some rows of a list are meant.
+    private func selection(_ column: Column) -> ColumnDoubt? {
+        let (cells, heading) = (column.cells, column.heading)
+        guard cells.isMixed, !isRouting(heading), !heading.isAbout(.feature),
+            hasOutages(cells) || (cells.isSwitch || cells.isCoded && Int(heading.name) == nil) && !heading.isAbout(.attribute, .customer, .carrier)
+        else { return nil }
+        return doubt(column, "may say that only some rows are meant", remedy: "remove the other rows, or ignore the column")
+    }
+
+    // MARK: - Whose
+
+    private func customer(_ column: Column) -> ColumnDoubt? {
+        let (cells, heading) = (column.cells, column.heading)
+        let read = fields.intersection(Self.customerFields)
+        guard read.count < 2, !read.contains(NumberField.customer.name), !cells.isSwitch, cells.days.isEmpty else { return nil }
+        let isAccount = cells.isMostly { $0.contains(where: \.isNumber) && !$0.contains(" ") }
+        let field = (isAccount ? CustomerColumns.Column.reference : .name).rawValue
+        let isMissed = mapping.addsCustomers && read.isEmpty
+        let isPossible = isMissed && !heading.isAbout(.attribute, .feature, .carrier, .contact) && heading.status == nil
+        let isLikely = heading.namesCustomer || isPossible && cells.hasNames
+        guard !read.contains(field), isLikely || isPossible && cells.hasLabels && !cells.isCoded else { return nil }
+        let remedy = mapping.addsCustomers ? remedy(mappingTo: field) : "let the import add customers, or " + remedy(mappingTo: "customer")
+        return doubt(column, stops: isMissed && isLikely, "may say who the customers are", remedy: remedy)
+    }
+
+    private func carrier(_ column: Column) -> ColumnDoubt? {
+        guard !fields.contains(NumberField.ocn.name), column.cells.words.count > 1, column.heading.isAbout(.carrier) else { return nil }
+        return doubt(column, "may say that the numbers have different carriers", remedy: remedy(mappingTo: "ocn"))
+    }
+
+    /// Another holder for only some blocks, as after a transfer.
+    private func secondHolder(_ column: Column) -> ColumnDoubt? {
+        guard column.cells.blanks >= column.cells.filled, column.cells.hasNames, !column.heading.isAbout(.attribute) else { return nil }
+        return doubt(column, "may name another holder for some blocks", remedy: remedy(mappingTo: "holder"))
+    }
+
+    private func accounts(_ column: Column) -> ColumnDoubt? {
+        let (cells, heading) = (column.cells, column.heading)
+        guard cells.words.count > 1, !isRouting(heading), Int(heading.name) == nil, cells.days.isEmpty,
+            heading.namesCustomer || cells.hasNames && !heading.isAbout(.attribute, .carrier, .contact)
+        else { return nil }
+        let remedy = "port each account with a list of its own, or ignore the column"
+        return doubt(column, "may say that the numbers belong to several accounts", remedy: remedy)
+    }
+
+    /// Whether a port reads the column as its rows' routing.
+    private func isRouting(_ heading: ColumnHeading) -> Bool {
+        PortRouting.Changes.fields.contains { NumberList.names($0).contains(heading.name) }
+    }
+
+    private func publicField(_ column: Column) -> ColumnDoubt? {
+        mapping.customFields.active.first { $0.name.listKey == column.heading.name && !fields.contains($0.key) }.map {
+            doubt(column, "has the name of a field that others can see", remedy: remedy(mappingTo: $0.key))
+        }
+    }
+
+    // MARK: - When
+
+    private func portDate(_ column: Column) -> ColumnDoubt? {
+        guard case .port(let due) = use else { return nil }
+        let (heading, days) = (column.heading, column.cells.days)
+        let isNamed = heading.isAbout(.portDay) && !heading.isAbout(.feature, .attribute)
+        let isAhead = days.joined().contains { day in mapping.now.map { day > $0 } ?? true }
+        let dueDays = due.map(InventoryTime.possibleDays) ?? []
+        if days.isEmpty {
+            guard isNamed, heading.name.hasAny(of: ["date"]), due == nil else { return nil }
+        } else {
+            guard isNamed || isAhead, !days.allSatisfy({ $0.contains(where: dueDays.contains) }) else { return nil }
+        }
+        guard isNamed || !heading.isAbout(.otherDeadline) else { return nil }
+        let remedy = "enter the due date yourself, with one list for each date, or ignore the column"
+        let stops = isAhead && due == nil && (isNamed || !heading.isAbout(.end))
+        return doubt(column, stops: stops, "may say when the numbers are to port", remedy: remedy)
+    }
+}

@@ -1,0 +1,111 @@
+import Formats
+import Numbering
+
+/// Collects what a table's unused columns hold, so that `ColumnJudge` can say whether the table may be read without them.
+///
+/// The last row can change the answer, so the survey must see the whole file before anything is written.
+public struct ColumnSurvey: Sendable {
+    /// An unused column.
+    struct Column: Sendable {
+        let place: Int
+        /// What a mapping calls the column.
+        let label: String
+        let heading: ColumnHeading
+        /// The cells, except those that repeat their row's number.
+        var cells: ColumnCells = ColumnCells()
+        /// The cells of the rows that count as in service.
+        var live: ColumnCells = ColumnCells()
+    }
+
+    private let places: ColumnPlaces
+    private let numbers: NumberColumns?
+    private let isInService: @Sendable (CSVRecord) -> Bool
+    private var judge: ColumnJudge
+    private var columns: [Column]
+    private var groups: GroupedRows?
+    private var previous: (line: Int, digits: ArraySlice<UInt8>) = (-1, [])
+
+    /// Returns `nil` if there is nothing to judge. `targets` are the fields that are read, by column. `headings` are
+    /// needed only if `places` goes by positions.
+    init?(
+        _ use: TableUse,
+        _ places: ColumnPlaces,
+        _ mapping: ColumnMapping,
+        numbers: NumberColumns?,
+        targets: [Int: String] = [:],
+        headings: [String] = [],
+        isInService: @escaping @Sendable (CSVRecord) -> Bool = { _ in true }
+    ) {
+        (self.places, self.numbers, self.isInService) = (places, numbers, isInService)
+        judge = ColumnJudge(use: use, mapping: mapping, fields: Set(targets.values), numbers: numbers, places: places)
+        let isExport = OwnHeadings.isExport(places.header, mapping)
+        columns = places.unmapped.compactMap { place in
+            let heading = place < headings.count ? headings[place] : places.name(place)
+            guard mapping.columns[heading.listKey] == nil, mapping.columns["\(place + 1)"] == nil,
+                !isExport || !(use.isList || OwnHeadings.has(heading))
+            else { return nil }
+            let label = mapping.namesPositions || heading.listKey.isEmpty ? "\(place + 1)" : heading
+            return Column(place: place, label: label, heading: ColumnHeading(heading))
+        }
+        let customers = targets.filter { ColumnJudge.customerFields.contains($0.value) }
+        groups = isExport ? nil : GroupedRows(columns: Array(customers.keys))
+        if columns.isEmpty, groups == nil { return nil }
+    }
+
+    /// Surveys a regulator's list.
+    init?(ofBlocks places: ColumnPlaces, hasStatus: Bool, _ mapping: ColumnMapping) {
+        self.init(.blocks, places, mapping, numbers: nil)
+        if hasStatus { judge.fields.insert(StatusColumn.ownName) }
+    }
+
+    /// Throws if this row already shows that a column is the status.
+    public mutating func add(_ record: CSVRecord) throws(FieldError) {
+        // The numbers of a range share a row.
+        guard record.problem == nil || numbers == nil, record.line != previous.line else { return }
+        let digits = numbers.map { Self.lastDigits($0.writtenText(in: record, places) ?? "") } ?? []
+        let hasNumber = numbers == nil || digits.count >= 4
+        groups?.add(record, hasNumber: hasNumber, places)
+        // A row without a number, such as a total, says nothing about the columns.
+        guard hasNumber, !columns.isEmpty else { return }
+        judge.rowCount += 1
+        if digits == previous.digits { judge.repeatCount += 1 }
+        previous = (record.line, digits)
+        let isLive = isInService(record)
+        for index in columns.indices {
+            let cell = places.wordIfPresent(columns[index].place, record)
+            if columns[index].cells.isFull || digits.isEmpty || cell.utf8.count < 8 || Self.lastDigits(cell) != digits {
+                columns[index].cells.add(cell)
+            }
+            // A person would rather hear of all doubts at once.
+            guard isLive, columns[index].live.add(cell), columns[index].live.values.count < 5, !judge.mapping.isReviewed,
+                let doubt = judge.namedStatus(columns[index]), doubt.weight == .stop
+            else { continue }
+            throw doubt.error
+        }
+    }
+
+    /// Throws if a column has to be mapped or ignored first. The error names all such columns.
+    public func finish() throws(FieldError) {
+        let open = open
+        guard let first = open.first?.error else { return }
+        let others = open.dropFirst().prefix(10).map { ". Also, \(excerpt($0.column)) \($0.finding)" }
+        throw FieldError(field: first.field, value: "", rule: first.rule + others.joined())
+    }
+
+    /// The doubts that don't stop the reading.
+    public var warnings: [ColumnDoubt] { Array(doubts.filter { !stops($0) }.prefix(20)) }
+
+    /// The doubts that do.
+    package var open: [ColumnDoubt] { doubts.filter(stops) }
+
+    private var doubts: [ColumnDoubt] { columns.compactMap(judge.doubt) + [groups?.doubt(places)].compactMap(\.self) }
+
+    private func stops(_ doubt: ColumnDoubt) -> Bool {
+        doubt.weight == .stop || doubt.weight == .question && judge.mapping.isReviewed
+    }
+
+    /// Enough of a number to recognize it in another format.
+    private static func lastDigits(_ text: String) -> ArraySlice<UInt8> {
+        text.utf8.filter { $0 >= 0x30 && $0 <= 0x39 }.suffix(9)
+    }
+}

@@ -1,0 +1,19 @@
+import Formats
+import Numbering
+
+/// Recognizes the headings that this program writes, in exports and in the rows that a client passes on to a node.
+enum OwnHeadings {
+    private static let names: Set<String> = Set(
+        NumberField.allCases.map { $0.name.lowercased() } + CustomerColumns.Column.allCases.map(\.rawValue)
+            + [DisconnectColumn.target, "reason", "ported"]
+    )
+
+    static func has(_ heading: String) -> Bool { names.contains(heading) || heading.hasPrefix(CustomField.keyPrefix) }
+
+    /// Whether a table has only such headings, or those that mark an export of numbers or ports.
+    static func isExport(_ header: CSVHeader, _ mapping: ColumnMapping) -> Bool {
+        let marks = [["number", "ocn", "updated_at", "version"], ["number", "losing_ocn", "gaining_ocn"]]
+        return marks.contains { $0.allSatisfy(header.columns.contains) }
+            || !header.isCapitalized && header.columns.allSatisfy { has($0) || mapping.customFields.named($0) != nil }
+    }
+}
