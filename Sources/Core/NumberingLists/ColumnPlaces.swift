@@ -108,7 +108,9 @@ public struct ColumnPlaces: Hashable, Sendable {
     /// Returns the unused columns that match one of `candidates`, without marking them as used. A column that the user
     /// mapped takes precedence over columns that match by name.
     func find(_ candidates: Set<String>) -> [Int] {
-        let places = names.indices.filter { candidates.contains(names[$0]) && !used.contains($0) && !unread.contains($0) }
+        let places = names.indices.filter {
+            candidates.contains(names[$0]) && !used.contains($0) && !unread.contains($0)
+        }
         return places.contains(where: mapped.contains) ? places.filter(mapped.contains) : places
     }
 

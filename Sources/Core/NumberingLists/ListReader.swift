@@ -16,7 +16,8 @@ package struct ListReader<List: NumberingList> {
     private var limit: Limit
     private var count: Int = 0
     /// What is left of the current range.
-    private var range: LazyMapCollection<NumberRange, CSVRecord>.Iterator?
+    private var range: AnyIterator<CSVRecord>?
+    private let blocks: CountryBlockList?
 
     /// Throws a `ListProblem`, a `TableProblem` or the source's error, and so does `next`.
     package init(_ table: TableRows, limit: Limit, mapping: ColumnMapping) throws {
@@ -32,6 +33,7 @@ package struct ListReader<List: NumberingList> {
         } catch {
             throw ListProblem.heading(error, line: rows.reader.headingLine ?? sample.first?.line ?? 1)
         }
+        blocks = list as? CountryBlockList
     }
 
     /// Returns the next row, or `nil` at the end. A range has one row for each of its numbers.
@@ -39,7 +41,8 @@ package struct ListReader<List: NumberingList> {
         if let record = range?.next() { return record }
         while let record = try rows.next() {
             if Self.repeats(list.places.header, record) { continue }
-            let numbers = list.expanded(record)
+            let numbers =
+                list.expanded(record).map { AnyCollection($0) } ?? blocks?.parts(of: record).map { AnyCollection($0) }
             try admit(record, rangeSize: numbers?.count)
             range = numbers?.makeIterator()
             return range?.next() ?? record

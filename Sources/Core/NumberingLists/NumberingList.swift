@@ -71,9 +71,9 @@ extension NumberingList {
     public static func isRowWithoutHeading(_ fields: [String]) -> Bool { true }
     public var unusedColumns: [String] { places.unused }
     public var survey: ColumnSurvey? {
- get { nil }
- set {}
- }
+        get { nil }
+        set {}
+    }
     public var numberColumns: NumberColumns? { nil }
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) { try self.init(header) }
@@ -108,10 +108,22 @@ extension NumberingList {
         return vocabulary
     }
 
+    /// Returns the test for the headings that mean something, by which a sheet's header of two rows is joined.
+    package static func knownHeadings(_ mapping: ColumnMapping) -> (String) -> Bool {
+        let knows = vocabulary(mapping).knows
+        return { heading in
+            knows(heading)
+                || isAboutNumbers
+                    && (CustomerColumns.isHeading(heading) || StatusColumn.otherNames.contains(heading.listKey)
+                        || ColumnHeading(heading).isAbout(.disconnection, .portDay))
+        }
+    }
+
     /// Whether the start of a workbook's sheet holds this kind of list.
     public static func isList(_ beginning: [UInt8], mapping: ColumnMapping = ColumnMapping()) -> Bool {
         var rows = TableRows(beginning, TableReader(vocabulary(mapping)))
-        guard let records = try? rows.peek(TableRows.sampleSize), !records.isEmpty, let header = rows.reader.header else { return false }
+        guard let records = try? rows.peek(TableRows.sampleSize), !records.isEmpty, let header = rows.reader.header
+        else { return false }
         return (try? Self(header, mapping: ColumnGuess(header, records, mapping, for: Self.self).mapping)) != nil
     }
 

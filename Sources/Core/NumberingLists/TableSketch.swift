@@ -51,7 +51,9 @@ public struct TableSketch: Sendable {
         for record in records where !Reading.isAbandoned { try? survey?.add(record) }
         let (targets, doubts) = (list?.targets, survey?.open ?? [])
         columns = header.columns.indices.filter { place in
- place < Self.limit || doubts.contains { $0.place == place } || mapping.columns[header.columns[place].listKey] != nil }.compactMap { place in
+            place < Self.limit || doubts.contains { $0.place == place }
+                || mapping.columns[header.columns[place].listKey] != nil
+        }.compactMap { place in
             let (heading, name) = (header.columns[place], ColumnPlaces.plainName(header.columns[place]))
             let doubt = doubts.first { $0.place == place }
             guard !name.isEmpty || doubt != nil || mapping.columns["\(place + 1)"] != nil else { return nil }
@@ -67,7 +69,7 @@ public struct TableSketch: Sendable {
                 examples: Array(Self.values(at: place, in: records.prefix(200)).filter { !$0.isEmpty }.prefix(3)),
                 recognized: isImported ? field : nil,
                 isGuess: fields[place] != nil,
- doubt: doubt?.sentence
+                doubt: doubt?.sentence
             )
         }
         let place = { (field: NumberField) in targets?.first { $0.value == field.name }?.key }

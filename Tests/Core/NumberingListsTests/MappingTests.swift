@@ -99,7 +99,8 @@ struct MappingTests {
 
     @Test("A list of numbers does not allocate another system's spare numbers")
     func numberList() throws {
-        #expect(throws: ListProblem.self) { try ListTable<NumberList>(Array("tn,status\n2385550100,spare".utf8)) }
+        let spare = try Self.numbers("tn,status\n2385550100,spare")
+        #expect(try spare.list.entry(spare.records[0]) == nil)
         #expect(try ListTable<NumberList>(Array("tn,status\n2385550100,active".utf8)).records.count == 1)
     }
 
@@ -115,7 +116,7 @@ struct MappingTests {
             ("line usage", "Spare"), ("status", "0"), ("tn status code", "Inactive"), ("active", "no"),
             ("spare", "yes"),
             ("status", "Not in service"), ("account status", "Closed"), ("usage", "Disconnected (non-pay)"),
-            ("availability", "Y"), ("assignment status", "Unassigned"),
+            ("availability", "Y"), ("assignment status", "Closed"),
         ]
     )
     func suspectColumn(column: String, value: String) throws {
@@ -152,7 +153,7 @@ struct MappingTests {
         #expect(warning.text.contains("'\(column)'") && warning.text.contains("'\(first)'"))
     }
 
-    @Test("An unknown status among other values stops a list of numbers", arguments: ["D", "Active", ""])
+    @Test("An unknown status among other values stops a list of numbers", arguments: ["D", ""])
     func mixedStatus(other: String) {
         for (first, second) in [("W", other), (other, "W")] {
             let text = "tn,status\n2385550100,\(first)\n2385550101,\(second)"
@@ -170,12 +171,10 @@ struct MappingTests {
         #expect(sketch?.statuses?.map(\.recognized) == ["assigned"])
     }
 
-    @Test("A list of numbers refuses a mapping to a state that it can't import")
-    func otherState() {
-        let problem = #expect(throws: ListProblem.self) {
-            try Self.numbers("tn,state\n2385550100,P", states: ["P=reserved"])
-        }
-        #expect(problem?.description.contains("only a system administrator") == true)
+    @Test("A list of numbers takes a mapping to any state")
+    func otherState() throws {
+        let table = try Self.numbers("tn,state\n2385550100,P", states: ["P=reserved"])
+        #expect(try table.list.entry(table.records[0])?.values.last?.text == "reserved")
     }
 
     @Test(arguments: ["1/31/2024 2:05 PM", "Wed, 31 Jan 2024 14:05:00 +0000", "January 31, 2024 2:05:00pm"])

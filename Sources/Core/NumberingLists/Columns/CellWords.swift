@@ -2,8 +2,12 @@ import Numbering
 
 /// What a single cell seems to say. That is enough to raise a doubt, but never to set a number's state.
 enum CellWords {
-    private static let yes: Set<String> = set("ja j oui o si sí sì sim tak ano da да kyllä evet igen wahr vrai on x はい 是")
-    private static let no: Set<String> = set("nein non não nao nee nej nei nie ne нет ei hayır nem falsch faux off いいえ 否")
+    private static let yes: Set<String> = set(
+        "ja j oui o si sí sì sim tak ano da да kyllä evet igen wahr vrai on x はい 是"
+    )
+    private static let no: Set<String> = set(
+        "nein non não nao nee nej nei nie ne нет ei hayır nem falsch faux off いいえ 否"
+    )
     private static let inService: Set<String> = set("aktiv actif activo activa ativo attivo actief aktywny активен")
     private static let down: Set<String> = set("dead down oos disc disco susp baja frei libre libero vrij wolny")
     private static let downParts: [String] = list(
@@ -26,8 +30,12 @@ enum CellWords {
         virginia washington westvirginia wisconsin wyoming
         """
     )
-    private static let dittoMarks: Set<String> = ["\"", "''", "”", "“", "„", "〃", "-\"-", "^", "-do-", "ditto", "dito", "idem", "same", "same as above"]
-    private static let totals: Set<String> = set("total totals grandtotal accounttotal customertotal summe zwischensumme")
+    private static let dittoMarks: Set<String> = [
+        "\"", "''", "”", "“", "„", "〃", "-\"-", "^", "-do-", "ditto", "dito", "idem", "same", "same as above",
+    ]
+    private static let totals: Set<String> = set(
+        "total totals grandtotal accounttotal customertotal summe zwischensumme"
+    )
 
     static func list(_ words: String) -> [String] { words.split(separator: " ").map(String.init) }
 

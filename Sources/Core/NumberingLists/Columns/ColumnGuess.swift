@@ -35,14 +35,17 @@ struct ColumnGuess {
     }
 
     private func isAddressState(_ place: Int) -> Bool {
-        names[place] == StatusColumn.ownName && cells(place).hasRegions && cells(place).values.allSatisfy { given.state(for: $0) == nil }
+        names[place] == StatusColumn.ownName && cells(place).hasRegions
+            && cells(place).values.allSatisfy { given.state(for: $0) == nil }
     }
 
     /// Returns the columns that are headed like the status, except the one to read. An import needs no status, so
     /// another system's heading counts only above a state that we know.
     private func falseStatuses() -> Set<Int> {
         let own = open.filter { names[$0] == StatusColumn.ownName }
-        let named = own + open.filter { StatusColumn.otherNames.contains(names[$0]) }.sorted { names[$0].count > names[$1].count }
+        let named =
+            own
+            + open.filter { StatusColumn.otherNames.contains(names[$0]) }.sorted { names[$0].count > names[$1].count }
         let known = named.first { cells($0).values.contains { InventoryState(given.state(for: $0) ?? $0) != nil } }
         let read = known ?? own.first { !isAddressState($0) }
         return Set(named.filter { names[$0] != read.map { names[$0] } })

@@ -28,14 +28,16 @@ struct ColumnHeading: Sendable {
             disconn disco disc terminat cancel cease deactiv churn portout portedout withdraw revoked kündig kuendig \
             abschalt résili resili baja cessaz opzeg
             """
-        case end = "end ended enddate endedat stop stopped stopdate closed until thru to expir release ende bis fin hasta"
+        case end =
+            "end ended enddate endedat stop stopped stopdate closed until thru to expir release ende bis fin hasta"
         case portDay = "port porting portdate portier portab portage foc focdate due duedate ddd cutover desired"
         case otherDeadline = "bill billing invoice payment renew contract promo expir vertrag contrat"
         case customer = """
             customer cust custno custid client account acct ban company business organi subscriber tenant owner \
             enduser surname lastname kunde firma konto société abonn empresa cuenta titular klant klient
             """
-        case carrier = "carrier operator provider spid ocn holder licensee assignee transferred betreiber opérateur operador"
+        case carrier =
+            "carrier operator provider spid ocn holder licensee assignee transferred betreiber opérateur operador"
         case contact = "contact fax kontakt"
         case service = "service line linenumber did didnumber ddi directory assigned wtn working mdn toport porting"
     }
@@ -44,7 +46,7 @@ struct ColumnHeading: Sendable {
     let name: String
     private let written: String
 
-    init(_ written: String) { (name, self.written) = (written.listKey, written) }
+    init(_ written: String) { (name, self.written) = (written.listKey, String(written.prefix(200))) }
 
     func isAbout(_ topics: Topic...) -> Bool {
         let words = written.lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
@@ -52,7 +54,9 @@ struct ColumnHeading: Sendable {
         return words.contains(where: hints.contains) || name.hasAny(of: hints.filter { $0.count > 4 })
     }
 
-    var namesCustomer: Bool { (name == "name" || isAbout(.customer)) && !isAbout(.attribute, .feature) && !suggestsStatus }
+    var namesCustomer: Bool {
+        (name == "name" || isAbout(.customer)) && !isAbout(.attribute, .feature) && !suggestsStatus
+    }
 
     /// Whether a billing file could as well have a contact's number under this heading.
     var isAnyPhone: Bool { ["phone", "telephone", "phonenumber", "telephonenumber", "phoneno"].contains(name) }
@@ -80,10 +84,14 @@ struct ColumnHeading: Sendable {
         "status": .status, "statuscode": .status, "stat": .status, "disposition": .status, "lifecycle": .status,
         "availability": .availability, "state": .state, "usage": .usage,
     ]
-    private static let foreignStatuses: [String] = CellWords.list("estado estatus statut état etat stato zustand situação статус")
+    private static let foreignStatuses: [String] = CellWords.list(
+        "estado estatus statut état etat stato zustand situação статус"
+    )
     private static let flags: [Bool: [String]] = [
         true: CellWords.list("active inservice inuse assigned aktiv actif activo ativo attivo actief"),
-        false: CellWords.list("available spare disconnected suspended inactive terminated canceled cancelled gekündigt"),
+        false: CellWords.list(
+            "available spare disconnected suspended inactive terminated canceled cancelled gekündigt"
+        ),
     ]
 
     /// The kind of status that the heading plainly names, and whether it is surely the number's, unlike `Account Status`.

@@ -6,15 +6,23 @@ extension ColumnJudge {
 
     /// A column whose heading plainly names a status. No later row can lift the stop that it causes.
     func namedStatus(_ column: Column) -> ColumnDoubt? {
-        guard !use.isList, !(use == .blocks && hasStatus), let (kind, isOfNumber) = column.heading.status else { return nil }
+        guard !use.isList, !(use == .blocks && hasStatus), let (kind, isOfNumber) = column.heading.status else {
+            return nil
+        }
         let telling = column.live.values.filter { !(state($0)?.isAssigned ?? isNeutral($0, kind)) }
         guard let first = telling.first else { return nil }
-        if telling.contains(where: { state($0) != nil || isNegative($0, kind) }) { return status(column, stops: !hasStatus) }
+        if telling.contains(where: { state($0) != nil || isNegative($0, kind) }) {
+            return status(column, stops: !hasStatus)
+        }
         guard !hasStatus, kind != .state || use != .blocks else { return nil }
         var doubt = status(column, stops: isOfNumber && column.live.isMixed && use != .blocks)
         guard use != .blocks else { return column.live.isMixed ? doubt : nil }
-        let finding = isOfNumber ? "the unrecognized value '\(excerpt(first))' in every row" : "unrecognized values, such as '\(excerpt(first))'"
-        doubt.text = "The column '\(excerpt(column.label))' has \(finding). It is ignored, and every number counts as assigned."
+        let finding =
+            isOfNumber
+            ? "the unrecognized value '\(excerpt(first))' in every row"
+            : "unrecognized values, such as '\(excerpt(first))'"
+        doubt.text =
+            "The column '\(excerpt(column.label))' has \(finding). It is ignored, and every number counts as assigned."
         doubt.problemOfPart = isOfNumber ? doubt.error : nil
         return doubt
     }
@@ -25,7 +33,8 @@ extension ColumnJudge {
         guard !hasStatus || heading.name == StatusColumn.ownName else { return nil }
         let hasStates = cells.share { state($0) != nil } >= 0.5
         guard use == .migration else {
-            return hasStates && cells.values.contains { state($0)?.isAssigned == false } ? status(column, stops: true) : nil
+            return hasStates && cells.values.contains { state($0)?.isAssigned == false }
+                ? status(column, stops: true) : nil
         }
         let isRegion = heading.name.hasSuffix(StatusColumn.ownName) && cells.values.allSatisfy { isNeutral($0, .state) }
         return hasStates || !hasStatus && !isRegion && heading.suggestsStatus ? status(column, stops: true) : nil
@@ -35,8 +44,10 @@ extension ColumnJudge {
     func hiddenStatus(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.live, column.heading)
         guard !hasStatus, !heading.isAbout(.feature) else { return nil }
-        let isDivided = (cells.isSwitch || cells.isCoded && use != .blocks) && !cells.values.allSatisfy(CellWords.isInService)
-        return hasOutages(cells) || isDivided && !heading.isAbout(.attribute, .carrier) ? status(column, stops: false) : nil
+        let isDivided =
+            (cells.isSwitch || cells.isCoded && use != .blocks) && !cells.values.allSatisfy(CellWords.isInService)
+        return hasOutages(cells) || isDivided && !heading.isAbout(.attribute, .carrier)
+            ? status(column, stops: false) : nil
     }
 
     func endDate(_ column: Column) -> ColumnDoubt? {
@@ -49,14 +60,22 @@ extension ColumnJudge {
         var stops = false
         if days.isEmpty {
             // The dates may be in a format that we don't know.
-            guard isDisconnection, cells.values.contains(where: { $0.count(where: \.isNumber) > 3 && !InventoryTime.isNever($0) }) else { return nil }
+            guard isDisconnection,
+                cells.values.contains(where: { $0.count(where: \.isNumber) > 3 && !InventoryTime.isNever($0) })
+            else { return nil }
         } else if isDisconnection || heading.isAbout(.end) && (!isOrdinary || cells.hasOpenDates) {
             guard days.contains(where: isPast) || cells.isFull else { return nil }
             stops = !hasStatus && days.contains(where: isPast) && (isDisconnection || !isOrdinary && cells.hasOpenDates)
         } else {
-            guard !hasStatus, !isOrdinary, days.contains(where: isPast), cells.hasOpenDates || !days.allSatisfy(isPast) else { return nil }
+            guard !hasStatus, !isOrdinary, days.contains(where: isPast), cells.hasOpenDates || !days.allSatisfy(isPast)
+            else { return nil }
         }
-        return doubt(column, stops: stops, "may say when service ended", remedy: remedy(mappingTo: DisconnectColumn.target))
+        return doubt(
+            column,
+            stops: stops,
+            "may say when service ended",
+            remedy: remedy(mappingTo: DisconnectColumn.target)
+        )
     }
 
     /// Whether a column of few values says that some rows are not in service.

@@ -23,7 +23,8 @@ struct ColumnJudge: Sendable {
         guard column.cells.filled > 0 else { return nil }
         let tests: [(Column) -> ColumnDoubt?] =
             switch use {
-            case .numberImport: [otherNumbers, namedStatus, states, publicField, endDate, carrier, customer, hiddenStatus]
+            case .numberImport:
+                [otherNumbers, namedStatus, states, publicField, endDate, carrier, customer, hiddenStatus]
             case .migration: [otherNumbers, states, namedStatus, publicField, endDate, carrier, hiddenStatus]
             case .blocks: [namedStatus, states, endDate, secondHolder, hiddenStatus]
             case .lookUp: [otherNumbers]
@@ -39,7 +40,8 @@ struct ColumnJudge: Sendable {
     }
 
     func remedy(mappingTo field: String) -> String {
-        use == .blocks ? "describe the column in the list's layout, or ignore it" : "map the column to \(field), or to ignore"
+        use == .blocks
+            ? "describe the column in the list's layout, or ignore it" : "map the column to \(field), or to ignore"
     }
 
     // MARK: - Which number
@@ -49,7 +51,9 @@ struct ColumnJudge: Sendable {
         let used = places.name(numbers.first)
         let (own, heading) = (ColumnHeading(used), column.heading)
         let isNamed = NumberColumns.numberNames.contains(heading.name)
-        guard isNamed || !isOtherKind(heading, beside: own), column.cells.values.contains(where: isNumber) else { return nil }
+        guard isNamed || !isOtherKind(heading, beside: own), column.cells.values.contains(where: isNumber) else {
+            return nil
+        }
         let isService = (isNamed || NumberHeading.isLikely(heading.name)) && heading.isAbout(.service)
         // A contact's number recurs on each of its customer's lines.
         let isFiner = 4 * repeatCount > rowCount && column.cells.values.count > min(rowCount - repeatCount, 99)
@@ -61,7 +65,8 @@ struct ColumnJudge: Sendable {
             let rule = "and \(column.label) both have telephone numbers: choose the column to use"
             doubt.error = FieldError(field: used, value: "", rule: rule)
         }
-        doubt.text = "The numbers are read from the column '\(excerpt(used))', but '\(excerpt(column.label))' \(doubt.finding)."
+        doubt.text =
+            "The numbers are read from the column '\(excerpt(used))', but '\(excerpt(column.label))' \(doubt.finding)."
         doubt.isAboutNumbers = true
         return doubt
     }
@@ -80,16 +85,23 @@ struct ColumnJudge: Sendable {
         if CellWords.isTelephoneNumber(cell, in: mapping.plan) { return true }
         // The reader of a list may not know the country, and some countries have short numbers without a trunk prefix.
         let fewest = mapping.plan.has(.fixedNotation) ? (use.isList ? 10 : .max) : 8
-        return cell.count(where: \.isNumber) >= fewest && NumberTexts.isNumber(cell) && InventoryTime.possibleDays(cell).isEmpty
+        return cell.count(where: \.isNumber) >= fewest && NumberTexts.isNumber(cell)
+            && InventoryTime.possibleDays(cell).isEmpty
     }
 
     /// A column such as `Port?` or `Action`, which may say that only some rows of a list are meant.
     private func selection(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.cells, column.heading)
         guard cells.isMixed, !isRouting(heading), !heading.isAbout(.feature),
-            hasOutages(cells) || (cells.isSwitch || cells.isCoded && Int(heading.name) == nil) && !heading.isAbout(.attribute, .customer, .carrier)
+            hasOutages(cells)
+                || (cells.isSwitch || cells.isCoded && Int(heading.name) == nil)
+                    && !heading.isAbout(.attribute, .customer, .carrier)
         else { return nil }
-        return doubt(column, "may say that only some rows are meant", remedy: "remove the other rows, or ignore the column")
+        return doubt(
+            column,
+            "may say that only some rows are meant",
+            remedy: "remove the other rows, or ignore the column"
+        )
     }
 
     // MARK: - Whose
@@ -97,25 +109,31 @@ struct ColumnJudge: Sendable {
     private func customer(_ column: Column) -> ColumnDoubt? {
         let (cells, heading) = (column.cells, column.heading)
         let read = fields.intersection(Self.customerFields)
-        guard read.count < 2, !read.contains(NumberField.customer.name), !cells.isSwitch, cells.days.isEmpty else { return nil }
+        guard read.count < 2, !read.contains(NumberField.customer.name), !cells.isSwitch, cells.days.isEmpty else {
+            return nil
+        }
         let isAccount = cells.isMostly { $0.contains(where: \.isNumber) && !$0.contains(" ") }
         let field = (isAccount ? CustomerColumns.Column.reference : .name).rawValue
         let isMissed = mapping.addsCustomers && read.isEmpty
         let isPossible = isMissed && !heading.isAbout(.attribute, .feature, .carrier, .contact) && heading.status == nil
         let isLikely = heading.namesCustomer || isPossible && cells.hasNames
         guard !read.contains(field), isLikely || isPossible && cells.hasLabels && !cells.isCoded else { return nil }
-        let remedy = mapping.addsCustomers ? remedy(mappingTo: field) : "let the import add customers, or " + remedy(mappingTo: "customer")
+        let remedy =
+            mapping.addsCustomers
+            ? remedy(mappingTo: field) : "let the import add customers, or " + remedy(mappingTo: "customer")
         return doubt(column, stops: isMissed && isLikely, "may say who the customers are", remedy: remedy)
     }
 
     private func carrier(_ column: Column) -> ColumnDoubt? {
-        guard !fields.contains(NumberField.ocn.name), column.cells.words.count > 1, column.heading.isAbout(.carrier) else { return nil }
+        guard !fields.contains(NumberField.ocn.name), column.cells.words.count > 1, column.heading.isAbout(.carrier)
+        else { return nil }
         return doubt(column, "may say that the numbers have different carriers", remedy: remedy(mappingTo: "ocn"))
     }
 
     /// Another holder for only some blocks, as after a transfer.
     private func secondHolder(_ column: Column) -> ColumnDoubt? {
-        guard column.cells.blanks >= column.cells.filled, column.cells.hasNames, !column.heading.isAbout(.attribute) else { return nil }
+        guard column.cells.blanks >= column.cells.filled, column.cells.hasNames, !column.heading.isAbout(.attribute)
+        else { return nil }
         return doubt(column, "may name another holder for some blocks", remedy: remedy(mappingTo: "holder"))
     }
 

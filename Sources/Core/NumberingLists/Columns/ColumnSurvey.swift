@@ -77,7 +77,8 @@ public struct ColumnSurvey: Sendable {
                 columns[index].cells.add(cell)
             }
             // A person would rather hear of all doubts at once.
-            guard isLive, columns[index].live.add(cell), columns[index].live.values.count < 5, !judge.mapping.isReviewed,
+            guard isLive, columns[index].live.add(cell), columns[index].live.values.count < 5,
+                !judge.mapping.isReviewed,
                 let doubt = judge.namedStatus(columns[index]), doubt.weight == .stop
             else { continue }
             throw doubt.error

@@ -41,7 +41,8 @@ struct GroupedRows: Sendable {
             at: columns.first { !places.isMapped($0) } ?? columns[0],
             column: places.name(columns.first { !places.isMapped($0) } ?? columns[0]),
             "seems to name each customer only on its first row, which leaves the numbers below without a customer",
-            remedy: "fill in every row, or map \(columns.map { excerpt(places.name($0)) }.joined(separator: " and ")) yourself if a blank cell means no customer"
+            remedy:
+                "fill in every row, or map \(columns.map { excerpt(places.name($0)) }.joined(separator: " and ")) yourself if a blank cell means no customer"
         )
         doubt.text = doubt.sentence
         return doubt

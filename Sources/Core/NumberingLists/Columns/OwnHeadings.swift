@@ -10,9 +10,13 @@ enum OwnHeadings {
 
     static func has(_ heading: String) -> Bool { names.contains(heading) || heading.hasPrefix(CustomField.keyPrefix) }
 
-    /// Whether a table has only such headings, or those that mark an export of numbers or ports.
+    /// Whether a table has only such headings, or those that mark one of our downloads.
     static func isExport(_ header: CSVHeader, _ mapping: ColumnMapping) -> Bool {
-        let marks = [["number", "ocn", "updated_at", "version"], ["number", "losing_ocn", "gaining_ocn"]]
+        let marks = [
+            ["number", "ocn", "updated_at", "version"], ["number", "losing_ocn", "gaining_ocn"],
+            ["number", "obstacles", "isdisconnected"], ["number", "port_lock", "porting_to"],
+            ["number", "ocn", "isreassigned"],
+        ]
         return marks.contains { $0.allSatisfy(header.columns.contains) }
             || !header.isCapitalized && header.columns.allSatisfy { has($0) || mapping.customFields.named($0) != nil }
     }

@@ -28,6 +28,10 @@ package struct CustomerColumns: Hashable, Sendable {
 
     package static func isName(_ heading: String) -> Bool { Column.name.headings.contains(heading.listKey) }
 
+    static func isHeading(_ heading: String) -> Bool {
+        Column.allCases.contains { $0.headings.contains(heading.listKey) }
+    }
+
     init(_ places: ColumnPlaces, _ mapping: ColumnMapping) throws(FieldError) {
         guard mapping.addsCustomers else { return }
         var places = places

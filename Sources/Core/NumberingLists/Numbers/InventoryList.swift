@@ -124,7 +124,10 @@ public struct InventoryList: MappableList {
     private let mapping: ColumnMapping
 
     public var targets: [Int: String] {
-        let named = [(ocn, "ocn"), (status.place, StatusColumn.ownName), (reference, "reference"), (disconnect?.place, DisconnectColumn.target)]
+        let named = [
+            (ocn, "ocn"), (status.place, StatusColumn.ownName), (reference, "reference"),
+            (disconnect?.place, DisconnectColumn.target),
+        ]
         var targets = numbers.targets.merging(custom.targets) { $1 }
         for (place, name) in named { if let place { targets[place] = name } }
         for (column, place) in columns { targets[place] = column.rawValue }
@@ -162,7 +165,8 @@ public struct InventoryList: MappableList {
         disconnect = try DisconnectColumn(&places)
         self.places = places
         guard !isNPAC else { return }
-        survey = ColumnSurvey(.migration, places, mapping, numbers: numbers, targets: targets) { [status, disconnect, places] in
+        survey = ColumnSurvey(.migration, places, mapping, numbers: numbers, targets: targets) {
+            [status, disconnect, places] in
             !status.isOutOfService($0, places) && disconnect?.hasDate(in: $0, places) != true
         }
     }
@@ -261,7 +265,8 @@ public struct InventoryList: MappableList {
         guard case .held(let state, let isPorted) = written, state == .assigned || state == .suspended,
             let end = try disconnect?.time(in: record, places), end <= mapping.now ?? end
         else { return written }
-        return end.adding(milliseconds: 365 * 86_400_000) < mapping.now ?? end ? .notHeld : .held(.aging, isPorted: isPorted)
+        return end.adding(milliseconds: 365 * 86_400_000) < mapping.now ?? end
+            ? .notHeld : .held(.aging, isPorted: isPorted)
     }
 
     private func writtenState(_ record: CSVRecord) throws(FieldError) -> InventoryState {

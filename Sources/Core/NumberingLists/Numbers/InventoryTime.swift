@@ -39,7 +39,9 @@ struct InventoryTime {
         let day = WrittenDay(text)?.text(.day) ?? text
         // `#####` and `#N/A` stand for a date that a spreadsheet couldn't show.
         return !text.hasPrefix("#") && ["", "0", "na", "none", "never", "open"].contains(text.listKey)
-            || ["0000", "0001", "1753-", "1899", "1900", "1969-12-31", "1970-01-01", "19700101", "2099", "2999", "9999"].contains(where: day.hasPrefix)
+            || [
+                "0000", "0001", "1753-", "1899", "1900", "1969-12-31", "1970-01-01", "19700101", "2099", "2999", "9999",
+            ].contains(where: day.hasPrefix)
     }
 
     /// Returns every day that a cell can mean, even with a short year or an unknown order of month and day.

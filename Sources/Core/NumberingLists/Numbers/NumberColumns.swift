@@ -90,7 +90,9 @@ public struct NumberColumns: Hashable, Sendable {
 
     /// The text of a row's number, even if the row is short or another cell is wrong.
     func writtenText(in record: CSVRecord, _ places: ColumnPlaces) -> String? {
-        guard max(first, parts?.places.max() ?? 0) < record.fields.count, case .plain(let text) = written(in: record, places) else { return nil }
+        guard max(first, parts?.places.max() ?? 0) < record.fields.count,
+            case .plain(let text) = written(in: record, places)
+        else { return nil }
         return text.isEmpty ? nil : text
     }
 

@@ -37,7 +37,9 @@ enum NumberHeading {
 
 extension String {
     func hasAny(of parts: [String]) -> Bool {
-        let endings = indices.map { String(self[$0...]) }
+        // No heading or status that means anything is longer.
+        let start = unicodeScalars.prefix(200)
+        let endings = start.indices.map { String(start[$0...]) }
         return parts.contains { part in endings.contains { $0.hasPrefix(part) } }
     }
 }

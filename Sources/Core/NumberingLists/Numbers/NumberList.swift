@@ -68,7 +68,8 @@ public struct NumberList: MappableList {
     public var targets: [Int: String] {
         Dictionary(uniqueKeysWithValues: zip(columns, fields.map(\.name))).merging(numbers.targets) { $1 }.merging(
             custom.targets
-        ) { $1 }.merging(customer.targets) { $1 }.merging(disconnect.map { [$0.place: DisconnectColumn.target] } ?? [:]) { $1 }
+        ) { $1 }.merging(customer.targets) { $1 }.merging(disconnect.map { [$0.place: DisconnectColumn.target] } ?? [:])
+        { $1 }
     }
 
     public init(_ header: CSVHeader, mapping: ColumnMapping) throws(FieldError) {
@@ -94,7 +95,8 @@ public struct NumberList: MappableList {
         columns = found.map(\.column)
         secretColumns = secrets
         self.places = places
-        survey = ColumnSurvey(.numberImport, places, mapping, numbers: numbers, targets: targets) { [status, disconnect, places] in
+        survey = ColumnSurvey(.numberImport, places, mapping, numbers: numbers, targets: targets) {
+            [status, disconnect, places] in
             !status.isOutOfService($0, places) && disconnect?.hasDate(in: $0, places) != true
         }
     }
@@ -124,7 +126,7 @@ public struct NumberList: MappableList {
             values: values,
             custom: try custom.texts(in: record, places),
             customer: try customer.texts(in: record, places),
- disconnectedAt: try disconnect?.time(in: record, places)
+            disconnectedAt: try disconnect?.time(in: record, places)
         )
     }
 
@@ -148,7 +150,9 @@ public struct NumberList: MappableList {
         guard places.word(place, record).isEmpty else {
             throw places.problem(place, record, "is not recognized; map it to a state or to skip")
         }
-        guard allowsBlankStatus else { throw places.problem(place, record, "is empty; map the empty value to a state or to skip") }
+        guard allowsBlankStatus else {
+            throw places.problem(place, record, "is empty; map the empty value to a state or to skip")
+        }
         return nil
     }
 }

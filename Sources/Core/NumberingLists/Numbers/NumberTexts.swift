@@ -98,8 +98,16 @@ public enum NumberTexts {
         return texts
     }
 
-    private static func texts(in text: String, limit: Int, _ mapping: ColumnMapping, _ doubt: (String) -> Void, _ onRow: (TableRow) -> Void) throws(Problem) -> [String] {
-        guard !mapping.namesPositions || ignoresOnlyUnnamed(mapping, in: text), let table = try table(text, limit: limit, mapping) else {
+    private static func texts(
+        in text: String,
+        limit: Int,
+        _ mapping: ColumnMapping,
+        _ doubt: (String) -> Void,
+        _ onRow: (TableRow) -> Void
+    ) throws(Problem) -> [String] {
+        guard !mapping.namesPositions || ignoresOnlyUnnamed(mapping, in: text),
+            let table = try table(text, limit: limit, mapping)
+        else {
             return try readWithoutKnownHeading(text, limit: limit, mapping, doubt, onRow)
         }
         var texts: [String] = []

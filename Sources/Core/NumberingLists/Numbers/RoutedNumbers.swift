@@ -32,7 +32,9 @@ public struct RoutedNumbers: Sendable {
             // Positions bypass the header row, which may say that the rows are ranges.
             forNumbers = forNumbers.naming(NumberGrid(text).headings)
         }
-        texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { doubts.append($0) }) { rows.append($0) }
+        texts = try NumberTexts.read(text, limit: limit, mapping: forNumbers, doubt: { doubts.append($0) }) {
+            rows.append($0)
+        }
         doubt = doubts.isEmpty ? nil : doubts.joined(separator: " ")
         lines = rows.count == texts.count ? rows.map(\.record.line) : try NumberTexts.lines(ofPlain: text, limit: limit)
         guard let first = rows.first else {
@@ -93,7 +95,9 @@ public struct RoutedNumbers: Sendable {
         }
         // Nobody lists a number to port again and again, but many numbers share an LRN.
         let seconds = rows.compactMap { $0.cells.filter(NumberTexts.isNumber).dropFirst().first }
-        if seconds.count > 1, 2 * Set(seconds).count <= seconds.count { throw .whichColumn(NumberGrid.columns(of: text)) }
+        if seconds.count > 1, 2 * Set(seconds).count <= seconds.count {
+            throw .whichColumn(NumberGrid.columns(of: text))
+        }
     }
 }
 

@@ -42,7 +42,9 @@ struct StatusColumn: Sendable {
 
     /// Reads a yes or no under a heading such as `Suspended`. A no under `Active` doesn't say which state is meant.
     private static func state(answering word: String, under heading: String) -> InventoryState? {
-        guard !word.isEmpty, let answer = CellWords.answer(word), case .flag(let inService)? = ColumnHeading(heading).status?.kind else { return nil }
+        guard !word.isEmpty, let answer = CellWords.answer(word),
+            case .flag(let inService)? = ColumnHeading(heading).status?.kind
+        else { return nil }
         if answer == inService { return .held(.assigned, isPorted: false) }
         return answer ? InventoryState(heading) : nil
     }

@@ -32,14 +32,17 @@ enum ImportedTable {
         let body = try await call.csv()
         do {
             let limit = call.configuration.bulkBodyLimit
-            let bytes = try TableContents(body, sizeLimit: limit, sheet: sheet) { List.isList($0, mapping: mapping) }
-                .readAll()
-            return try ListTable<List>(
-                bytes,
+            let contents = try TableContents(body, sizeLimit: limit, sheet: sheet, knows: List.knownHeadings(mapping)) {
+                List.isList($0, mapping: mapping)
+            }
+            var table = try ListTable<List>(
+                try contents.readAll(),
                 firstLine: firstLine,
                 limit: call.records.limits.importRows,
                 mapping: mapping
             )
+            table.sheetWarnings = contents.warnings
+            return table
         } catch let problem as ListProblem {
             throw Problem(problem)
         } catch {

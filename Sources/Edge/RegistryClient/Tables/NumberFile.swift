@@ -9,7 +9,8 @@ package struct NumberFile {
     /// The maximum size of a plain list in bytes, enough for a few million numbers.
     package static let listLimit = 64 << 20
 
-    package static let columnAdvice = "To choose a column, use --column NAME=number, with its heading or its position. To ignore one, use --column NAME=ignore."
+    package static let columnAdvice =
+        "To choose a column, use --column NAME=number, with its heading or its position. To ignore one, use --column NAME=ignore."
 
     private enum Source {
         case table(TableFile<NumberColumnList>)
@@ -18,35 +19,46 @@ package struct NumberFile {
 
     private var source: Source
 
-    /// Opens a file. `doubt` is called with a sentence for each doubt about a column that doesn't stop the reading.
+    /// Opens a file. `doubt` is called with a sentence for each doubt about a sheet or column that doesn't stop the reading.
     package init(path: String, mapping: ColumnMapping = ColumnMapping(), doubt: (String) -> Void = { _ in })
         throws(FileProblem)
     {
+        func advise(_ sentence: String) { doubt(sentence + " " + Self.columnAdvice) }
         if !mapping.namesPositions,
             let table = try? TableFile<NumberColumnList>(path: path, mapping: mapping, isList: NumberTexts.isList)
         {
             source = .table(table)
+            for warning in table.sheetWarnings { doubt(warning) }
             guard var survey = table.list.survey else { return }
             // The last row can raise a doubt, so the file is read twice.
-            do { while let record = try table.next() { try survey.add(record) } } catch { throw FileProblem(error, path: path) }
+            do { while let record = try table.next() { try survey.add(record) } } catch {
+                throw FileProblem(error, path: path)
+            }
             guard survey.open.isEmpty else { throw Self.problem(.doubts(survey.open), at: path) }
-            for warning in survey.warnings { doubt(warning.text) }
+            for warning in survey.warnings { advise(warning.text) }
             source = .table(try TableFile(path: path, mapping: mapping, isList: NumberTexts.isList))
             return
         }
-        let (text, limit) = (try Self.text(at: path), TableFile<NumberColumnList>.rangeLimit)
+        let (text, limit) = (try Self.text(at: path, warn: doubt), TableFile<NumberColumnList>.rangeLimit)
         do throws(NumberTexts.Problem) {
-            source = .list(try NumberTexts.read(text, limit: limit, mapping: mapping, doubt: doubt)[...])
+            source = .list(try NumberTexts.read(text, limit: limit, mapping: mapping, doubt: advise)[...])
         } catch {
             throw Self.problem(error, at: path)
         }
     }
 
     /// Returns a whole list as text. The file may be a workbook, or compressed.
-    package static func text(at path: String) throws(FileProblem) -> String {
+    package static func text(at path: String, warn: (String) -> Void) throws(FileProblem) -> String {
         let file = try FileSource(path: path)
         do {
-            let contents = try TableContents(file, sizeLimit: listLimit, sheet: file.sheet, isList: NumberTexts.isList)
+            let contents = try TableContents(
+                file,
+                sizeLimit: listLimit,
+                sheet: file.sheet,
+                knows: NumberList.knownHeadings(ColumnMapping()),
+                isList: NumberTexts.isList
+            )
+            for warning in contents.warnings { warn(warning) }
             var decoder = TextDecoder()
             return String(decoding: decoder.decode(try contents.readAll()) + decoder.finish(), as: UTF8.self)
         } catch {

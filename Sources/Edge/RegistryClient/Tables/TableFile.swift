@@ -1,6 +1,5 @@
 import Compression
 import Formats
-import Foundation
 import Numbering
 import NumberingLists
 import Workbooks
@@ -27,32 +26,54 @@ package final class TableFile<List: NumberingList> {
         throws(FileProblem)
     {
         var mapping = mapping
-        mapping.now = mapping.now ?? Timestamp(millisecondsSinceEpoch: .init(Date().timeIntervalSince1970 * 1_000))
+        mapping.now = mapping.now ?? .local
         self.path = path
         file = try FileSource(path: path)
+        var isUnicode: Bool?
+        var encodingAdvice: String {
+            isUnicode == false ? ". The file is not UTF-8, so try saving it as UTF-8 or as a workbook" : ""
+        }
         do {
-            contents = try TableContents(file, sizeLimit: TableFile.sizeLimit, sheet: file.sheet) {
+            contents = try TableContents(
+                file,
+                sizeLimit: TableFile.sizeLimit,
+                sheet: file.sheet,
+                knows: List.knownHeadings(mapping)
+            ) {
                 isList?($0) ?? List.isList($0, mapping: mapping)
             }
-            let rows = TableRows(TableReader(List.vocabulary(mapping))) { [contents] in try contents.read() }
+            let rows = TableRows(TableReader(List.vocabulary(mapping))) { [contents] in
+                let bytes = try contents.read()
+                isUnicode = isUnicode ?? bytes.map(Self.isUnicode)
+                return bytes
+            }
             reader = try ListReader(rows, limit: .numbersInRanges(Self.rangeLimit), mapping: mapping)
             list = reader.list
         } catch ListProblem.heading(let error, let line) {
-            throw FileProblem("\(path): \(ListProblem.heading(error, line: line))" + Self.mappingAdvice)
+            throw FileProblem(
+                "\(path): \(ListProblem.heading(error, line: line))" + encodingAdvice + Self.mappingAdvice
+            )
         } catch TableProblem.noHeading(let line, let text) {
             let advice =
                 switch List.self {
                 case is BlockList.Type, is AreaCodeList.Type:
                     ". If the list is not from North America, name its country with --country."
                 case is CountryBlockList.Type:
-                    ". Describe its columns and encoding under blockLists in the country's plan. If several layouts fit it, choose one with --layout."
+                    ". Describe its columns under blockLists in the country's plan. If several layouts fit it, choose one with --layout."
                 case is CountryAreaCodeList.Type: ". Describe its columns under areaCodeLists in the country's plan."
                 default: Self.mappingAdvice
                 }
-            throw FileProblem("\(path): \(TableProblem.noHeading(line: line, text: text))" + advice)
+            throw FileProblem("\(path): \(TableProblem.noHeading(line: line, text: text))" + encodingAdvice + advice)
         } catch {
             throw FileProblem(error, path: path)
         }
+    }
+
+    private static func isUnicode(_ beginning: [UInt8]) -> Bool {
+        var decoder = TextDecoder()
+        _ = decoder.decode(beginning)
+        if decoder.encoding == nil { _ = decoder.finish() }
+        return decoder.encoding != .windows1252
     }
 
     static var mappingAdvice: String {
@@ -64,6 +85,9 @@ package final class TableFile<List: NumberingList> {
     package var fraction: Double {
         file.size == 0 ? 1 : min(Double(contents.position) / Double(file.size), 1)
     }
+
+    /// Sentences that say where a sheet looks different from what is read.
+    package var sheetWarnings: [String] { contents.warnings }
 
     /// The text encoding, if it had to be guessed.
     package var guessedEncoding: TextEncoding? { reader.rows.reader.isEncodingGuessed ? .windows1252 : nil }

@@ -25,7 +25,9 @@ extension PageRequest {
     }
 
     /// Like `numberTexts`, for a port order, whose rows can also give their numbers a routing.
-    func routedNumbers(in text: String? = nil, for use: TableUse = .lookUp, limit: Int) throws(Explanation) -> RoutedNumbers {
+    func routedNumbers(in text: String? = nil, for use: TableUse = .lookUp, limit: Int) throws(Explanation)
+        -> RoutedNumbers
+    {
         let mapping = try listMapping(for: use)
         let list: RoutedNumbers
         do throws(NumberTexts.Problem) {
@@ -60,13 +62,16 @@ extension PageRequest {
             let text = (column.heading == nil ? "Column " : "") + column.description
             return ["value": value, "text": text, "isChosen": value == chosen]
         }
-        return choices.isEmpty && boxes.isEmpty ? nil : ["choices": choices, "hasChoices": !choices.isEmpty, "ignorable": boxes]
+        return choices.isEmpty && boxes.isEmpty
+            ? nil : ["choices": choices, "hasChoices": !choices.isEmpty, "ignorable": boxes]
     }
 
     static func explanation(of problem: NumberTexts.Problem) -> Explanation {
         if case .tooMany(let limit) = problem { return .field("csv", "can have at most \(limit) numbers") }
         if case .whichColumn = problem { return whichColumn }
-        if case .doubts(let doubts) = problem { return doubts.contains(where: \.isAboutNumbers) ? whichColumn : question(about: doubts.prefix(20)) }
+        if case .doubts(let doubts) = problem {
+            return doubts.contains(where: \.isAboutNumbers) ? whichColumn : question(about: doubts.prefix(20))
+        }
         return .field("csv", "can't be read: \(problem)")
     }
 

@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import Numbering
+import NumberingLists
 import Registry
 import RegistryContract
 import RegistryHTTP

@@ -18,7 +18,11 @@ struct PortInForm {
         let (form, api) = (request.form, request.site.configuration.api)
         guard pins.common != "" else { throw Explanation.field("pin", "must be entered again") }
         if let problem = pins.list.problem { throw PageRequest.explanation(of: problem) }
-        let routed = try request.routedNumbers(in: pins.list.text, for: .port(due: form["due"]), limit: PortOrderRecord.maximumCount)
+        let routed = try request.routedNumbers(
+            in: pins.list.text,
+            for: .port(due: form["due"]),
+            limit: PortOrderRecord.maximumCount
+        )
         unusedColumns = PortRoutingForm.unusedColumns(of: routed)
         do {
             let listed = zip(routed.texts, try pins.list.pins(of: routed)).compactMap { text, pin in

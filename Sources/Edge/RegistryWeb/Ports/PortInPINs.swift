@@ -28,7 +28,11 @@ struct PortInPINs {
         }
         let typed = request.form["pin"]?.filter { $0 != ListedPINs.maskSign }
         common = typed == "" ? kept.first ?? "" : typed
-        list = ListedPINs(request.form.raw("csv") ?? "", kept: Array(kept.dropFirst()), limit: PortOrderRecord.maximumCount)
+        list = ListedPINs(
+            request.form.raw("csv") ?? "",
+            kept: Array(kept.dropFirst()),
+            limit: PortOrderRecord.maximumCount
+        )
     }
 
     /// The template's values. A PIN that was refused is not kept, so that a second click doesn't count it again.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Formats
+import NumberingLists
 import RegistryClient
 import RegistryContract
 

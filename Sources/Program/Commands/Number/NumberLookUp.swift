@@ -1,4 +1,5 @@
 import ArgumentParser
+import NumberingLists
 import RegistryClient
 import RegistryContract
 
@@ -61,7 +62,7 @@ struct NumberLookUp: AsyncParsableCommand {
         var known = 0
         var count = 0
         try await client.run { client in
-            var source = try file.map { try list.open($0, for: .lookUp, isReviewed: false) }
+            var source = try file.map { try list.open($0, for: .lookUp) }
             var rest = try NumberArguments.expanded(numbers)[...]
             try await RecordPrinter("number", columns: columns, output).list { body in
                 while true {

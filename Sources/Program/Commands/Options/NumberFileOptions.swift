@@ -18,11 +18,11 @@ struct NumberFileOptions: ParsableArguments, Sendable {
     func validate() throws { _ = try mapping() }
 
     /// Opens a list, and reports any doubt about its columns. If `isReviewed`, the user has to settle it first.
-    func open(_ path: String, for use: TableUse, isReviewed: Bool) throws -> NumberFile {
+    func open(_ path: String, for use: TableUse = .order, isReviewed: Bool = false) throws -> NumberFile {
         var mapping = try mapping()
         (mapping.listUse, mapping.isReviewed) = (use, isReviewed)
         return try NumberFile(path: path, mapping: mapping) {
-            Terminal.complain("\(path): \($0) \(NumberFile.columnAdvice)")
+            Terminal.complain("\(path): \($0)")
         }
     }
 

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Node
 import Numbering
 import NumberingLists
 import RegistryClient
@@ -26,18 +25,20 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
     func read(_ path: String, for use: TableUse, isReviewed: Bool, _ client: RegistryClient) async throws -> (
         numbers: [String], routing: [Model<API.NumberRoutingDraft>]?
     ) {
-        let (list, routing) = try await read(NumberFile.text(at: path), from: path, for: use, isReviewed: isReviewed, client)
+        let (list, routing) = try await read(text(at: path), from: path, for: use, isReviewed: isReviewed, client)
         return (list.texts, routing)
     }
 
-    func read(_ text: String, from path: String, for use: TableUse, isReviewed: Bool, _ client: RegistryClient) async throws -> (
-        list: RoutedNumbers, routing: [Model<API.NumberRoutingDraft>]?
-    ) {
+    func read(_ text: String, from path: String, for use: TableUse, isReviewed: Bool, _ client: RegistryClient)
+        async throws -> (
+            list: RoutedNumbers, routing: [Model<API.NumberRoutingDraft>]?
+        )
+    {
         let given = try mapping()
         // Without a node, a fault in the file is still reported first.
         var (mapping, failure): (ColumnMapping, (any Error)?) = (given, nil)
         do { mapping = try await ClusterPlans(client).mapping(given, country: nil) } catch { failure = error }
-        (mapping.listUse, mapping.isReviewed, mapping.now) = (use, isReviewed, WallClock.now)
+        (mapping.listUse, mapping.isReviewed, mapping.now) = (use, isReviewed, .local)
         let list: RoutedNumbers
         do throws(NumberTexts.Problem) {
             list = try RoutedNumbers(text, limit: PortOrderRecord.maximumCount, mapping: mapping)
@@ -63,6 +64,10 @@ struct PortOrderFileOptions: ParsableArguments, Sendable {
             }
         }
         return (list, routing.isEmpty ? nil : routing)
+    }
+
+    func text(at path: String) throws -> String {
+        try NumberFile.text(at: path) { Terminal.complain("\(path): \($0)") }
     }
 
     func mapping() throws -> ColumnMapping { try MappingOptions.mapping(columns: column, states: []) }

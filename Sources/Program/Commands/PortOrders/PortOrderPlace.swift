@@ -1,4 +1,5 @@
 import ArgumentParser
+import NumberingLists
 import RegistryClient
 import RegistryContract
 
@@ -58,7 +59,14 @@ struct PortOrderPlace: AsyncParsableCommand {
         let (dryRun, leaveOut) = (draft.dryRun, draft.leaveOut)
         try await client.run { client in
             var table: (numbers: [String], routing: [Model<API.NumberRoutingDraft>]?)?
-            if let file = draft.file { table = try await draft.list.read(file, for: .port(due: due), isReviewed: confirmation.hasAudience, client) }
+            if let file = draft.file {
+                table = try await draft.list.read(
+                    file,
+                    for: .port(due: due),
+                    isReviewed: confirmation.hasAudience,
+                    client
+                )
+            }
             let numbers = table?.numbers ?? given
             let pin = try draft.readPIN()
             func place(isDryRun: Bool) async throws -> Model<API.PortOrderStatus> {

@@ -1,5 +1,6 @@
 import Formats
 import Numbering
+import NumberingLists
 import RegistryClient
 import RegistryContract
 
@@ -90,7 +91,9 @@ struct PortOrderPrinter {
     }
 
     /// Returns the unparsed numbers from the command line or a file.
-    static func numbers(_ numbers: [String], _ file: String?, _ list: NumberFileOptions, isReviewed: Bool) throws -> [String] {
+    static func numbers(_ numbers: [String], _ file: String?, _ list: NumberFileOptions, isReviewed: Bool) throws
+        -> [String]
+    {
         guard let file else { return try NumberArguments.expanded(numbers) }
         var reader = try list.open(file, for: .order, isReviewed: isReviewed)
         let limit = PortOrderRecord.maximumCount

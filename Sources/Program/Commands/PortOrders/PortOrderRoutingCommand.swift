@@ -1,4 +1,5 @@
 import ArgumentParser
+import NumberingLists
 import RegistryClient
 import RegistryContract
 
@@ -45,7 +46,10 @@ struct PortOrderRoutingCommand: AsyncParsableCommand {
         let common = try routing.model()
         try await options.run { client in
             let own: [Model<API.NumberRoutingDraft>]? =
-                if let file { try await list.read(file, for: .lookUp, isReviewed: options.confirmation.hasAudience, client).routing } else { nil }
+                if let file {
+                    try await list.read(file, for: .lookUp, isReviewed: options.confirmation.hasAudience, client)
+                        .routing
+                } else { nil }
             guard file == nil || own != nil else {
                 throw UsageProblem("The file has no LRN, SIP address, caller name or customer column.")
             }

@@ -106,9 +106,19 @@ struct PortInCommand: AsyncParsableCommand {
         (body.routing, body.accounts) = (try draft.routing.model(), try accounts())
         if !draft.numbers.isEmpty { body.numbers = try NumberArguments.expanded(draft.numbers) }
         if let path = draft.file {
-            let listed = ListedPINs(try NumberFile.text(at: path), limit: PortOrderRecord.maximumCount, mapping: try draft.list.mapping())
+            let listed = ListedPINs(
+                try draft.list.text(at: path),
+                limit: PortOrderRecord.maximumCount,
+                mapping: try draft.list.mapping()
+            )
             if case .tooMany? = listed.problem { throw PortOrderPrinter.tooManyNumbers }
-            let (list, routing) = try await draft.list.read(listed.text, from: path, for: .port(due: due), isReviewed: confirmation.hasAudience, client)
+            let (list, routing) = try await draft.list.read(
+                listed.text,
+                from: path,
+                for: .port(due: due),
+                isReviewed: confirmation.hasAudience,
+                client
+            )
             let pins: [PINText?]
             do throws(NumberTexts.Problem) { pins = try listed.pins(of: list) } catch {
                 throw FileProblem("\(path): \(error)")

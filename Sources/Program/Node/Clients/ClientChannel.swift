@@ -70,7 +70,11 @@ package struct ClientChannel: ServerChildChannel {
                 watch: try connections.watch(channel)
             )
             try pipeline.addHandler(requests)
-            return Value(channel: channel, requests: NIOLoopBound(requests, eventLoop: channel.eventLoop), departure: requests.departure)
+            return Value(
+                channel: channel,
+                requests: NIOLoopBound(requests, eventLoop: channel.eventLoop),
+                departure: requests.departure
+            )
         }
     }
 
@@ -80,7 +84,7 @@ package struct ClientChannel: ServerChildChannel {
             await withTaskCancellationHandler {
                 do {
                     let hasLeft: @Sendable () -> Bool = { value.departure.hasHappened }
- try await Reading.$hasClientLeft.withValue(hasLeft) { try await serve(value, logger) }
+                    try await Reading.$hasClientLeft.withValue(hasLeft) { try await serve(value, logger) }
                 } catch {
                     logger.trace("Connection failed", metadata: ["error": "\(error)"])
                     try? await channel.close()

@@ -1,0 +1,38 @@
+import Formats
+import NumberingLists
+import Testing
+
+/// When a reader stops.
+struct ListReaderTests {
+    @Test func stopsAtItsLimit() {
+        var pieces = 0
+        let endless = TableRows(TableReader(NumberList.vocabulary)) {
+            pieces += 1
+            return Array((pieces == 1 ? "number\n" : String(repeating: "2385550100\n", count: 1_000)).utf8)
+        }
+        #expect(throws: ListProblem.tooManyRows(limit: 10)) {
+            var reader = try ListReader<NumberList>(endless, limit: .rows(10), mapping: ColumnMapping())
+            while try reader.next() != nil {}
+        }
+        #expect(pieces < 10)
+    }
+
+    @Test(arguments: [",\n", ",", ",48203917\r\n"])
+    func overlongListIsNotParsed(ending: String) {
+        let text = String(repeating: "2385550100" + ending, count: 30_000)
+        // Any parsing would end with another problem.
+        Reading.$hasClientLeft.withValue({ true }) {
+            let pins = ListedPINs(text, limit: 10_000)
+            #expect(pins.problem == .tooMany(limit: 10_000) && pins.masked.isEmpty)
+            #expect(throws: NumberTexts.Problem.tooMany(limit: 10_000)) { try RoutedNumbers(text, limit: 10_000) }
+        }
+    }
+
+    @Test func stopsWhenItsClientLeaves() {
+        Reading.$hasClientLeft.withValue({ true }) {
+            #expect(throws: ListProblem.table(.abandoned)) { try ListTable<NumberList>(Array("tn\n2385550100".utf8)) }
+            #expect(throws: NumberTexts.Problem.abandoned) { try NumberTexts.read("2385550100", limit: 9) }
+            #expect(ListedPINs("2385550100,48203917").problem == .abandoned)
+        }
+    }
+}

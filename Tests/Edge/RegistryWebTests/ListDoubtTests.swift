@@ -1,0 +1,26 @@
+import HTTPTypes
+import Testing
+
+/// Lists that the console doesn't take as they are.
+struct ListDoubtTests {
+    @Test("A list with a port date places nothing until that column is ignored")
+    func portDate() async throws {
+        let web = try await WebFixture()
+        var form = ["csv": "Phone Number,PIN,Port Date\n2122200123,48203917,2031-03-15", "ocn": "073H"]
+        let asked = try await web.post("/ports/new", as: .systemAdministrator, form)
+        #expect(
+            asked.status == 422 && asked.text.contains("value=\"port date=ignore\">")
+                && !asked.text.contains("48203917")
+        )
+        (form["listColumn"], form["run"]) = ("port date=ignore", "dry")
+        let answered = try await web.post("/ports/new", as: .systemAdministrator, form).text
+        #expect(answered.contains(/port date=ignore"\s+checked/) && !answered.contains("may matter"))
+    }
+
+    @Test("An overlong list is refused without showing its PINs")
+    func overlong() async throws {
+        let list = String(repeating: "2122200123,48203917\n", count: 11_000)
+        let page = try await WebFixture().post("/ports/new", as: .carrier, ["csv": list])
+        #expect(page.status == 422 && page.text.contains("can have at most") && !page.text.contains("48203917"))
+    }
+}
