@@ -1,4 +1,5 @@
 import Compression
+import Formats
 
 /// Reads a file that holds a table as text, whether the file is plain, compressed with gzip or zip, or a workbook. A
 /// sheet of an .xlsx or .ods workbook is converted to CSV.
@@ -50,7 +51,7 @@ public final class TableContents<Source: ByteSource> {
     public func readAll() throws -> [UInt8] {
         var contents: [UInt8] = []
         while let piece = try read() {
-            try Task.checkCancellation()
+            guard !Reading.isAbandoned else { throw CancellationError() }
             contents += piece
         }
         guard end == .complete else { throw UnpackingProblem.damagedArchive }

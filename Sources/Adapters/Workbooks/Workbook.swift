@@ -1,4 +1,5 @@
 import Compression
+import Formats
 
 /// A spreadsheet file whose sheets can be read as CSV.
 protocol Workbook {
@@ -39,7 +40,7 @@ struct SheetStream {
 
     /// Returns the next complete rows, or `nil` at the end.
     func read() throws -> [UInt8]? {
-        try Task.checkCancellation()
+        guard !Reading.isAbandoned else { throw CancellationError() }
         var hasMore = true
         while rows.bufferedSize == 0, hasMore { hasMore = try advance() }
         return rows.bufferedSize == 0 ? nil : rows.take()

@@ -1,4 +1,5 @@
 import Compression
+import Formats
 
 /// The XML files inside a workbook. All reads share one budget.
 final class WorkbookParts<Source: ByteSource> {
@@ -50,7 +51,7 @@ final class WorkbookParts<Source: ByteSource> {
 
         /// Parses the next piece. Returns `false` at the end of the part.
         func advance() throws -> Bool {
-            try Task.checkCancellation()
+            guard !Reading.isAbandoned else { throw CancellationError() }
             guard unpacker.end == .open else { return false }
             let bytes = try unpacker.read()
             guard bytes != nil || unpacker.end == .complete else { throw WorkbookProblem.damaged }

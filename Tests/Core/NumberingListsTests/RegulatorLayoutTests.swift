@@ -77,6 +77,36 @@ struct RegulatorLayoutTests {
         }
     }
 
+    @Test(
+        "A person has to settle a column that may change a block, and a script is warned",
+        arguments: [
+            ("A B C", "another holder"), ("9999 4999 9999", "part of"), ("0570009999 0570014999 0570029999", "part of"),
+            ("10000 1000 10000", "part of"), ("使用中 未使用 使用中", "status"), ("ja nein ja", "status"),
+            ("A B B", nil), ("9999 9999 9999", nil), ("10000 10000 10000", nil), ("9001 1200 1299", nil),
+            ("2019-01-05 2020-03-04 2021-01-01", nil),
+        ] as [(String, String?)]
+    )
+    func unusedColumn(cells: String, finding: String?) throws {
+        let lines = zip(["57000;A;", "57001;B;", "57002;B;"], cells.split(separator: " ")).map { $0 + $1 }
+        let bytes = Array((["Block;Name;Extra"] + lines).joined(separator: "\n").utf8)
+        var (open, settled) = try (mapping(prefixes), mapping(prefixes, columns: ["Extra=ignore"]))
+        let warnings = try ListTable<CountryBlockList>(bytes, mapping: open).list.survey?.warnings ?? []
+        #expect(warnings.map { $0.text.contains(finding ?? "") } == (finding == nil ? [] : [true]))
+        (open.isReviewed, settled.isReviewed) = (true, true)
+        #expect(((try? ListTable<CountryBlockList>(bytes, mapping: open)) == nil) == (finding != nil))
+        #expect(try ListTable<CountryBlockList>(bytes, mapping: settled).records.count == 3)
+    }
+
+    @Test("A script is stopped only if a block that it would grant is plainly not held")
+    func unusedStatus() throws {
+        let start = "npa,nxx,ocn,Phase\n238,555,555A,Assigned\n"
+        #expect(try ListTable<BlockList>(Array((start + "238,556,,Available").utf8)).records.count == 2)
+        let bytes = Array((start + "238,556,555A,Reserved").utf8)
+        #expect(throws: ListProblem.self) { try ListTable<BlockList>(bytes) }
+        let table = try ListTable<BlockList>(bytes, mapping: ColumnMapping(columns: ["Phase=status"], states: []))
+        #expect(try table.records.compactMap { try table.list.entry($0) }.count == 1)
+    }
+
     @Test func unsupportedEncoding() {
         let error = #expect(throws: PlanError.self) { try mapping(prefixes.setting("encoding", "shift_jis")) }
         #expect(String(describing: error).contains("as UTF-8 or as a workbook"))

@@ -42,6 +42,7 @@ public struct AreaCodeList: NumberingList {
     ]
 
     public let places: ColumnPlaces
+    public var survey: ColumnSurvey?
     private let code: Int
     private let service: Int?
     private let status: Int?
@@ -74,6 +75,7 @@ public struct AreaCodeList: NumberingList {
         let codes = try places.take(Self.overlayNames)
         overlay = codes == nil ? try places.take(Self.flagNames) : codes
         self.places = places
+        if service == nil, status == nil { survey = ColumnSurvey(ofBlocks: places, hasStatus: false, mapping) }
     }
 
     public func entry(_ record: CSVRecord) throws(FieldError) -> Entry? {

@@ -75,6 +75,7 @@ public struct BlockList: NumberingList {
     ]
 
     public let places: ColumnPlaces
+    public var survey: ColumnSurvey?
     private let areaCode: Int?
     private let officeCode: Int?
     /// A combined NPA-NXX column, which may also include the block digit.
@@ -126,6 +127,10 @@ public struct BlockList: NumberingList {
         rateCenter = places.takeFirst(Self.rateCenterNames)
         state = rateCenter == nil ? nil : places.takeFirst(Self.stateNames)
         self.places = places
+        survey = ColumnSurvey(ofBlocks: places, hasStatus: status != nil, mapping) { [self] record in
+            guard case .entry(let entry) = read(record) else { return nil }
+            return BlockCells.Row(entry.prefix, holder: self.places.word(ocn, record))
+        }
     }
 
     /// The name of the column that contains the holders' names, if there is one.

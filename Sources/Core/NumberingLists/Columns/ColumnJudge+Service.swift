@@ -45,7 +45,7 @@ extension ColumnJudge {
         let (cells, heading) = (column.live, column.heading)
         guard !hasStatus, !heading.isAbout(.feature) else { return nil }
         let isDivided =
-            (cells.isSwitch || cells.isCoded && use != .blocks) && !cells.values.allSatisfy(CellWords.isInService)
+            (cells.isSwitch || cells.isCoded) && !cells.values.allSatisfy(CellWords.isInService)
         return hasOutages(cells) || isDivided && !heading.isAbout(.attribute, .carrier)
             ? status(column, stops: false) : nil
     }
@@ -86,7 +86,7 @@ extension ColumnJudge {
     }
 
     private func status(_ column: Column, stops: Bool) -> ColumnDoubt {
-        let finding = "may be the status of the " + (use == .blocks ? "blocks" : "numbers")
+        let finding = "may be the status of the " + (use == .blocks ? "rows" : "numbers")
         return doubt(column, stops: stops, finding, remedy: remedy(mappingTo: StatusColumn.ownName))
     }
 

@@ -20,13 +20,13 @@ struct ColumnJudge: Sendable {
     var repeatCount: Int = 0
 
     func doubt(about column: Column) -> ColumnDoubt? {
-        guard column.cells.filled > 0 else { return nil }
+        guard column.cells.filled > 0, !column.blocks.repeatsHolder else { return nil }
         let tests: [(Column) -> ColumnDoubt?] =
             switch use {
             case .numberImport:
                 [otherNumbers, namedStatus, states, publicField, endDate, carrier, customer, hiddenStatus]
             case .migration: [otherNumbers, states, namedStatus, publicField, endDate, carrier, hiddenStatus]
-            case .blocks: [namedStatus, states, endDate, secondHolder, hiddenStatus]
+            case .blocks: [namedStatus, states, endDate, partOfBlock, secondHolder, hiddenStatus]
             case .lookUp: [otherNumbers]
             case .order: [otherNumbers, selection]
             case .port: [otherNumbers, portDate, selection, accounts]
@@ -40,8 +40,12 @@ struct ColumnJudge: Sendable {
     }
 
     func remedy(mappingTo field: String) -> String {
-        use == .blocks
-            ? "describe the column in the list's layout, or ignore it" : "map the column to \(field), or to ignore"
+        guard use == .blocks else { return "map the column to \(field), or to ignore" }
+        guard mapping.plan.has(.fixedNotation) else {
+            return "name the column in the plan's layout, or map it to ignore"
+        }
+        if field == DisconnectColumn.target { return "remove the rows that have ended, and map the column to ignore" }
+        return "map the column to \(field == StatusColumn.ownName ? "status" : field), or to ignore"
     }
 
     // MARK: - Which number
@@ -128,13 +132,6 @@ struct ColumnJudge: Sendable {
         guard !fields.contains(NumberField.ocn.name), column.cells.words.count > 1, column.heading.isAbout(.carrier)
         else { return nil }
         return doubt(column, "may say that the numbers have different carriers", remedy: remedy(mappingTo: "ocn"))
-    }
-
-    /// Another holder for only some blocks, as after a transfer.
-    private func secondHolder(_ column: Column) -> ColumnDoubt? {
-        guard column.cells.blanks >= column.cells.filled, column.cells.hasNames, !column.heading.isAbout(.attribute)
-        else { return nil }
-        return doubt(column, "may name another holder for some blocks", remedy: remedy(mappingTo: "holder"))
     }
 
     private func accounts(_ column: Column) -> ColumnDoubt? {

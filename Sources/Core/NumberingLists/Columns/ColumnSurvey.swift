@@ -15,11 +15,13 @@ public struct ColumnSurvey: Sendable {
         var cells: ColumnCells = ColumnCells()
         /// The cells of the rows that count as in service.
         var live: ColumnCells = ColumnCells()
+        var blocks: BlockCells = BlockCells()
     }
 
     private let places: ColumnPlaces
     private let numbers: NumberColumns?
     private let isInService: @Sendable (CSVRecord) -> Bool
+    private var heldBlock: (@Sendable (CSVRecord) -> BlockCells.Row?)?
     private var judge: ColumnJudge
     private var columns: [Column]
     private var groups: GroupedRows?
@@ -52,9 +54,18 @@ public struct ColumnSurvey: Sendable {
         if columns.isEmpty, groups == nil { return nil }
     }
 
-    /// Surveys a regulator's list.
-    init?(ofBlocks places: ColumnPlaces, hasStatus: Bool, _ mapping: ColumnMapping) {
+    /// Surveys a regulator's list. With `heldBlock`, only the rows that give a block to a carrier count.
+    init?(
+        ofBlocks places: ColumnPlaces,
+        hasStatus: Bool,
+        _ mapping: ColumnMapping,
+        heldBlock: (@Sendable (CSVRecord) -> BlockCells.Row?)? = nil
+    ) {
         self.init(.blocks, places, mapping, numbers: nil)
+        let harmless = PublishedHeadings.harmless(in: places.header)
+        columns.removeAll { harmless.contains($0.heading.name) }
+        if columns.isEmpty { return nil }
+        self.heldBlock = heldBlock
         if hasStatus { judge.fields.insert(StatusColumn.ownName) }
     }
 
@@ -67,12 +78,15 @@ public struct ColumnSurvey: Sendable {
         groups?.add(record, hasNumber: hasNumber, places)
         // A row without a number, such as a total, says nothing about the columns.
         guard hasNumber, !columns.isEmpty else { return }
+        let block = heldBlock?(record)
+        guard heldBlock == nil || block != nil else { return }
         judge.rowCount += 1
         if digits == previous.digits { judge.repeatCount += 1 }
         previous = (record.line, digits)
         let isLive = isInService(record)
         for index in columns.indices {
             let cell = places.wordIfPresent(columns[index].place, record)
+            if let block { columns[index].blocks.add(cell, of: block) }
             if columns[index].cells.isFull || digits.isEmpty || cell.utf8.count < 8 || Self.lastDigits(cell) != digits {
                 columns[index].cells.add(cell)
             }

@@ -6,6 +6,7 @@ package struct CountryAreaCodeList: NumberingList {
     package static let columnNames: Set<String> = []
 
     package let places: ColumnPlaces
+    package var survey: ColumnSurvey?
     private let plan: NumberingPlan
     private let layout: AreaCodeListLayout
     private let columns: [String?: Int]
@@ -24,6 +25,7 @@ package struct CountryAreaCodeList: NumberingList {
         }
         columns = try places.take(headings: layout.headings)
         (self.places, self.plan, self.layout) = (places, plan, layout)
+        if layout.shape.status == nil { survey = ColumnSurvey(ofBlocks: places, hasStatus: false, mapping) }
     }
 
     package func entry(_ record: CSVRecord) throws(FieldError) -> AreaCodeList.Entry? {

@@ -11,6 +11,7 @@ package struct CountryBlockList: NumberingList {
     package static var allowsBareQuotes: Bool { true }
 
     package let places: ColumnPlaces
+    package var survey: ColumnSurvey?
     private let plan: NumberingPlan
     private let otherPlans: [NumberingPlan]
     /// The regulator's layout, or `nil` for the registry's own.
@@ -51,6 +52,13 @@ package struct CountryBlockList: NumberingList {
         }
         columns = try places.take(headings: layout?.headings ?? own)
         (self.places, self.plan, otherPlans) = (places, plan, mapping.otherPlans)
+        let hasStatus = layout.map { $0.shape.status ?? $0.holder != $0.holder } ?? own.contains("availability")
+        survey = ColumnSurvey(ofBlocks: places, hasStatus: hasStatus, mapping) { [self] record in
+            guard case .entry(let block) = read(record), let holder = block.holderName ?? block.ocn?.description else {
+                return nil
+            }
+            return BlockCells.Row(block.prefix, holder: WrittenCode.plain(holder))
+        }
     }
 
     /// Whether the regulator's layout has no status, so that every row counts as held.

@@ -86,12 +86,16 @@ struct AreaImport: AsyncParsableCommand {
 
     private func load(_ path: String) async throws {
         try await client.run(change: { $0.rounds = 40 }) { client in
-            var run = ImportRun(path: path, options: options, confirmation: confirmation)
+            var run = ImportRun(
+                path: path,
+                options: options,
+                mapping: try columns.mapping(),
+                confirmation: confirmation
+            )
             let (nodes, replaces) = (client.configuration.nodes.count, replacement.replace)
             if self.path != nil, country != nil {
-                run.mapping = try await ClusterPlans(client).mapping(country: country)
+                run.mapping = try await ClusterPlans(client).mapping(run.mapping, country: country)
             }
-            run.mapping = try columns.mapping(from: run.mapping)
             if run.mapping.plan.has(.builtIn) {
                 try await run.run(
                     RecordImport<AreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),

@@ -65,7 +65,7 @@ struct BlockImportCommand: AsyncParsableCommand {
     func run() async throws {
         try await client.run(change: { ($0.rounds, $0.isDryRun) = (40, dryRun.isOn) }) { client in
             let plans = try await ClusterPlans(client)
-            var mapping = try columns.mapping(from: plans.mapping(country: origin.country))
+            var mapping = try plans.mapping(columns.mapping(), country: origin.country)
             mapping.layout = layout
             if let layout, layout < 1 || layout > mapping.plan.blockLists.count {
                 throw UsageProblem("The plan of \(mapping.plan.country) has no layout \(layout) under blockLists.")

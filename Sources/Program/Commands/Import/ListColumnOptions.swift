@@ -11,12 +11,7 @@ struct ListColumnOptions: ParsableArguments, Sendable {
     )
     var column: [String] = []
 
-    /// Returns the user's columns together with the plans of `origin`.
-    func mapping(from origin: ColumnMapping = ColumnMapping()) throws -> ColumnMapping {
-        var mapping = try MappingOptions.mapping(columns: column, states: [])
-        (mapping.plan, mapping.otherPlans) = (origin.plan, origin.otherPlans)
-        return mapping
-    }
+    func mapping() throws -> ColumnMapping { try MappingOptions.mapping(columns: column, states: []) }
 
     func validate() throws { _ = try mapping() }
 }
