@@ -77,7 +77,7 @@ package final class TableFile<List: NumberingList> {
     }
 
     static var mappingAdvice: String {
-        List.self is any MappableList.Type ? ". To map a column, use --column NAME=FIELD." : ""
+        List.self is any MappableList.Type || !List.isAboutNumbers ? ". To map a column, use --column NAME=FIELD." : ""
     }
 
     /// The fraction of the file that has been read, from 0 to 1. Because of buffering, the value is slightly ahead of
