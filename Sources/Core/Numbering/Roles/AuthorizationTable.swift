@@ -82,8 +82,8 @@ public enum AuthorizationTable {
             }
         case .ownCustomer:
             // A carrier doesn't manage the users that its customer has at another carrier, so they can only watch its
-            // numbers and keep them from leaving.
-            let isProtective = [.readHistory, .cancelPort, .lockNumber].contains(operation)
+            // numbers and keep them from leaving. Nobody else could lift the lock that they set.
+            let isProtective = [.readHistory, .cancelPort, .lockNumber, .unlockNumber].contains(operation)
             guard let customer = resource.customer,
                 customer == caller.customer || isProtective && caller.customers.contains(customer)
             else {
