@@ -67,6 +67,13 @@ package struct CustomFields: Sendable {
         return await records.run(RegisterKeys.key(fieldsOf: ocn), command.decide)
     }
 
+    /// Returns the names of the fields that both carriers of a merger have, with different types.
+    func clashes(in scope: MergerScope) async -> [String] {
+        _ = await records.ask(for: [RegisterKeys.key(fieldsOf: scope.source), RegisterKeys.key(fieldsOf: scope.target)])
+        let own = catalogs[scope.target].active
+        return catalogs[scope.source].active.filter { own.named($0.name)?.kind ?? $0.kind != $0.kind }.map(\.name)
+    }
+
     /// Gives the receiving carrier of a merger the fields whose values arrive with the numbers.
     func copy(for scope: MergerScope) async throws {
         guard

@@ -68,6 +68,7 @@ extension MergerInventory {
             if holder != scope.source, holder != scope.target { survey.note(.blockNotHeld, "\(prefix)") }
         }
 
+        for name in await records.customFields.clashes(in: scope) { survey.note(.fieldType, name) }
         try await surveyCustomers(&survey, owners: owners, heartbeat: heartbeat)
         return survey
     }

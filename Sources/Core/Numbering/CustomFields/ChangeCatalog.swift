@@ -4,7 +4,8 @@ package struct ChangeCatalog: Sendable {
         case add(CustomField)
         case update(String, choices: [String]?, help: String?)
         case remove(String)
-        /// Adds the fields of a merged carrier. One whose name is in use only adds its choices.
+        /// Adds the fields of a merged carrier. One whose name is in use only adds its choices, or turns a field of another type
+        /// into text.
         case adopt([CustomField])
     }
 
@@ -64,6 +65,10 @@ package struct ChangeCatalog: Sendable {
             let revived = fields.map { own -> CustomField in
                 guard let other = merged.active.named(own.name) else { return own }
                 var both = own
+                if !own.isRemoved, own.kind != other.kind {
+                    (both.kind, both.choices) = (.text, [])
+                    return both
+                }
                 both.choices += other.choices.filter { (try? own.stored($0)) == nil }
                 return own.isRemoved ? other : both.problem == nil ? both : own
             }

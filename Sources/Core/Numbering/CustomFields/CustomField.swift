@@ -11,7 +11,7 @@ public struct CustomField: Hashable, Sendable {
     package static let textLimit = 200
 
     package let name: String
-    package let kind: Kind
+    package internal(set) var kind: Kind
     package var choices: [String]
     package let handling: FieldHandling
     package var help: String

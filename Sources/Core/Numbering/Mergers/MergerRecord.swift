@@ -84,6 +84,7 @@ public struct MergerConflict: Hashable, Sendable {
         case blockNotHeld = "block-not-held"
         case inheritedLRN = "inherited-lrn"
         case missingLRN = "missing-lrn"
+        case fieldType = "field-type"
 
         /// Whether the merger refuses to start.
         public var isBlocking: Bool { self == .splitPortOrder }
@@ -103,6 +104,9 @@ public struct MergerConflict: Hashable, Sendable {
             case .duplicateReference:
                 "The receiving carrier has another customer with the same reference. Both keep the reference, and must "
                     + "be named by ID until one is changed."
+            case .fieldType:
+                "Both carriers have a custom field with this name, but with different types. It becomes a text field, so "
+                    + "that every value stays valid."
             case .blockNotHeld:
                 "Neither carrier holds a chosen block. Only the old carrier's numbers in it are moved."
             case .inheritedLRN:
@@ -116,7 +120,7 @@ public struct MergerConflict: Hashable, Sendable {
 
     public let kind: Kind
     public var count: Int
-    /// The first few numbers, blocks, customer IDs or port order IDs that are affected.
+    /// The first few numbers, blocks, field names, customer IDs or port order IDs that are affected.
     public var examples: [String]
 
     private static let exampleCount = 10

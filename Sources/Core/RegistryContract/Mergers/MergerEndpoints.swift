@@ -74,6 +74,7 @@ extension API {
         public let blocking = Member("blocking", .boolean, "Whether the conflict prevents the merger from starting.")
         public let detail = Member("detail", .text, "What the conflict is, and what the merger does about it.")
         public let count = Member("count", .count)
-        public let examples = Member("examples", .list(.text), "Up to ten numbers, blocks, customers or port orders.")
+        public let examples = Member(
+            "examples", .list(.text), "Up to ten numbers, blocks, fields, customers or port orders.")
     }
 }
