@@ -35,6 +35,28 @@ struct OwnershipTests {
         #expect(try await api.ask(.get, path + "/contact", as: owned.verizon)["mail"] == .null)
     }
 
+    @Test("A first customer keeps the subscriber, except right after a port", arguments: [nil, 1, 8] as [Int?])
+    func firstCustomer(daysSincePort: Int?) async throws {
+        try await api.must(.patch, path, as: owned.verizon, #"{"customer": null}"#)
+        _ = try await owned.subscriber()
+        if let daysSincePort {
+            try await api.must(.post, path + "/port/hand-over", as: owned.verizon, #"{"ocn": "073H"}"#)
+            api.core.clock.advance(days: daysSincePort)
+        }
+        let carrier = daysSincePort == nil ? owned.verizon : owned.telnyx
+        try await api.must(.patch, path, as: carrier, #"{"customer": "\#(try await api.makeCustomer(as: carrier))"}"#)
+        #expect(try await (owned.logIn().status == 401) == (daysSincePort == 1))
+    }
+
+    @Test("A ported number is held since its port")
+    func heldSince() async throws {
+        api.core.clock.advance(days: 3)
+        try await api.must(.post, path + "/port/hand-over", as: owned.verizon, #"{"ocn": "073H"}"#)
+        #expect(
+            try await api.ask(.post, path + "/allocate", as: owned.verizon).text.contains("since \(api.core.clock.now)")
+        )
+    }
+
     @Test("Naming the same customer again changes nothing")
     func sameCustomer() async throws {
         let pin = try await owned.pin(as: owned.acme)

@@ -93,7 +93,7 @@ extension NumberRecord {
             guard let ocn else {
                 return .state(state)
             }
-            return .taken(holder: ocn, since: createdAt)
+            return .taken(holder: ocn, since: carrierSince)
         case .available, .administrative, .quarantined:
             return .state(state)
         }

@@ -20,11 +20,20 @@ extension NumberRecord {
     ///
     /// - Throws: `portPending` while a port is open, because the port was requested for the current owner. Canceling
     ///   the port here instead would let a losing carrier stop any port by changing the number's customer.
-    mutating func changeOwner(to customer: CustomerID?, gusi: Identifier) throws(Refusal) {
+    mutating func changeOwner(to customer: CustomerID?, gusi: Identifier, at now: Timestamp? = nil) throws(Refusal) {
         guard customer != self.customer else { return }
         if let port, port.isOpen { throw .portPending(since: port.requestedAt) }
-        undergo(self.customer == nil ? .subscriberChange : .customerChange, gusi: gusi)
+        guard self.customer == nil else { return undergo(.customerChange, gusi: gusi) }
+        // A first customer is the subscriber's account, unless a recent port has brought somebody else's number by mistake.
+        let isNewlyPorted = portedFrom != nil && now ?? updatedAt < latestArrival.adding(days: Self.mistakenPortDays)
+        if !hasSubscriber || isNewlyPorted { undergo(.subscriberChange) }
     }
+
+    /// The default period for reversals.
+    private static let mistakenPortDays: Int = 7
+
+    /// The latest time at which a port can have brought the number. A later port replaces that one in the record.
+    private var latestArrival: Timestamp { portState == .completed ? carrierSince : port?.requestedAt ?? .epoch }
 
     private mutating func reset(_ property: NumberProperty, gusi newGUSI: Identifier?) {
         switch property {

@@ -76,7 +76,13 @@ extension Ledger {
             return
         }
         // A port clears the customer, and a merger changes only the carrier in the customer's ID.
-        let hasNewCustomer = new.customer?.code != (isPort ? nil : old.customer?.code)
+        var hasNewCustomer = new.customer?.code != (isPort ? nil : old.customer?.code)
+        // A first customer may keep the subscriber, except in the week after a port.
+        if old.customer == nil, old.hasSubscriber, new.hasSubscriber,
+            port.map({ now >= $0.time.adding(days: 7) }) ?? true
+        {
+            hasNewCustomer = false
+        }
         // Nobody resets a password in these tests, so a second password comes from a second invitation.
         let hasNewSubscriber = old.password != nil && new.password != nil && new.password != old.password
         // The first subscriber whom a gaining carrier invites may be somebody else, if the port was a mistake.
