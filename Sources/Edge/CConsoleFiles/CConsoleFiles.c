@@ -381,6 +381,9 @@ static const cconsole_file files[] = {
     {"templates/port-timeline.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-timeline.mustache"
     , 0}},
+    {"templates/undo-release.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/undo-release.mustache"
+    , 0}},
     {"templates/port-verdict.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-verdict.mustache"
     , 0}},

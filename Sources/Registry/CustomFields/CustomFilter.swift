@@ -1,6 +1,7 @@
 import Numbering
 
-/// Selects numbers by a custom field: `name=value` for exactly that value, `name=` for none, and `name` for any.
+/// Selects numbers by a custom field: `name=value` for exactly that value, `name:none` for none, and `name` for any.
+/// Lists and stored jobs also write none as `name=`.
 package struct CustomFilter: Hashable, Sendable {
     private var name: String
     private var value: String?
@@ -8,6 +9,7 @@ package struct CustomFilter: Hashable, Sendable {
     private var reader: Caller?
 
     package init(_ text: String) {
+        let text = !text.contains("=") && text.hasSuffix(":none") ? text.dropLast(":none".count) + "=" : text[...]
         name = String(text.prefix { $0 != "=" })
         value = text.firstIndex(of: "=").map { String(text[$0...].dropFirst()) }
     }

@@ -86,15 +86,57 @@ struct CarrierMergers {
         return chains
     }
 
-    /// Returns earlier versions of numbers as they would be now if they had gone through the mergers, and gives the
-    /// successor a record of their customers.
-    func follow(_ chain: [MergerRecord], with formers: [NumberRecord]) async throws -> [NumberRecord] {
+    /// Returns the merger that wrote a version of one of a carrier's numbers.
+    func merger(of carrier: OCN, thatWrote version: Provenance) async throws -> MergerRecord? {
+        try await all(of: carrier).map(\.record).last {
+            $0.scope.source == carrier && version.source?.contains($0.id.uuid.prefix(8)) == true
+        }
+    }
+
+    /// Prepares earlier versions of numbers for a reversal or a reclaim. Returns each as it would be after its chain of
+    /// mergers, and whether its customer still exists. Unless this `isTrial`, the carrier gets a record of that customer.
+    func restorable(_ formers: [NumberRecord], after chains: [[MergerRecord]], isTrial: Bool = false) async throws
+        -> [(record: NumberRecord, hasCustomer: Bool)]
+    {
+        guard !chains.contains(where: { $0.last?.state == .running }) else {
+            throw Setback.temporary("a merger must end first")
+        }
+        var restored = formers.map { (record: $0, hasCustomer: false) }
+        for group in Dictionary(grouping: formers.indices, by: { chains[$0].map(\.id) }).values {
+            let chain = chains[group[0]]
+            var known: [CustomerID: Bool] = [:]
+            for (index, record) in zip(group, try await follow(chain, with: group.map { formers[$0] }, isTrial)) {
+                if let id = record.customer, known[id] == nil {
+                    // A trial has copied no customer, so a seller's record stands for the copy.
+                    let sellers = isTrial ? chain.map(\.scope.source) : []
+                    known[id] = try await exists(id, orAt: sellers, isTrial)
+                }
+                restored[index] = (record, record.customer.flatMap { known[$0] } ?? false)
+            }
+        }
+        return restored
+    }
+
+    private func exists(_ id: CustomerID, orAt sellers: [OCN], _ isTrial: Bool) async throws -> Bool {
+        for seller in sellers {
+            let key = RegisterKeys.key(MergerScope(source: id.ocn, target: seller).successor(of: id))
+            if try await records.read(key, as: CustomerRecord.self)?.isRemoved == false { return true }
+        }
+        guard let customer = try await records.latest(RegisterKeys.key(id), as: CustomerRecord.self).value() else {
+            return false
+        }
+        return customer.record.isRemoved ? try await restore(customer, isTrial) : true
+    }
+
+    private func follow(_ chain: [MergerRecord], with formers: [NumberRecord], _ isTrial: Bool) async throws
+        -> [NumberRecord]
+    {
         var numbers = formers
         for merger in chain {
             let inventory = MergerInventory(records: records, id: merger.id, scope: merger.scope)
             let owners = Set(numbers.compactMap(\.customer)).filter { $0.ocn == merger.scope.source }
             // A carrier in the middle of the chain has sold the number, and needs no record.
-            if let last = chain.last?.scope.target, last != merger.scope.source {
+            if !isTrial, let last = chain.last?.scope.target, last != merger.scope.source {
                 let direct = MergerInventory(
                     records: records,
                     id: merger.id,
@@ -111,7 +153,7 @@ struct CarrierMergers {
     }
 
     /// Gives a carrier its record of a customer back if a merger has moved it, and returns whether it did.
-    func restore(_ removed: Versioned<CustomerRecord>) async throws -> Bool {
+    private func restore(_ removed: Versioned<CustomerRecord>, _ isTrial: Bool) async throws -> Bool {
         let id = removed.record.id
         let versions = await records.registers.history(
             RegisterKeys.key(id),
@@ -126,7 +168,9 @@ struct CarrierMergers {
         for buyer in mergers.buyers(of: [id.ocn]) {
             let back = MergerInventory(records: records, id: merger.id, scope: .init(source: buyer, target: id.ocn))
             let moved = MergerScope(source: id.ocn, target: buyer).successor(of: id)
-            if back.customer(moved)?.isRemoved == false { return try await !back.copy([moved], known: [:]).isEmpty }
+            if back.customer(moved)?.isRemoved == false {
+                return isTrial ? true : try await !back.copy([moved], known: [:]).isEmpty
+            }
         }
         return false
     }

@@ -19,6 +19,7 @@ public struct HoldingsQuery: Hashable, Sendable {
     /// A tag that the numbers must have, which must match exactly. Customers cannot use this filter.
     public var tag: String?
     package var custom: CustomFilter?
+    package var release: ReleaseFilter?
     /// Whether to list only numbers in service that have no route.
     package var lacksRoute = false
     /// The point in time to query, or `nil` for the present.
@@ -45,7 +46,7 @@ public struct HoldingsQuery: Hashable, Sendable {
     }
 
     /// Whether a filter asks for what no index row tells.
-    var readsEveryRecord: Bool { tag != nil || custom != nil }
+    var readsEveryRecord: Bool { tag != nil || custom != nil || release != nil }
 
     /// How many present records one page or count may read in vain.
     ///
@@ -72,6 +73,7 @@ public struct HoldingsQuery: Hashable, Sendable {
         guard reference.map({ $0 == record.reference }) ?? true else { return false }
         if let customer, record.customer.map({ .id($0) }) != customer { return false }
         if let tag, !record.tags.contains(tag) { return false }
+        if let release, !release.admits(record) { return false }
         if let custom, !custom.admits(record) { return false }
         guard let text else { return true }
         guard !findsTags else { return text.admits(record) }

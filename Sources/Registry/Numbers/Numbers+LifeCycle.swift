@@ -60,8 +60,13 @@ extension Numbers {
     ) async -> Answer<Versioned<NumberRecord>> {
         guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
         return await records.deciding(about: number) {
-            let reclaim = ReclaimNumber(context: records.context(request), claim: claim(of: ocn, to: number))
-            return await records.run(RegisterKeys.key(number), reclaim.decide)
+            let reclaims = Reclaims(
+                numbers: self,
+                context: records.context(request),
+                ocn: ocn,
+                isTrial: records.isDryRun
+            )
+            return await records.run(try await reclaims.commands(for: [number])[0])
         }
     }
 

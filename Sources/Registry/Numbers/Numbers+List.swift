@@ -60,6 +60,11 @@ extension Numbers {
     /// Checks a query as `refusalOfListing` does, and replaces a customer's reference with the customer's ID.
     func refusalOfSearch(_ query: inout HoldingsQuery, caller: Caller) async -> Refusal? {
         if let refusal = refusalOfListing(&query, caller: caller) { return refusal }
+        if query.release != nil {
+            let requesters = await releasers(for: caller, at: query.ocn)
+            query.release?.requesters = requesters
+            query.state = query.state ?? .aging
+        }
         do throws(FieldError) {
             if query.custom != nil {
                 let fields = await records.customFields.latest(for: caller)
@@ -71,6 +76,14 @@ extension Numbers {
         } catch {
             return .field(error)
         }
+    }
+
+    /// Returns whose releases a caller can name: its own, the carrier's, and those of the carriers that it has bought.
+    private func releasers(for caller: Caller, at ocn: OCN?) async -> Set<Requester> {
+        guard let ocn else { return [Requester(caller)] }
+        let mergers = await CarrierMergers(records: records).known()
+        let sellers = Set(mergers.map(\.scope.source)).filter { mergers.buyers(of: [$0]).contains(ocn) }
+        return Set(sellers.union([ocn]).map { Requester(value: UInt64($0.packed)) } + [Requester(caller)])
     }
 
     /// Returns the reason the caller cannot list these numbers, or `nil` if the caller can. A query without a carrier

@@ -10,7 +10,7 @@ extension HoldingsQuery {
             ("block", block?.description), ("state", state?.rawValue), ("type", type?.rawValue), ("text", text?.text),
             ("reference", reference), ("customer", customer?.text), ("tag", tag),
             ("range", range.map { "\($0.lowerBound.digits)-\($0.upperBound.digits)" }), ("custom", custom?.text),
-            ("route", lacksRoute ? "none" : nil),
+            ("route", lacksRoute ? "none" : nil), ("released-by", release?.id.text),
         ]
         return all.compactMap { name, value in value.map { (name, $0) } }
     }
@@ -40,6 +40,7 @@ extension HoldingsQuery {
         case "customer": Self.set(&customer, CustomerName(value))
         case "custom": Self.set(&custom, CustomFilter(value))
         case "range": Self.set(&range, Self.range(value))
+        case "released-by": Self.set(&release, RequestID(value).map(ReleaseFilter.init))
         case "tag": Self.set(&tag, value)
         default: false
         }

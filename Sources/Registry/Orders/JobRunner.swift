@@ -115,6 +115,7 @@ struct JobRunner {
         let results = try await results(of: &job)
         guard !results.contains(where: \.outcome.isTemporary) else { throw .unavailable }
         try await orders.store(results, of: job)
+        job.partlyRestored += orders.partlyRestored(by: job.carriedOut, results)
         take(results, &job)
     }
 

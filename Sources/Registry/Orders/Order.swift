@@ -11,6 +11,8 @@ public struct Order: Sendable {
         case unlock
         case suspend
         case resume
+        /// Undoes the release of aging numbers.
+        case reclaim
 
         /// The operation that the caller must be permitted to perform in order to use this action.
         var permission: Numbering.Operation {
@@ -22,6 +24,7 @@ public struct Order: Sendable {
             case .unlock: .unlockNumber
             case .suspend: .suspendNumber
             case .resume: .resumeNumber
+            case .reclaim: .reclaimNumber
             }
         }
     }

@@ -54,6 +54,7 @@ extension OrderJob {
         if isCancelled { lines.add("cancelled") }
         if let problem { lines.add("problem", problem) }
         if routes != RouteImpact() { lines.add("routes", "\(routes.changed)", "\(routes.lost)") }
+        if partlyRestored > 0 { lines.add("partly-restored", "\(partlyRestored)") }
         if quota > 0 { lines.add("quota", "\(quota)") }
         if let selectedCustomer { lines.add("selected-customer", selectedCustomer.description) }
         if let newCustomer { lines.add("new-customer", newCustomer.description) }
@@ -104,6 +105,7 @@ extension OrderJob {
         if let found = lines["routes"]?.compactMap({ Int($0) }), found.count >= 2 {
             routes = RouteImpact(changed: found[0], lost: found[1])
         }
+        partlyRestored = lines["partly-restored"]?.first.flatMap { Int($0) } ?? 0
         quota = lines["quota"]?.first.flatMap { Int($0) } ?? 0
         selectedCustomer = lines["selected-customer"]?.first.flatMap { CustomerID($0) }
         newCustomer = lines["new-customer"]?.first.flatMap { CustomerID($0) }

@@ -96,6 +96,8 @@ public struct OrderJob: Equatable, Sendable {
     package internal(set) var problem: String?
     /// How much of the open pool quota the numbers that were checked would use.
     var quota = 0
+    /// How many numbers were reclaimed without their erased data or their removed customer.
+    package internal(set) var partlyRestored: Int = 0
     /// What a dry run would do to the calls of the numbers that it has checked.
     package var routes = RouteImpact()
     /// The node that is running the job, and the time of that node's last heartbeat.
@@ -173,6 +175,7 @@ public struct OrderJob: Equatable, Sendable {
             changes: newCustomer.map(changes.naming) ?? changes
         )
         order.locks = locks
+        order.isDryRun = step.isTrial
         return order
     }
 
@@ -197,7 +200,7 @@ public struct OrderJob: Equatable, Sendable {
             case .matching(let query): order(.matching(query, count: total))
             case .holdings(let query): order(.holdings(resolved(query)))
             }
-        order.isAllOrNothing = isAllOrNothing
+        (order.isDryRun, order.isAllOrNothing) = (false, isAllOrNothing)
         return order
     }
 

@@ -18,7 +18,9 @@ extension Orders {
     ) async throws(OrderError) -> [TelephoneNumber] {
         if let written = try await writtenPart(part, of: job) { return written }
         var query = job.resolved(query)
-        if query.custom != nil, let refusal = await numbers.refusalOfSearch(&query, caller: job.caller) {
+        if query.custom != nil || query.release != nil,
+            let refusal = await numbers.refusalOfSearch(&query, caller: job.caller)
+        {
             throw .refused(refusal)
         }
         if part > 0 {

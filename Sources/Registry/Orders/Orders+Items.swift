@@ -139,6 +139,11 @@ extension Orders {
         case .unlock: return await items(.unlock(order.locks), numbers, context)
         case .suspend: return await items(.suspend, numbers, context)
         case .resume: return await items(.resume, numbers, context)
+        case .reclaim:
+            let (ocn, isTrial) = (order.ocn ?? request.caller.ocn, order.isDryRun || records.isDryRun)
+            let reclaims = Reclaims(numbers: self.numbers, context: context, ocn: ocn, isTrial: isTrial)
+            guard let commands = try? await reclaims.commands(for: numbers) else { throw .unavailable }
+            return zip(numbers, commands).map { Item(number: $0, command: $1) }
         }
     }
 
@@ -216,7 +221,7 @@ extension Order {
         case .update where changes == .none:
             return FieldError(field: "fields", value: "", rule: "must name at least one field to change")
         case .update: break
-        case .lock, .unlock, .suspend, .resume:
+        case .lock, .unlock, .suspend, .resume, .reclaim:
             guard changes == .none else {
                 return FieldError(field: "fields", value: "", rule: "can be used only to allocate or update numbers")
             }

@@ -44,12 +44,22 @@ extension Orders {
         if case .id(let id) = try await changes(of: order, [], job.request).customer { job.newCustomer = id }
         guard case .holdings(var query) = job.selection else { return }
         if let refusal = await numbers.refusalOfSearch(&query, caller: job.caller) { throw .refused(refusal) }
+        if let release = query.release { try await requireEnd(of: release, job.caller) }
         guard case .id(let id) = query.customer else { return }
         // A removed customer can still be selected. A carrier learns nothing about the customers of others.
         guard job.caller.carrier ?? id.ocn == id.ocn, await latest(RegisterKeys.key(id)) != nil else {
             throw .refused(.field(FieldError(field: "customer", value: "\(id)", rule: "is not the ID of a customer")))
         }
         job.selectedCustomer = id
+    }
+
+    /// A job lists its numbers once, from the local replica, which must therefore have all of a release.
+    private func requireEnd(of release: ReleaseFilter, _ caller: Caller) async throws(OrderError) {
+        let job = await latest(ownKey(ofJob: release.id, caller)).flatMap { OrderJob(content: $0.content) }
+        guard job?.step.isEnd != false else {
+            throw .refused(.notYet("releasedBy", "names a job that is still running; cancel it or wait until it ends"))
+        }
+        guard (try? await records.catchUp()) != nil else { throw .unavailable }
     }
 
     /// Reads a record from a quorum, or else from the local replica.
@@ -108,7 +118,7 @@ extension Orders {
         }
         switch order.operation {
         case .allocate: _ = try holder(order, request)
-        case .release, .update, .lock, .unlock, .suspend, .resume:
+        case .release, .update, .lock, .unlock, .suspend, .resume, .reclaim:
             if let denial = denial(of: order, to: request.caller) { throw .refused(denial) }
         }
         return OrderJob(

@@ -83,7 +83,9 @@ public final class Orders: Sendable {
             order.isAllOrNothing && order.operation == .allocate ? OrderVerdict(on: numbers, request, in: records) : nil
 
         if order.isDryRun || order.isAllOrNothing {
-            let trial = try await deciding(order, numbers, request) { await dryRun(of: $0) }
+            var tried = order
+            tried.isDryRun = true
+            let trial = try await deciding(tried, numbers, request) { await dryRun(of: $0) }
             let isRefused = order.isAllOrNothing && !trial.allSatisfy(\.outcome.isDone)
             if isRefused { ChangePreview.current?.discard() }
             if order.isDryRun { return OrderReport(state: .notDone, results: trial) }

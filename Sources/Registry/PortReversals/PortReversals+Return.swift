@@ -95,24 +95,7 @@ extension PortReversals {
         let context = records.context(records.ownRequest)
         let losers = numbers.map { (number: $0.former.number, carrier: $0.former.ocn ?? port.losing) }
         let chains = try await mergers.successions(at: port, of: losers)
-        guard !chains.contains(where: { $0.last?.state == .running }) else {
-            throw Setback.temporary("a merger must end first")
-        }
-        var formers = numbers.map(\.former)
-        for group in Dictionary(grouping: numbers.indices, by: { chains[$0].map(\.id) }).values {
-            let merged = try await mergers.follow(chains[group[0]], with: group.map { formers[$0] })
-            for (index, record) in zip(group, merged) { formers[index] = record }
-        }
-        var customers: Set<CustomerID> = []
-        for id in Set(formers.compactMap(\.customer)) {
-            let customer = try await records.latest(RegisterKeys.key(id), as: CustomerRecord.self).value()
-            guard let customer else { continue }
-            if !customer.record.isRemoved {
-                customers.insert(id)
-            } else if try await mergers.restore(customer) {
-                customers.insert(id)
-            }
-        }
+        let formers = try await mergers.restorable(numbers.map(\.former), after: chains)
         // A merger that has started since may be the reason that a customer is gone, and changes who gets the numbers.
         guard try await mergers.successions(at: port, of: losers).map(\.count) == chains.map(\.count) else {
             throw Setback.temporary("a merger has replaced the losing carrier")
@@ -124,9 +107,9 @@ extension PortReversals {
                 context: context,
                 port: port,
                 losingRecord: records.tables.ocn(port.losing)?.record,
-                former: formers[index],
+                former: formers[index].record,
                 seen: numbers[index].seen,
-                hasCustomer: formers[index].customer.map(customers.contains) ?? false
+                hasCustomer: formers[index].hasCustomer
             )
             reverse.lastPort = numbers[index].lastPort
             return reverse

@@ -116,6 +116,24 @@ struct LifeCycleCommandTests {
         #expect(command.decide(current: record, version: 3).repeated == record)
     }
 
+    @Test("A released number with a pending port can't be reclaimed")
+    func reclaimDuringPort() {
+        var aging = Fixture.record(.aging, until: until)
+        aging.port = NumberPort(
+            state: .approved,
+            gaining: Fixture.telnyx,
+            losing: Fixture.verizon,
+            hasPIN: false,
+            requestedAt: Fixture.noon,
+            dueAt: until,
+            approvedAt: Fixture.noon,
+            changedAt: Fixture.noon,
+            changedBy: .losing
+        )
+        let command = ReclaimNumber(context: Fixture.context(), claim: Fixture.claim(to: Fixture.verizon))
+        #expect(command.decide(current: aging, version: 1).refusal == .portPending(since: Fixture.noon))
+    }
+
     @Test("Even an administrator can reclaim a number only for its last carrier")
     func reclaimForeign() {
         let context = Fixture.context("x", Fixture.administrator)

@@ -201,10 +201,21 @@ struct CustomFieldTests: MergerFixture {
         let range = "\(home.trunk)2127360001-\(home.trunk)2127360002"
         #expect(try await count("q=" + range) == 2)
         let order =
-            #"{"operation": "update", "where": {"custom": "cost_center=", "q": "\#(range)"}, "fields": {"cost_center": "a b"}}"#
+            #"{"operation": "update", "where": {"custom": "cost_center:none", "q": "\#(range)"}, "fields": {"cost_center": "a b"}}"#
         try await api.must(.post, "/v1/orders", as: owned.verizon, order)
         await api.core.registry.orders.waitForJobs()
         #expect(try await count("custom=cost_center%3Da%20b") == 1)
+    }
+
+    @Test("A merger reports a field with two types, and makes it text")
+    func clashingTypes() async throws {
+        try await add(#""name": "site""#, as: owned.verizon)
+        try await add(#""name": "site", "type": "number""#, as: owned.telnyx)
+        let merger = #"{"from": "9104", "to": "073H"}"#
+        #expect(try await api.must(.post, "/v1/mergers?dryRun=true", as: root, merger).text.contains("field-type"))
+        try await api.must(.post, "/v1/mergers", as: root, merger)
+        await api.core.registry.mergers.workOnce()
+        try await api.must(.patch, path, as: owned.telnyx, #"{"site": "North"}"#)
     }
 
     @Test("A node that has not heard of a field asks the majority")

@@ -101,7 +101,8 @@ struct ManyNumbersTests {
         let wrong = [
             (#"{"operation": "suspend", "where": {"state": "gone"}}"#, "where.state"),
             (#"{"operation": "suspend", "where": {"colour": "red"}}"#, "where.colour"),
-            (#"{"operation": "allocate", "where": {}}"#, "where"), (#"{"operation": "update", "where": {}}"#, "fields"),
+            (#"{"operation": "allocate", "where": {"all": true}}"#, "where"),
+            (#"{"operation": "update", "where": {"all": true}}"#, "fields"),
             (#"{"operation": "lock", "numbers": [], "locks": ["door"]}"#, "locks"),
         ]
         for (body, field) in wrong {

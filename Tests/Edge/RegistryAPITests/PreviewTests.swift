@@ -133,7 +133,7 @@ import Testing
         let requests = [
             (number + "/port?preview=true&dryRun=true", "{}"), (number + "/pin?preview=yes", "{}"),
             (number + "/pin?preview=true", "{}"),
-            ("/v1/orders?preview=true&dryRun=true", #"{"operation": "release", "where": {}}"#),
+            ("/v1/orders?preview=true&dryRun=true", #"{"operation": "release", "where": {"all": true}}"#),
         ]
         for (path, body) in requests {
             let reply = try await api.ask(.post, path, as: carrier, body)

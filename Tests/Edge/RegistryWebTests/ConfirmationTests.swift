@@ -10,7 +10,7 @@ import Testing
     /// Routes that are the last step of a task whose earlier step showed the node's dry run, or that ask a question
     /// of their own.
     private static let reviewed: Set<String> = [
-        "/proposals/{id}/approve",
+        "/proposals/{id}/approve", "/orders/{id}/undo",
         "/numbers/actions", "/my-numbers/actions", "/orders/{id}/carry-out", "/orders/{id}/cancel",
         "/import", "/take-over", "/erase", "/mergers", "/policy", "/keys/{id}/revoke", "/ports/new",
         "/port-orders/{id}/approve", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",

@@ -54,6 +54,18 @@ struct ManyNumbersTests {
         #expect(nothing.status == 422)
     }
 
+    @Test("A release's results and its job have a button that undoes it")
+    func undo() async throws {
+        let web = try await fixture()
+        let fields = [
+            "csv": "\(home)2122201000\n\(home)2122201001", "operation": "release", "run": "real", "request": "oops",
+        ]
+        #expect(try await web.post("/numbers/actions", as: .carrier, fields).text.contains("/orders/oops/undo"))
+        #expect(try await web.ask(.get, "/jobs", as: .carrier).text.contains("/orders/oops/undo"))
+        _ = try await web.endedJob(at: try #require(try await web.post("/orders/oops/undo", as: .carrier).location))
+        #expect(try await state(web, "\(home)2122201001") == "assigned")
+    }
+
     @Test("All that match are listed and tried by an order, which a button carries out")
     func all() async throws {
         let web = try await fixture()

@@ -309,6 +309,7 @@ extension EventTemplate {
         mail: [
             "{number} was released and is no longer in service.",
             "The number is aging until {until}. Until then, its previous holder can reclaim it.",
+            "If you have other numbers, check whether they were released with it.",
             notYou,
         ],
         sms: "{service}: {number} was released and can be reclaimed until {until}. " + notYou,

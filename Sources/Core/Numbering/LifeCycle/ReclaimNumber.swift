@@ -1,11 +1,16 @@
-/// Returns an aging number to the carrier that released it.
+/// Undoes the release of a number that is still aging.
 ///
-/// Data that the release removed is not restored. The holder must set the PIN, password, certificate and reachability
-/// again. Source: FCC 18-177; rule S4 of `docs/concepts/RULES.md`.
+/// The number gets its state, route, customer, fields and locks back. The PIN, password, contacts and certificate stay
+/// revoked. Source: FCC 18-177; rule S4 of `docs/concepts/RULES.md`.
 public struct ReclaimNumber: Sendable {
     public var context: CommandContext
     /// The number and the carrier that is reclaiming it. The current holder of the number's block does not matter.
     public var claim: NumberClaim
+    /// The number before its release (`LastRelease.restorable`), if it was in service here.
+    package var former: NumberRecord?
+    /// Whether the customer that `former` names still exists.
+    package var hasCustomer: Bool = false
+    package var isErased: Bool = false
 
     public init(context: CommandContext, claim: NumberClaim) {
         self.context = context
@@ -16,7 +21,7 @@ public struct ReclaimNumber: Sendable {
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .reclaimNumber)
         digest.combine(claim.ocn?.description)
-        return context.decide(.reclaimNumber, digest: digest, current: current, version: version) {
+        let decision = context.decide(.reclaimNumber, digest: digest, current: current, version: version) {
             (current, _) throws(Refusal) in
             guard let ocn = claim.ocn, current.ocn == ocn else {
                 throw .aging(until: current.stateUntil ?? .latest)
@@ -24,9 +29,35 @@ public struct ReclaimNumber: Sendable {
             if let refusal = claim.refusal(isNew: false) {
                 throw refusal
             }
-            var record = current
-            record.stateUntil = nil
-            return record
+            // The port was requested for a number without an owner, and would take the restored one's number away.
+            if let port = current.port, port.isOpen { throw .portPending(since: port.requestedAt) }
+            return restored(current)
         }
+        guard case .write(var record) = decision else { return decision }
+        if let state = former?.state, state == .suspended || state == .intermediate { record.state = state }
+        if isErased {
+            record.provenance.source = "reclaimed without its erased data"
+        } else if record.customer != former?.customer {
+            record.provenance.source = "reclaimed without its removed customer"
+        }
+        return .write(record)
     }
+
+    /// The aging record still has the fields that a release keeps.
+    private func restored(_ current: NumberRecord) -> NumberRecord {
+        var record = current
+        record.stateUntil = nil
+        guard let former else { return record }
+        record.restoreService(of: former, hasCustomer: hasCustomer)
+        for row in PlainField.all where !row.handling.survives(.release) {
+            row.set(&record, former.text(of: row.field))
+        }
+        for value in former.custom where !value.handling.survives(.release) { record.set(value) }
+        return record
+    }
+}
+
+extension NumberRecord {
+    /// Whether this version reclaimed the number, but could not bring everything back.
+    package var isPartlyRestored: Bool { provenance.operation == .reclaimNumber && provenance.source != nil }
 }

@@ -40,8 +40,21 @@ extension NumberRecord {
         let isHold =
             [.lockNumber, .unlockNumber].contains(provenance.operation)
             && former?.locks.symmetricDifference(locks) == .legalHold
-        return [completionNotice(after: former, company), portNotice(company), isHold ? nil : operationNotice]
-            .compactMap(\.self)
+        return [
+            completionNotice(after: former, company), portNotice(company), isHold ? nil : operationNotice,
+            customersReleaseNotice(after: former),
+        ].compactMap(\.self)
+    }
+
+    /// A customer that has locked a number expects to keep it. It hears once of a bulk release, and not for each number.
+    private func customersReleaseNotice(after former: NumberRecord?) -> NumberNotice? {
+        guard provenance.operation == .releaseNumber, let stateUntil, let former, let customer = former.customer,
+            former.ocn == ocn, former.locks.contains(.subscriberPort)
+        else { return nil }
+        var notice = notice(.released(number: number, until: stateUntil), [.customer])
+        let hour = provenance.time.millisecondsSinceEpoch / 3_600_000
+        notice.cause = "release \(customer) \(provenance.requestID) \(hour)"
+        return notice
     }
 
     private static let portAudience: [NumberNotice.Audience] = [

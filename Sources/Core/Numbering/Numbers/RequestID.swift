@@ -22,6 +22,15 @@ public struct RequestID: Hashable, Sendable, CustomStringConvertible {
         self.text = String(text)
     }
 
+    /// The ID for one of the orders that a long list is split into. The first has the list's own.
+    package func part(_ index: Int) -> RequestID {
+        index == 0 ? self : RequestID(text.prefix(Self.maximumLength - 8) + ".\(index)") ?? self
+    }
+
+    package func isPart(of whole: RequestID) -> Bool {
+        text.split(separator: ".").last.flatMap { Int($0) }.map(whole.part) == self
+    }
+
     public var description: String {
         text
     }

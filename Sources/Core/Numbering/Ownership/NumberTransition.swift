@@ -2,14 +2,14 @@
 public enum NumberTransition: CaseIterable, Sendable {
     /// The number is ported to another carrier and keeps its owner.
     case port
-    /// The number is disconnected and starts aging. The number's service data is kept in case the carrier reclaims the
-    /// number.
+    /// The number is disconnected and starts aging. A reclaim takes what is reset here from the history.
     case release
     /// The carrier removes the number from a customer, and either assigns it to another customer or leaves it without a
     /// customer.
     case customerChange
     /// A different subscriber takes control while the service stays the same. This transition occurs when the number
-    /// gets its first customer, or when a new invitation replaces its subscriber account.
+    /// gets its first customer and has no subscriber or was just ported, or when a new invitation replaces its subscriber
+    /// account.
     case subscriberChange
 }
 

@@ -43,3 +43,14 @@ struct Restoration: Sendable {
         if next.collect != former.collect { record.collect = next.collect }
     }
 }
+
+extension NumberRecord {
+    /// Gives a number the route, customer and port locks of an earlier version, to undo a port or a release. The
+    /// registry's locks stay as they are.
+    mutating func restoreService(of former: NumberRecord, hasCustomer: Bool) {
+        (routingNumber, arrivalLRN, reachability) = (former.routingNumber, former.portInLRN, former.reachability)
+        customer = hasCustomer ? former.customer : nil
+        let ownLocks: NumberLocks = [.subscriberPort, .carrierPort]
+        locks = former.locks.intersection(ownLocks).union(locks.subtracting(ownLocks))
+    }
+}

@@ -61,11 +61,8 @@ public struct ReverseNumber: Sendable {
         record.certificate = nil
         record.contacts = contacts
         (record.contacts.claim, record.contacts.former) = (nil, nil)
-        if !hasCustomer { record.customer = nil }
-
-        let ownLocks: NumberLocks = [.subscriberPort, .carrierPort]
-        record.locks = record.locks.intersection(ownLocks).union(current.locks.subtracting(ownLocks))
-        record.arrivalLRN = former.portInLRN
+        record.locks = current.locks
+        record.restoreService(of: former, hasCustomer: hasCustomer)
         record.port = current.port
         record.port?.move(to: .cancelled, at: context.time(after: current), by: .registry)
         record.gainingRoutingNumber = nil

@@ -19,10 +19,13 @@ extension API {
         public let tag = Member("tag", optional: .filter, "Filter by one whole tag. Case matters.")
         public let custom = Member(
             "custom", optional: .filter,
-            "Filter by a custom field: `name=value`, `name` for any value, or `name=` for none.")
+            "Filter by a custom field: `name=value`, `name` for any value, or `name:none` for none.")
         public let route = Member(
             "route", optional: .choice(RouteFilter.self),
             "With `none`, only numbers in service whose calls have no route.")
+        public let releasedBy = Member(
+            "releasedBy", optional: .filter, "Only the aging numbers that the order with this ID released.")
+        public let all = Member("all", optional: .boolean, "An order without any other filter needs `true` here.")
     }
 
     public enum RouteFilter: String, CaseIterable, Sendable {
@@ -99,6 +102,6 @@ extension API {
 extension ValueType where Value == String {
     /// An empty filter is ambiguous: it could match everything or nothing.
     fileprivate static let filter = string(
-        "must not be empty; omit it instead", schema: ["minLength": 1], parse: { $0.isEmpty ? nil : $0 }
+        "must not be empty", schema: ["minLength": 1], parse: { $0.isEmpty ? nil : $0 }
     )
 }

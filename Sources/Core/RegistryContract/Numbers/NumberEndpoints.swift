@@ -54,7 +54,7 @@ public struct NumberEndpoints: EndpointGroup {
         "reserve", API.Reservation.self, "Reserve an available number for a carrier", 201, scope: .needs(.reserveNumber)
     )
     public let reclaim = action(
-        "reclaim", API.ForCarrier.self, "Reclaim a released number while it is aging", scope: .needs(.reclaimNumber)
+        "reclaim", API.ForCarrier.self, "Undo the release of an aging number", scope: .needs(.reclaimNumber)
     )
     public let suspend = action(
         "suspend", API.Nothing.self, "Suspend service on a number", scope: .needs(.suspendNumber)

@@ -5,7 +5,7 @@ extension API {
     /// A bulk operation. Exactly one of `numbers`, `range`, `block`, `matching` and `where` selects the numbers.
     public struct Order: RequestBody {
         public enum Operation: String, CaseIterable, Sendable {
-            case allocate, release, update, lock, unlock, suspend, resume
+            case allocate, release, update, lock, unlock, suspend, resume, reclaim
         }
 
         public static let shape = Shape(
@@ -75,6 +75,8 @@ extension API {
         public let state = Member("state", .openChoice(State.self))
         public let counts = Member("counts", .object(OrderCounts.self))
         public let routes = OrderJob().routes
+        public let undo = OrderJob().undo
+        public let warnings = Member.warnings
         public let results = Member("results", .list(.object(OrderResult.self)))
         public let next = Member("next", nullable: .text, "Always null, because the report has every result.")
     }
@@ -98,11 +100,26 @@ extension API {
         public let counts = Member("counts", .object(OrderCounts.self))
         public let routes = Member(
             "routes", optional: .object(RouteCounts.self), "In a dry run that could change routes.")
+        public let undo = Member(
+            "undo", optional: .object(OrderUndo.self), "After a release, the order that reclaims its aging numbers.")
+        public let warnings = Member.warnings
         public let node = Member("node", .count)
         public let createdAt = Member("createdAt", .time)
         public let updatedAt = Member("updatedAt", .time)
         public let items = Member("results", .list(.object(OrderResult.self)))
         public let next = Member.next
+    }
+
+    /// The body of the order that undoes a release.
+    public struct OrderUndo: ResponseBody {
+        public static let shape = Shape(Self())
+        public let operation = Member("operation", .text)
+        public let held = Member("where", .object(ReleasedNumbers.self))
+    }
+
+    public struct ReleasedNumbers: ResponseBody {
+        public static let shape = Shape(Self())
+        public let releasedBy = Member("releasedBy", .text)
     }
 
     public struct OrderJobQuery: RequestQuery {

@@ -75,6 +75,9 @@ extension HoldingsQuery {
         reference = filters.reference
         tag = filters.tag
         custom = filters.custom.map(CustomFilter.init)
+        release = try filters.releasedBy.parsed(path + "releasedBy", "must be an order's ID") {
+            Numbering.RequestID($0).map(ReleaseFilter.init)
+        }
         lacksRoute = filters.route == .missing
         customer = filters.customer.map { CustomerName($0) }
     }

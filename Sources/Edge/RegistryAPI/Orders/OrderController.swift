@@ -116,13 +116,28 @@ struct OrderController: Controller {
         var problem: Problem
     }
 
-    private func selection(_ body: Model<API.Order>, unread: inout [Unread]) throws(Problem) -> Order.Selection {
-        // A script that lacks a value sends null, and doesn't mean every number.
-        for (name, filters) in [("where", body[json: \.held]), ("matching", body[json: \.matching])] {
-            if let filter = filters?.members?.first(where: { $0.value == .null && $0.name != "consecutive" }) {
-                throw .field("\(name).\(filter.name)", "must not be null; omit it instead")
-            }
+    /// A script that lacks a value sends null, an empty text or no filter, and doesn't mean every number.
+    private static func requireValues(in body: Model<API.Order>) throws(Problem) {
+        for filter in body[json: \.matching]?.members ?? [] where filter.value == .null && filter.name != "consecutive"
+        {
+            throw .field("matching.\(filter.name)", "must not be null; omit it instead")
         }
+        guard let held = body.held, let filters = body[json: \.held]?.members else { return }
+        for filter in filters where filter.value == .null || filter.value.string?.allSatisfy(\.isWhitespace) == true {
+            throw .field("where.\(filter.name)", "must have a value")
+        }
+        if let rest = held.custom?.drop(while: { $0 != "=" }), !rest.isEmpty,
+            rest.dropFirst().allSatisfy(\.isWhitespace)
+        {
+            throw .field("where.custom", "must have a value after '='; write NAME:none for the numbers that have none")
+        }
+        guard held.all == true || filters.contains(where: { $0.name != "all" }) else {
+            throw .field("where", #"must have a filter; to change all numbers, send {"all": true}"#)
+        }
+    }
+
+    private func selection(_ body: Model<API.Order>, unread: inout [Unread]) throws(Problem) -> Order.Selection {
+        try Self.requireValues(in: body)
         var selections: [Order.Selection] = []
         if let texts = body.numbers {
             let limit = records.limits.orderSize
@@ -201,6 +216,10 @@ struct OrderController: Controller {
             $0.id = command.id.text
             $0[text: \.state] = report.state.rawValue
             $0.counts = counts.model
+            $0.undo = Model(order.operation, command.id, done: counts.done)
+            $0.warnings = ReclaimWarning(partlyRestored: orders.partlyRestored(by: order, report.results)).map {
+                [$0.model]
+            }
             $0.routes = impact.map { Model($0) }
             $0.results = unread.map { entry in
                 Model {
@@ -237,6 +256,7 @@ extension Order.Operation {
         case .unlock: self = .unlock
         case .suspend: self = .suspend
         case .resume: self = .resume
+        case .reclaim: self = .reclaim
         }
     }
 }

@@ -55,6 +55,8 @@ extension Model<API.OrderJob> {
             $0[text: \.state] = job.step.rawValue
             $0.isCancelled = job.isCancelled
             $0.problem = job.problem
+            $0.undo = job.isForeign ? nil : .init(job.operation, job.requestID, done: counts.done)
+            $0.warnings = ReclaimWarning(partlyRestored: job.partlyRestored).map { [$0.model] }
             $0.routes = job.isDryRun ? .init(job.routes) : nil
             $0.total = job.total
             $0.position = job.position
@@ -64,6 +66,16 @@ extension Model<API.OrderJob> {
             $0.updatedAt = job.updatedAt
             $0.items = []
             $0.next = nil
+        }
+    }
+}
+
+extension Model<API.OrderUndo> {
+    init?(_ operation: Order.Operation, _ id: RequestID, done: Int) {
+        guard operation == .release, done > 0 else { return nil }
+        self.init {
+            $0.operation = Order.Operation.reclaim.rawValue
+            $0.held = .init { $0.releasedBy = id.text }
         }
     }
 }

@@ -77,7 +77,8 @@ enum HistoryModel {
         }
         if isOwn, provenance.operation == .releaseNumber { model["operation"] = "Reservation or aging period ended" }
         if let source = provenance.source {
-            model["source"] = [.unlockNumber, .eraseData].contains(provenance.operation) ? source : "from " + source
+            model["source"] =
+                [.unlockNumber, .eraseData, .reclaimNumber].contains(provenance.operation) ? source : "from " + source
         }
         return model
     }

@@ -16,7 +16,7 @@ struct HoldingsActionPages: Sendable {
     private static let maximumListed = 10_000
 
     /// The actions available for allocated numbers.
-    static let operations: [Order.Operation] = [.update, .lock, .unlock, .suspend, .resume, .release]
+    static let operations: [Order.Operation] = [.update, .lock, .unlock, .suspend, .resume, .release, .reclaim]
 
     /// The names of the fields that can be set in bulk, followed by those of the edits to single tags.
     static func fields(_ request: PageRequest) -> [String] {
@@ -100,6 +100,7 @@ extension Order.Operation {
         switch self {
         case .allocate: "Allocate numbers"
         case .release: "Release numbers"
+        case .reclaim: "Reclaim numbers"
         case .update: "Update a field"
         case .lock: "Turn on port lock"
         case .unlock: "Turn off port lock"

@@ -1,6 +1,7 @@
 import Hummingbird
 import Numbering
 import Registry
+import RegistryHTTP
 
 /// `/numbers/{number}/...`: the buttons on a number's page.
 struct NumberActionPages: Sendable {
@@ -70,9 +71,11 @@ struct NumberActionPages: Sendable {
                 // A system administrator allocates numbers to carriers.
                 let other = operation == .allocateNumber && request.caller?.ocn == nil ? entry.record.ocn : nil
                 let text = other.map { "The number was allocated to \(request.site.company($0))".asSentence } ?? done
+                let warning = ReclaimWarning(entry.record).map { " " + $0.text } ?? ""
                 return request.redirect(
                     "/numbers/\(number)",
-                    notice: text + "|" + DecisionWords.make(entry.version, start, request.site)
+                    notice: text + (operation == .reclaimNumber ? warning : "") + "|"
+                        + DecisionWords.make(entry.version, start, request.site)
                 )
             } catch var explanation as Explanation where !explanation.isUnknown {
                 if explanation.code == "taken" { explanation.takenNumber = number }

@@ -98,7 +98,8 @@ struct NumberModel {
             verb: "reclaim",
             text: "Reclaim number",
             icon: "arrow-repeat",
-            question: "The number returns to service with its previous carrier."
+            question:
+                "The number gets its route, customer, fields and locks back, but not its credentials or erased data."
         ),
         Action(
             offer: .markIntermediate,

@@ -58,8 +58,10 @@ struct BulkChange {
     private var consequence: String? {
         switch order.operation {
         case .release:
-            "The numbers are disconnected and start aging. They lose their \(fields(resetOn: .release)), "
-                + "and reclaiming a number does not bring those back."
+            "The numbers are disconnected and start aging. They lose their \(fields(resetOn: .release)). "
+                + "While they age, you can undo the release, which brings back all but credentials and contacts."
+        case .reclaim:
+            "The numbers get their state, route, customer, fields and locks back, but not their credentials or erased data."
         case .suspend: "The numbers are out of service until you resume them."
         case .lock: "Locked numbers can't be ported."
         case .unlock: "Your port lock is removed. Locks set by others stay in place."
@@ -136,6 +138,10 @@ extension OrderPages {
             model["together"] = "/numbers?paste=" + done.runs.map(\.typed).joined(separator: "\n").percentEncoded
         }
         model["effects"] = change.effects
+        if order.operation == .release, !order.isDryRun, !done.isEmpty {
+            model["undo"] = Self.undoPath(try request.command().id)
+        }
+        model["shortfall"] = ReclaimWarning(partlyRestored: orders.partlyRestored(by: order, report.results))?.text
         model["label"] = change.label(done.count)
         let losses = change.losses(among: done)
         model["losses"] = losses

@@ -51,10 +51,11 @@ struct JobPages: Sendable {
     private static func row(_ job: JobSummary, _ site: Site) -> Model {
         let isUnfinished = !job.step.isEnd || job.remaining ?? 0 > 0
         let isDone = job.step == .done && (job.remaining != nil || JobSummary.Import(rawValue: job.kind) == nil)
+        let isRelease = job.kind == Order.Operation.release.rawValue && !job.isDryRun && job.done > 0
         return [
             "name": title(job), "path": job.isBackground ? "/orders/" + job.id.text.percentEncoded : "",
             "status": status(job, now: site.records.now), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
-            "result": result(job),
+            "result": result(job), "undo": isRelease && !isUnfinished ? OrderPages.undoPath(job.id) : "",
             "rejected": job.rejected == 0 ? "" : CountWords.grouped(job.rejected),
             "actor": HistoryModel.name(ofActor: job.actor) + (job.carrier.map { " at \(site.carrier($0))" } ?? ""),
             "started": site.timeModel(job.createdAt),

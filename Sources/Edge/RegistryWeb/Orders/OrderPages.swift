@@ -19,6 +19,7 @@ struct OrderPages: Sendable {
             PageRoute(.get, "/orders/{id}", .operation(.importNumbers), handle: show),
             PageRoute(.post, "/orders/{id}/cancel", .operation(.importNumbers), handle: cancel),
             PageRoute(.post, "/orders/{id}/carry-out", .operation(.importNumbers), handle: carryOut),
+            PageRoute(.post, "/orders/{id}/undo", .operation(.importNumbers), handle: undo),
         ]
     }
 
@@ -101,6 +102,10 @@ struct OrderPages: Sendable {
             "label": change.label(job.counts.possible),
         ]
         model["problem"] = job.problem
+        if job.operation == .release, job.step.isEnd, job.counts.done > 0, !job.isForeign {
+            model["undo"] = Self.undoPath(job.requestID)
+        }
+        model["shortfall"] = ReclaimWarning(partlyRestored: job.partlyRestored)?.text
         model["routes"] = job.routes.sentences.map { ["text": $0] as Model }
         if first + results.count < job.position, !results.isEmpty {
             model["more"] = "/orders/" + job.requestID.text.percentEncoded + "?from=\(first + results.count)"
@@ -113,6 +118,12 @@ struct OrderPages: Sendable {
         let job = try await orders.job(try id(request), caller: request.person()).value(request.site)
         guard !job.isForeign else { return request.redirect("/orders/" + job.requestID.text) }
         return try await submit(job.carriedOut, request)
+    }
+
+    static func undoPath(_ release: Numbering.RequestID) -> String { "/orders/\(release.text.percentEncoded)/undo" }
+
+    private func undo(_ request: PageRequest) async throws -> Response {
+        try await submit(Order(undoing: try id(request)), request)
     }
 
     private func cancel(_ request: PageRequest) async throws -> Response {

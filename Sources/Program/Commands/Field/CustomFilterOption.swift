@@ -4,7 +4,7 @@ import ArgumentParser
 struct CustomFilterOption: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Include only numbers with this value in a custom field. A name alone means any value.",
+            "Include only numbers with this value in a custom field. A name alone means any value, and NAME:none means no value.",
             valueName: "field=value"
         )
     )

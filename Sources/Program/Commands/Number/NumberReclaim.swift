@@ -5,10 +5,11 @@ import RegistryContract
 struct NumberReclaim: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "reclaim",
-        abstract: "Reclaim a released number while it is aging.",
+        abstract: "Undo the release of a number that is still aging.",
         discussion: """
-            Only the carrier that last held the number can reclaim it. Reclaiming a number does not restore its PIN, \
-            password, certificate or reachability settings, which were cleared when it was released.
+            Only the carrier that last held the number can reclaim it. The number gets its state, LRN, SIP addresses, \
+            customer, fields and locks back. Its PIN, subscriber login, contacts, certificate and erased data don't \
+            return. For many numbers, use `e164 order place reclaim`.
 
             Example:
               e164 number reclaim +12125550123

@@ -9,7 +9,7 @@ struct NumberRelease: AsyncParsableCommand {
         abstract: "Release (disconnect) a number.",
         discussion: """
             Another carrier can't allocate a released number until a waiting period (the aging period) has passed. The \
-            length of the aging period depends on the area code.
+            length of the aging period depends on the area code. Until it ends, `e164 number reclaim` undoes the release.
 
             Example:
               e164 number release +12125550123

@@ -7,6 +7,11 @@ import RegistryContract
 struct OrderPrinter {
     let options: OutputOptions
 
+    func explain(_ undo: Model<API.OrderUndo>?) {
+        guard let id = undo?.held.releasedBy, !options.quiet else { return }
+        Terminal.say("To undo this while the numbers are aging, run: e164 order place reclaim --released-by \(id)")
+    }
+
     /// Prints the results and exits with the status of the worst one. `wanted` defaults to the count of results.
     func show(_ report: Model<API.OrderReport>, wanted: Int? = nil, isSearch: Bool = false) throws {
         let results = report.results
@@ -32,6 +37,8 @@ struct OrderPrinter {
         Terminal.say(
             possible > 0 ? "\(done) of \(wanted) possible; nothing was written." : "\(done) of \(wanted) done."
         )
+        RecordPrinter.warn(report.json)
+        explain(report.undo)
         if isSearch, results.count < wanted {
             Terminal.say("Only \(results.count) available numbers match the search and fit the carrier's quota.")
         }

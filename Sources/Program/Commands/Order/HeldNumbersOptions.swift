@@ -25,6 +25,9 @@ struct HeldNumbersOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Select numbers that have exactly this tag.", valueName: "tag"))
     var tag: String?
 
+    @Option(help: ArgumentHelp("Select the aging numbers that the order with this ID released.", valueName: "id"))
+    var releasedBy: String?
+
     @OptionGroup var custom: CustomFilterOption
 
     var isGiven: Bool { all || filters != Model() }
@@ -37,6 +40,7 @@ struct HeldNumbersOptions: ParsableArguments {
             $0.reference = reference
             $0.customer = customer
             $0.tag = tag
+            $0.releasedBy = releasedBy
             $0.custom = custom.text
         }
     }

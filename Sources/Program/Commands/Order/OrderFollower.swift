@@ -44,6 +44,8 @@ struct OrderFollower {
 
     private func end(_ job: Model<API.OrderJob>) throws {
         print(job)
+        OrderPrinter(options: output).explain(job.undo)
+        if job.state == .done, job.total == 0, !output.quiet { Terminal.say("No number matched.") }
         if job.state == .notDone { Terminal.say("No number was changed.") }
         if !output.quiet { Terminal.say("To see each number's result, run: e164 order show \(job.id) --results") }
         // A dry run ends in the state `not-done`. A failed all-or-nothing order ends in the same state, but has

@@ -9,7 +9,7 @@ import RegistryContract
 struct OrderPlace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "place",
-        abstract: "Allocate, update or release numbers in bulk.",
+        abstract: "Allocate, update, release or reclaim numbers in bulk.",
         discussion: """
             An order runs in the background if it has more than 10,000 numbers or selects its numbers with a filter. \
             The command shows a background order's progress, and pressing Ctrl-C stops the progress display but not \
@@ -19,13 +19,14 @@ struct OrderPlace: AsyncParsableCommand {
               e164 order place allocate --range +12127360000 --count 5000 --dry-run
               e164 order place allocate --count 50000 --area-code 212 --all-or-nothing
               e164 order place release --block 212-736-1
+              e164 order place reclaim --released-by 7f0c2a31
               e164 order place suspend --state assigned --text overdue --dry-run
               e164 order place update --file numbers.csv --set type=mobile
               e164 order place update --tag fax --add-tag audit
             """
     )
 
-    @Argument(help: "The operation: allocate, release, update, lock, unlock, suspend or resume.")
+    @Argument(help: "The operation: allocate, release, reclaim, update, lock, unlock, suspend or resume.")
     var operation: String
 
     @Option(
@@ -177,6 +178,7 @@ struct OrderPlace: AsyncParsableCommand {
             filters[text: \.ocn] = ocn
             filters[text: \.areaCode] = search.areaCode
             filters[text: \.block] = search.block
+            if filters == Model() { filters.all = held.all }
             order.held = filters
         case (nil, nil):
             order[text: \.block] = search.block
@@ -236,14 +238,20 @@ struct OrderPlace: AsyncParsableCommand {
     /// Places a file's numbers as consecutive orders and prints the combined results.
     private func placeList(_ parts: [[String]], _ client: RegistryClient) async throws {
         let id = request.id ?? .random()
+        var whole = Model<API.OrderReport> { $0.id = id.text }
         var results: [Model<API.OrderResult>] = []
         for (part, texts) in parts.enumerated() {
             var order = try action()
             order.numbers = texts
-            // The first part of the file uses the request ID unchanged, so a short file behaves like any other order.
-            let partID = part == 0 ? id : RequestID(id.text.prefix(RequestID.maximumLength - 8) + ".\(part)")
-            results += try await client.v1.orders.place(id: partID) { $0 = order }.report?.results ?? []
+            let report = try await client.v1.orders.place(id: id.part(part)) { $0 = order }.report
+            results += report?.results ?? []
+            if whole.undo == nil, var undo = report?.undo {
+                undo.held = Model { $0.releasedBy = id.text }
+                whole.undo = undo
+            }
+            if let warnings = report?.warnings { whole.warnings = (whole.warnings ?? []) + warnings }
         }
-        try OrderPrinter(options: output).show(Model { ($0.id, $0.results) = (id.text, results) })
+        whole.results = results
+        try OrderPrinter(options: output).show(whole)
     }
 }

@@ -7,6 +7,8 @@ extension World {
             Action(8) { try await $0.orderInBulk() },
             Action(10) { try await $0.orderNewNumbers() },
             Action(5) { try await $0.orderByFilter() },
+            Action(3) { try await $0.releaseAndReclaim() },
+            Action(3) { try await $0.undoBulkRelease() },
             Action(2) { try await $0.repeatOldOrder() },
             Action(4) { try await $0.followJob() },
             Action(2) { try await $0.limitOpenPool() },

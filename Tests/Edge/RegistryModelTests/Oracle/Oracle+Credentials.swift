@@ -108,6 +108,7 @@ extension Oracle {
         } else if route == "POST /v1/customers", let id = reply["id"] {
             customerCarriers[id] = reply["ocn"]
         } else if route == "DELETE /v1/customers/{id}" {
+            removedCustomers.insert(exchange.subject)
             checkAuthority(over: reply["ocn"], exchange)
             for (mail, account) in accounts where account.party == .customer(exchange.subject) {
                 accounts[mail]?.isDisabled = true

@@ -4,7 +4,7 @@ import Numbering
 struct NumberModel {
     /// A stretch of time with the same owner and carrier.
     struct Period {
-        /// Changes with a release, an allocation, any change of customer, and an invitation that replaces the
+        /// Changes with a release, an allocation, a change of customer that ends the login, and an invitation that replaces the
         /// subscriber. Credentials and contacts belong to it.
         var owner = 0
         /// Changes when the number goes to somebody else. Caller name and location belong to it. Unlike `owner`, it
@@ -85,6 +85,7 @@ extension Oracle {
         case .reversePort: observeReversal(of: facts, &model, during: exchange)
         default: observeChange(to: facts, &model, during: exchange)
         }
+        if facts.operation == .reclaimNumber { observeReclaim(of: facts, model) }
         model.facts = facts
         model.versions.append((facts, model.present.holder))
         numbers[number] = model
@@ -115,7 +116,12 @@ extension Oracle {
         }
 
         let customerChanged = facts.customer != (isPort ? nil : old.customer)
-        let ownerChanged = customerChanged || isNewSubscriber || old.isInService != facts.isInService || !wasTaken
+        let keepsSubscriber = !isPort && old.customer == nil && old.hasSubscriber && facts.hasSubscriber
+        if customerChanged, !isPort, old.customer == nil, old.hasSubscriber, facts.isInService {
+            checkFirstCustomer(keepsSubscriber: keepsSubscriber, model)
+        }
+        let ownerChanged =
+            customerChanged && !keepsSubscriber || isNewSubscriber || old.isInService != facts.isInService || !wasTaken
         let isReset =
             facts.operation == .setPassword && exchange?.request["code"] != nil && exchange?.reply.isSuccess == true
         if ownerChanged || isReset { model.hasFormerLogIn = false }
@@ -123,6 +129,7 @@ extension Oracle {
             model.returningContacts.subtract(Set(old.contacts).subtracting(facts.contacts))
             if model.hasFormerLogIn { model.returningContacts.formUnion(facts.contacts) }
         }
+        if keepsSubscriber { model.present.customer = facts.customer }
         if isPort || ownerChanged {
             model.past.append(model.present)
             model.present.carrier = facts.carrier
@@ -142,6 +149,15 @@ extension Oracle {
         }
         // Rule T6 lets a released or unregistered number have a port.
         if isPort || old.isInService && !facts.isInService || facts.state == "available" { model.port = nil }
+    }
+
+    /// A first customer keeps the subscriber, except in the week after a port, which may have been a mistake.
+    private func checkFirstCustomer(keepsSubscriber: Bool, _ model: NumberModel) {
+        let wasPorted = model.versions.contains { $0.facts.carrier != model.facts.carrier }
+        guard keepsSubscriber ? model.facts.portedAt.map({ now < $0.adding(days: 7) }) == true : !wasPorted else {
+            return
+        }
+        report(.unaskedChange(of: "subscriber", by: "its first customer"), "", about: model.facts.number)
     }
 
     /// Whether the request accepts an invitation to a number that already has a subscriber.

@@ -43,6 +43,7 @@ final class Oracle {
     var sessions: [String: Session] = [:]
     var keys: [String: Key] = [:]
     var customerCarriers: [String: String] = [:]
+    var removedCustomers: Set<String> = []
     /// For a customer, the other ids that mergers have given it and whose numbers its users may read.
     var linkedCustomers: [String: Set<String>] = [:]
     var carrierContacts: [String: [String]] = [:]

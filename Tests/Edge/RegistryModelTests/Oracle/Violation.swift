@@ -18,6 +18,7 @@ enum Rule: Hashable, CustomStringConvertible {
     case customField(String)
     case merger(String)
     case reversal(String)
+    case reclaim(String)
     case routing(String)
     case unaskedChange(of: String, by: String)
     case wrongSwitch(String)
@@ -43,6 +44,7 @@ enum Rule: Hashable, CustomStringConvertible {
         case .customField(let name): "The custom field \(name) differs from its built-in twin."
         case .merger(let what): "A merger \(what)."
         case .reversal(let what): "A port reversal \(what)."
+        case .reclaim(let how): "A released number came back \(how)."
         case .routing(let field): "A port gave a number another \(field) than its gaining carrier had asked for."
         case .unaskedChange(let what, let cause): "A number in service changed its \(what) through \(cause), unasked."
         case .wrongSwitch(let whose): "A number's calls go to a switch of \(whose)."

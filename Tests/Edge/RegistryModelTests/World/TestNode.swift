@@ -196,6 +196,8 @@ struct NumberFacts {
     /// What the version claims to be.
     let operation: Numbering.Operation
     let isBySubscriber: Bool
+    let hasSubscriber: Bool
+    let portedAt: Timestamp?
 
     init(_ record: NumberRecord) {
         number = record.number.description
@@ -214,6 +216,8 @@ struct NumberFacts {
         hasOpenPort = record.port?.isOpen ?? false
         awaitsApproval = record.portState == .requested
         operation = record.provenance.operation
+        hasSubscriber = record.hasSubscriber
+        portedAt = record.portState == .completed ? record.port?.changedAt : nil
         isBySubscriber = record.provenance.role == .subscriber
     }
 

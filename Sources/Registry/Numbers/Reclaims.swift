@@ -1,0 +1,125 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Builds the commands that reclaim numbers, from what their histories say about their releases.
+struct Reclaims {
+    let numbers: Numbers
+    let context: CommandContext
+    /// The carrier that reclaims, or `nil` for each number's own.
+    let ocn: OCN?
+    /// Whether the commands will only be tried.
+    let isTrial: Bool
+
+    private var records: Records { numbers.records }
+    private var mergers: CarrierMergers { CarrierMergers(records: records) }
+
+    /// Few versions follow a release, so the whole history is read only if these don't reach it.
+    private static let recentVersions: UInt64 = 4
+
+    private struct Plan {
+        var reclaim: ReclaimNumber
+        /// The version that the plan rests on. An erasure is a new version, so erased data never comes back.
+        var seen: UInt64?
+        var holders: [NumberRecord] = []
+        var lacksHistory: Bool = false
+    }
+
+    /// - Throws: An error if this node can't tell yet what to restore.
+    func commands(for list: [TelephoneNumber]) async throws -> [Command<NumberRecord>] {
+        let reads = list.map { (key: RegisterKeys.key($0), change: Change.identity) }
+        var plans: [Plan] = []
+        for (number, outcome) in zip(list, await records.registers.propose(reads, timeout: records.limits.batchTimeout))
+        {
+            switch outcome {
+            case .chosen(let accepted): plans.append(try await plan(number, accepted.version))
+            case .unchanged(let accepted): plans.append(try await plan(number, accepted?.version))
+            case .refused(let reason): throw RequestFailure.unavailable(reason)
+            case .unknown: throw RequestFailure.unavailable(.noQuorum)
+            }
+        }
+        do { try await followMergers(&plans) } catch { throw RequestFailure.unavailable(.noQuorum) }
+        return plans.map(command)
+    }
+
+    private func plan(_ number: TelephoneNumber, _ current: Version?) async throws -> Plan {
+        var record = current.flatMap { NumberRecord(content: $0.content) }
+        var plan = Plan(
+            reclaim: ReclaimNumber(context: context, claim: numbers.claim(of: ocn ?? record?.ocn, to: number))
+        )
+        // Only the order knows whether its port is still pending.
+        if record?.boundOrder != nil { record?.port = nil }
+        guard let current, case .write = plan.reclaim.decide(current: record, version: current.number) else {
+            return plan
+        }
+
+        let release = try await lastRelease(RegisterKeys.key(number), current)
+        let isErased = release.isErased(by: ErasureCodec.rules(in: current.content), carrier: record?.ocn)
+        var order: PortOrderRecord?
+        if let id = release.former?.record.boundOrder {
+            order = try await records.read(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)
+        }
+        (plan.reclaim.former, plan.reclaim.isErased) = (release.restorable(order: order, isErased: isErased), isErased)
+        (plan.seen, plan.holders, plan.lacksHistory) = (current.number, release.holders, !release.isKnown && !isErased)
+        return plan
+    }
+
+    private func lastRelease(_ key: RegisterKey, _ current: Version) async throws -> LastRelease {
+        var release = LastRelease()
+        let isBehind = records.registers.local(key)?.version.number ?? 0 < current.number
+        for first in [current.number - min(current.number, Self.recentVersions) + 1, 1] {
+            release = LastRelease()
+            await records.forEachVersion(of: key, current, from: first, through: current.number) {
+                release.read($0, version: $1)
+            }
+            if release.isKnown { return release }
+        }
+        guard !isBehind else { throw RequestFailure.unavailable(.noQuorum) }
+        return release
+    }
+
+    private func followMergers(_ plans: inout [Plan]) async throws {
+        let restoring = plans.indices.filter { plans[$0].reclaim.former != nil }
+        var known: [String?: MergerRecord] = [:]
+        var chains: [[MergerRecord]] = []
+        for holders in restoring.map({ plans[$0].holders }) {
+            var chain: [MergerRecord] = []
+            for (seller, move) in zip(holders.compactMap(\.ocn), holders.dropFirst().map(\.provenance)) {
+                if known[move.source] == nil {
+                    known[move.source] = try await mergers.merger(of: seller, thatWrote: move)
+                }
+                guard let merger = known[move.source] else { throw Setback.temporary("a merger could not be read") }
+                chain.append(merger)
+            }
+            chains.append(chain)
+        }
+        let formers = try await mergers.restorable(plans.compactMap(\.reclaim.former), after: chains, isTrial: isTrial)
+        for (index, former) in zip(restoring, formers) {
+            (plans[index].reclaim.former, plans[index].reclaim.hasCustomer) = (former.record, former.hasCustomer)
+        }
+    }
+
+    private func command(_ plan: Plan) -> Command<NumberRecord> {
+        Command(key: RegisterKeys.key(plan.reclaim.claim.number)) { current, version in
+            let decision = plan.reclaim.decide(current: current, version: version)
+            guard case .write = decision else { return decision }
+            guard version == plan.seen else { return .refuse(.notYet("number", "has just changed; reclaim it again")) }
+            let rule =
+                "can't be restored, because no reachable node has its version from before the release; "
+                + "try again later, or erase the number to reclaim it without its data"
+            return plan.lacksHistory ? .refuse(.notYet("number", rule)) : decision
+        }
+    }
+}
+
+extension Orders {
+    /// Counts the numbers that an order has just reclaimed without their erased data or their removed customer.
+    package func partlyRestored(by order: Order, _ results: [OrderReport.Result]) -> Int {
+        guard order.operation == .reclaim else { return 0 }
+        return results.count {
+            $0.isDone
+                && records.local(RegisterKeys.key($0.number), as: NumberRecord.self)?.record.isPartlyRestored == true
+        }
+    }
+}

@@ -1,0 +1,28 @@
+import Numbering
+
+/// Selects the aging numbers that one request released. Each record remembers that request, so the release needs no job.
+package struct ReleaseFilter: Hashable, Sendable {
+    let id: RequestID
+    /// Whose request it was, because each requester chooses its own IDs.
+    var requesters: Set<Requester> = []
+
+    package init(_ id: RequestID) {
+        self.id = id
+    }
+
+    func admits(_ record: NumberRecord) -> Bool {
+        guard record.state == .aging,
+            let release = record.requests.entries.last(where: { $0.operation == .releaseNumber })?.request
+        else { return false }
+        return requesters.contains(release.requester) && (release.id == id || release.id.isPart(of: id))
+    }
+}
+
+extension Order {
+    /// The order that reclaims what a request released.
+    package init(undoing release: RequestID) {
+        var query = HoldingsQuery(limit: 1)
+        query.release = ReleaseFilter(release)
+        self.init(operation: .reclaim, selection: .holdings(query))
+    }
+}

@@ -1,0 +1,33 @@
+import Numbering
+
+/// Reclaiming undoes a release: the state, route, customer, fields and locks return, and contacts and erased data don't.
+extension Oracle {
+    /// Runs after `observeChange`, which ends the credentials.
+    func observeReclaim(of facts: NumberFacts, _ model: NumberModel) {
+        let (number, versions) = (facts.number, model.versions.map(\.facts))
+        for (text, mark) in marks(in: Mark.candidates(in: facts.values.joined(separator: " "))) {
+            if mark.isErased { report(.erasedValue("\(mark.kind)", in: "a reclaimed number"), text, about: number) }
+            // A carrier that has bought the number meanwhile gets them too.
+            marks[text]?.places.append(.number(number, period: model.past.count))
+        }
+        guard let index = versions.lastIndex(where: { $0.state != "aging" }), versions[index].isInService else {
+            return
+        }
+        let former = versions[index]
+        let isErased = versions[index...].contains { $0.operation == .eraseData } && facts.values.isEmpty
+        let isMerged = versions[index...].contains { $0.operation == .mergeCarriers }
+        let customer = former.customer.map { (facts.carrier ?? "") + $0.dropFirst(4) }
+        let mayBeGone = isErased || [former.customer, customer].contains { removedCustomers.contains($0 ?? "") }
+        let results = [
+            ("state", facts.state == former.state),
+            // A merger stores an inherited LRN on the number.
+            ("LRN", facts.routingNumber == former.routingNumber || isMerged && former.routingNumber == nil),
+            ("SIP address", facts.addresses == former.addresses || isErased),
+            ("customer", facts.customer == customer || facts.customer == nil && mayBeGone),
+            ("fields", facts.fields == former.fields || isErased),
+            ("locks", facts.locks == former.locks),
+        ]
+        for (what, isBack) in results where !isBack { report(.reclaim("without its \(what)"), "", about: number) }
+        if !facts.contacts.isEmpty { report(.reclaim("with a contact that could reset a password"), "", about: number) }
+    }
+}
