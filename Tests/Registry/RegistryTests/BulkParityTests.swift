@@ -219,6 +219,7 @@ struct BulkParityTests {
             case .unlock: await numbers.unlock(number, nil, request)
             case .suspend: await numbers.suspend(number, request)
             case .resume: await numbers.resume(number, request)
+            case .reclaim: await numbers.reclaim(number, for: RegistryFixture.verizon, request)
             }
         if case .rejected(let refusal) = answer { return refusal.code }
         _ = try world.value(answer)
