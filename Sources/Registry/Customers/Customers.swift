@@ -10,7 +10,7 @@ public final class Customers: Sendable {
     let records: Records
     let messenger: any Messenger
 
-    init(records: Records, messenger: any Messenger) {
+    init(records: Records, messenger: any Messenger = NoMessenger()) {
         self.records = records
         self.messenger = messenger
     }
