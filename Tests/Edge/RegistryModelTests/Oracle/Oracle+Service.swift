@@ -16,6 +16,7 @@ struct ServiceModel {
     var attempts: [Attempt: (time: Timestamp, numbers: Set<String>)] = [:]
     /// The results of each finished job, as they were first read.
     var jobResults: [[String?]: JSONValue] = [:]
+    var lastRoutes = LastRouteModel()
 
     /// The LRNs of a carrier and of those that it has bought.
     func switches(of carrier: String) -> Set<String> {
@@ -40,6 +41,7 @@ extension Oracle {
 
     /// `exchange` is `nil` when only time has passed.
     func checkService(_ effects: Effects, _ exchange: Exchange?, before: [String: NumberModel]) {
+        checkLastRoutes(effects, exchange, before: before)
         guard effects.wrote else { return }
         if let exchange, exchange.tookEffect { learnLRNs(exchange) }
         let cause = exchange?.request.route ?? "the passing of time"
@@ -56,13 +58,6 @@ extension Oracle {
                 if route.addresses != former.addresses { changes.append("SIP address") }
                 // After a merger, a number that had no LRN uses the buyer's.
                 if route.lrn != former.lrn, former.lrn != nil || !isMerger { changes.append("LRN") }
-                // A number that has only its digits can't keep them as a route when its block moves. The response says so.
-                let isAnnounced =
-                    exchange?.reply.text.contains("no-route") == true
-                    || exchange?.reply.json?["routes"]?["lost"]?.integer ?? 0 > 0
-                // A merger moves no line, so the digits still lead to the switch that has the number.
-                let works: (ServedRoute) -> Bool = isMerger ? \.isAnswered : \.isReachable
-                if changes.isEmpty, works(former), !works(route), !isAnnounced { changes.append("reachability") }
             }
             if isMerger, new.hasOpenPort, let planned = service.plannedLRNs[number],
                 planned != effects.plannedLRNs[number]
@@ -126,6 +121,7 @@ extension Oracle {
             return (request["operation"] ?? request.route).hasSuffix(verbs[new.state] ?? new.state)
         case "LRN": return mentions("routingNumber")
         // The SIP addresses are the former customer's.
+        case "SIP address": return mentions("customer") || mentions("reachability")
         default: return mentions("customer")
         }
     }
