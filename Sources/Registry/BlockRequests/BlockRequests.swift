@@ -103,7 +103,7 @@ public final class BlockRequests: Sendable {
         _ block: BlockPrefix,
         rateCenter: RateCenter? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<(request: Versioned<BlockRequestRecord>, unrouted: Int)> {
+    ) async -> Answer<Versioned<BlockRequestRecord>> {
         await .of {
             let answer = AnswerBlockRequest(context: records.context(request), answer: .grant(block))
             guard let entry = try await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self).value() else {
@@ -113,7 +113,7 @@ public final class BlockRequests: Sendable {
             }
             let news = "You were granted block \(block.written)."
             switch answer.decide(current: entry.record, version: entry.version) {
-            case .repeated: return await end(id, answer, news).map { ($0, 0) }
+            case .repeated: return await end(id, answer, news)
             case .refuse(let refusal): return .rejected(refusal)
             case .write: break
             }
@@ -122,9 +122,9 @@ public final class BlockRequests: Sendable {
             var grant = request
             // The expected version refers to the block request, not to the block.
             grant.expectedVersion = nil
-            let granted = try await blocks.change(block, .grant(entry.record.ocn), rateCenter: rateCenter, grant)
+            try await blocks.change(block, .grant(entry.record.ocn), rateCenter: rateCenter, grant)
                 .value()
-            return await end(id, answer, news).map { ($0, granted.unrouted) }
+            return await end(id, answer, news)
         }
     }
 

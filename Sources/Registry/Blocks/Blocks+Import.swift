@@ -59,17 +59,20 @@ extension Blocks {
         let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
         return await records.deciding {
             var commands = grants(of: rows, addsOCNs: addsOCNs, context: context)
-            if await hasNumbers(near: rows) {
+            let hasNumbers = await hasNumbers(near: rows)
+            if hasNumbers {
                 for (index, row) in rows.enumerated() where !movesInService {
                     guard let old = show(row.prefix) ?? show(row.prefix.wholeCode),
                         let refusal = await refusal(ofMoving: row.prefix, from: [old.record], to: row.ocn)
                     else { continue }
                     commands[index] = commands[index].refusing { _, _ in refusal }
                 }
-                let guarded = try await guardingRoutes(commands, request.caller)
-                (commands, report.routes) = (guarded.commands, guarded.impact)
+            } else {
+                for index in commands.indices { commands[index].routeRule = .exempt }
             }
-            for (row, answer) in zip(rows, await records.runInBulk(commands)) {
+            let (answers, impact) = await RouteWatch.counting { await records.runInBulk(commands) }
+            if hasNumbers { report.routes = impact }
+            for (row, answer) in zip(rows, answers) {
                 report.note(answer, line: row.line, request: request)
             }
             report.problems.sort { $0.line < $1.line }

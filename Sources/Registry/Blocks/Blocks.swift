@@ -11,8 +11,6 @@ public struct BlockGrant: Sendable {
     public let contaminated: [TelephoneNumber]
     /// Whether the block has more contaminated numbers than fit in `contaminated`.
     public let isTruncated: Bool
-    /// How many numbers in service had no LRN to keep, and can no longer be reached by their digits.
-    package var unrouted = 0
 }
 
 /// The filters for a list of blocks.
@@ -104,7 +102,6 @@ public final class Blocks: Sendable {
             case .correct: .correction
             }
         let key = RegisterKeys.key(prefix)
-        var unrouted = 0
         func put(within whole: BlockRecord?) -> PutBlock {
             var put = blockPut(prefix, holder: change.holder, context: context)
             (put.purpose, put.mustExist, put.rateCenter) = (purpose, mustExist, rateCenter)
@@ -118,9 +115,7 @@ public final class Blocks: Sendable {
         let decided: Answer<Versioned<BlockRecord>> = await records.deciding(about: prefix.numbers.lowerBound) {
             guard prefix.isRange else {
                 let whole = records.block(key) == nil ? records.block(RegisterKeys.key(prefix.wholeCode))?.record : nil
-                let guarded = try await guardingRoutes([Self.command(put(within: whole))], request.caller)
-                unrouted = guarded.impact.lost
-                return await records.run(guarded.commands[0])
+                return await records.run(Self.command(put(within: whole)))
             }
             var isRetry: Bool?
             let ranges = try await RangeChange([prefix], in: self) { _, around in
@@ -134,7 +129,6 @@ public final class Blocks: Sendable {
                 }
                 return [put(within: others.count == 1 ? whole : nil)]
             }
-            unrouted = ranges.impact?.lost ?? 0
             return ranges.answers[prefix] ?? .unknown
         }
         let answer = await deactivations.closed(decided, key)
@@ -146,7 +140,7 @@ public final class Blocks: Sendable {
             holder: entry.record.holder,
             limit: records.limits.contaminatedNumbers
         )
-        return answer.map { BlockGrant(block: $0, contaminated: numbers, isTruncated: isTruncated, unrouted: unrouted) }
+        return answer.map { BlockGrant(block: $0, contaminated: numbers, isTruncated: isTruncated) }
     }
 
     /// Sets the LRN for the holder's numbers in a block. Pass `nil` to use the holder's default routing.

@@ -65,14 +65,31 @@ struct RangeChange {
                 }
             )
         }
-        let guarded = try await blocks.guardingRoutes(puts.map(Blocks.command), puts[0].context.caller) {
-            replacements(after: $0).flatMap { $0.parts.map(\.command) + [$0.free([:])] }
+        // A split or a join takes several writes, which only make sense together.
+        let (asked, routeGuard) = (puts.map(Blocks.command), RouteGuard(records))
+        let positions = Dictionary(zip(wanted, wanted.indices), uniquingKeysWith: min)
+        let verdict = await routeGuard.verdict(on: { refusals in
+            var steps = wanted.indices.filter { refusals[$0] == nil }.map {
+                (cause: $0, block: wanted[$0], command: asked[$0])
+            }
+            for old in replacements(after: steps.map(\.command)) {
+                let cause = positions[old.successors[0]] ?? 0
+                steps += old.parts.map { (cause, $0.block, $0.command) } + [(cause, old.old, old.free([:]))]
+            }
+            return steps.compactMap { cause, block, command in
+                guard case .write(let next) = decision(command, block) else { return nil }
+                return (cause, .block(next))
+            }
+        })
+        let commands = asked.enumerated().map { position, command in
+            command.refusing { _, _ in verdict.refusals[position] }
         }
-        let (writes, olds) = (Array(zip(wanted, guarded.commands)), replacements(after: guarded.commands))
+        let (writes, olds) = (Array(zip(wanted, commands)), replacements(after: commands))
         let changing = writes.filter { if case .write = decision($1, $0) { true } else { false } }.map(\.0)
         let claim = (changing + olds.flatMap { $0.parts.map(\.block) + [$0.old] }).map { ($0, around.version(of: $0)) }
         guard try await blocks.claims.add(claim, around: Array(area), from: place) else { return wanted }
-        (claimed, impact) = (Dictionary(claim, uniquingKeysWith: min), impact ?? guarded.impact)
+        (claimed, impact) = (Dictionary(claim, uniquingKeysWith: min), impact ?? verdict.findings.impact)
+        routeGuard.report(verdict.findings)
         let open = await write(writes, replacing: olds)
         return wanted.filter(open.contains)
     }
@@ -99,7 +116,7 @@ struct RangeChange {
 
     private mutating func run(_ writes: [(BlockPrefix, Command<BlockRecord>)]) async -> [BlockPrefix: Result] {
         let commands = writes.map { block, command in
-            Command<BlockRecord>(key: command.key) { [expected = claimed[block]] current, version in
+            Command<BlockRecord>(key: command.key, routeRule: .exempt) { [expected = claimed[block]] current, version in
                 let decision = command.decide(current, version)
                 if case .write = decision, version != expected { return .refuse(Self.overtaken) }
                 return decision

@@ -25,7 +25,7 @@ final class PortOrderExit: Sendable {
         let answer = await records.run(command)
         guard case .rejected(.portOrdered(let id)) = answer else { return answer }
         return await records.run(removal(of: [number], from: id)).flatMap { order in
-            await records.attempt(retry(command, after: order.record))
+            await RouteGuard(records).run([command]) { [await records.attempt(retry($0[0], after: order.record))] }[0]
         }
     }
 

@@ -22,26 +22,10 @@ extension Ports {
                     let gaining = record.port?.gaining
                     let changes = try await prepared(changes, of: number, to: gaining, request)
                     let set = SetPortRouting.OfNumber(context: records.context(request), changes: changes)
-                    let unrouted = await refusal(ofRouting: changes, after: record.port, of: number, to: gaining)
-                    return await records.run(RegisterKeys.key(number), unless: unrouted, set.decide)
+                    return await records.run(RegisterKeys.key(number), set.decide)
                 }
             }
         }
-    }
-
-    /// Returns the refusal if the policy requires a route, and the port would have none with these changes.
-    func refusal(
-        ofRouting changes: PortRouting.Changes,
-        after port: NumberPort? = nil,
-        of number: TelephoneNumber,
-        to gaining: OCN?
-    ) async -> Refusal? {
-        guard let gaining else { return nil }
-        return await routes.refusal(
-            ofPorting: [number],
-            to: gaining,
-            with: .init(common: changes.applied(to: port?.routing ?? .none))
-        )
     }
 
     /// Whether the port in a response leaves its number without a route.
@@ -81,14 +65,9 @@ extension Ports {
                 isRetry: isRetry,
                 request.caller
             )
-            let unrouted = await routes.refusal(
-                ofPorting: order.numbers,
-                to: order.gaining,
-                with: changes.applied(to: order.routing, of: order.numbers)
-            )
             let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
             let command = Command(key: RegisterKeys.key(portOrder: id), decide: set.decide).refusing {
-                unrouted ?? $1.refusalOfRouting(replacing: $0?.routing ?? .none)
+                $1.refusalOfRouting(replacing: $0?.routing ?? .none)
             }
             return await records.run(command).map { $0.visible(to: request.caller) }
         }

@@ -81,13 +81,17 @@ public final class Ports: Sendable {
             // The carrier may just have changed whether it takes such ports.
             if request.caller.role.isServed { _ = await records.ask(for: [RegisterKeys.key(gaining)]) }
             var port = try await command(porting: number, to: gaining, isSimple: isSimple, details, routing, request)
-            let unrouted = await refusal(ofRouting: routing, of: number, to: gaining)
             guard let pin else {
                 port.unregistered = numbers.unregistered(number, for: request.caller)
                 let asked = port
-                return await records.run(RegisterKeys.key(number), unless: unrouted, asked.decide)
+                return await records.run(RegisterKeys.key(number), asked.decide)
             }
             if port.gainingRecord == nil { return .rejected(.ocnUnknown(gaining)) }
+            let unrouted = await routes.refusal(
+                ofPorting: [number],
+                to: gaining,
+                with: .init(common: routing.applied(to: .none))
+            )
             if let unrouted, !records.isRetry(request, on: number) { return .rejected(unrouted) }
             return await counting(gaining, request) { try await tryPIN(pin, &port) }
         }
@@ -195,8 +199,7 @@ public final class Ports: Sendable {
                 gainingRecord: records.tables.ocn(ocn)?.record
             )
             handOver.routing = routing
-            let unrouted = await refusal(ofRouting: routing, of: number, to: ocn)
-            return await records.run(RegisterKeys.key(number), unless: unrouted, handOver.decide)
+            return await records.run(RegisterKeys.key(number), handOver.decide)
         }
     }
 
@@ -247,8 +250,7 @@ public final class Ports: Sendable {
             move.removedCustomers = numbers.customers.removed(among: Set([closed?.routing.customer].compactMap(\.self)))
             move.details = details
             move.remarks = remarks
-            let unrouted = await refusal(ofRouting: routing, after: closed, of: number, to: gaining)
-            return await records.run(RegisterKeys.key(number), unless: unrouted) {
+            return await records.run(RegisterKeys.key(number)) {
                 [move, isDryRun = records.isDryRun] (stored: NumberRecord?, version: UInt64) in
                 var current = stored
                 // Trying out an immediate approval must not show the losing carrier what the number would get.

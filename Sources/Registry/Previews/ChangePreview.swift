@@ -39,6 +39,8 @@ public final class ChangePreview: Sendable {
 
     @TaskLocal public static var current: ChangePreview?
 
+    /// What the changes do to calls.
+    package let routes: RouteWatch = RouteWatch(isCounting: true)
     private let caller: Caller
     private let versions = Mutex<[RegisterKey: Versions]>([:])
 
@@ -50,7 +52,7 @@ public final class ChangePreview: Sendable {
     /// Runs code, and notes the decisions of the commands that it runs.
     public func observing<Value, Failure>(_ body: () async throws(Failure) -> Value) async throws(Failure) -> Value {
         try await Self.$current.withValue(self) { () async -> Result<Value, Failure> in
-            do throws(Failure) { return .success(try await body()) } catch { return .failure(error) }
+            do throws(Failure) { return .success(try await routes.observing(body)) } catch { return .failure(error) }
         }.get()
     }
 

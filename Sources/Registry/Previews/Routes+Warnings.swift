@@ -12,6 +12,8 @@ extension Routes {
         var warnings = preview.writes(of: PolicyRecord.self).flatMap {
             self.warnings(home: $1.policy.numbering.homeCountry)
         }
+        // The counts of routes already say the rest.
+        warnings += preview.routes.warnings.filter { $0.kind == .formerLRN }.map { $0.detail() }
         for case (let old?, let new) in preview.writes(of: CountryRecord.self) {
             warnings += await self.warnings(replacing: old.plan, with: new.plan)
         }
@@ -60,10 +62,6 @@ extension Routes {
                     before.lrn.flatMap { RoutingPrefix($0, forms: plan.routingForms) }
                 }
                 if prefixes[0] != prefixes[1] { impact.changed += 1 }
-                impact.note(
-                    from: before,
-                    to: CallTarget(route(of: record.number, record: record, at: records.now, under: new), record)
-                )
             }
         }
         let outside =

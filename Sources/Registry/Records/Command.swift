@@ -10,7 +10,10 @@ struct Command<Record: StoredRecord>: Sendable {
     typealias Variant = @Sendable (Command) -> Command
 
     let key: RegisterKey
+    var routeRule: RouteRule = .standard
     let decide: @Sendable (Record?, UInt64) -> Decision<Record>
+
+    var isGuarded: Bool { Record.affectsRoutes && routeRule != .exempt }
 
     /// Converts the command into a change for the consensus layer.
     ///
@@ -33,7 +36,7 @@ struct Command<Record: StoredRecord>: Sendable {
 
     /// A variant of this command that checks what it would write. Retries and its own refusals come first.
     func refusing(_ check: @escaping @Sendable (_ current: Record?, _ next: Record) -> Refusal?) -> Command {
-        Command(key: key) { [decide] current, version in
+        Command(key: key, routeRule: routeRule) { [decide] current, version in
             let decision = decide(current, version)
             guard case .write(let next) = decision, let refusal = check(current, next) else { return decision }
             return .refuse(refusal)
@@ -49,7 +52,7 @@ struct Command<Record: StoredRecord>: Sendable {
     /// A variant of this command for work that rests on an earlier read. It refuses to write unless the record still has
     /// the provenance that was read, or still doesn't exist.
     func ifUnchanged(since seen: Provenance?) -> Command {
-        Command(key: key) { [decide] current, version in
+        Command(key: key, routeRule: routeRule) { [decide] current, version in
             let decision = decide(current, version)
             guard case .write = decision, current?.provenance != seen else { return decision }
             return .refuse(.versionMismatch(current: version))

@@ -20,6 +20,12 @@ extension Records {
     }
 
     func run<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
+        guard command.isGuarded else { return await resolving(command) }
+        return await RouteGuard(self).run([command]) { [await resolving($0[0])] }[0]
+    }
+
+    /// Attempts a command, and again if it depends on another record.
+    private func resolving<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
         let command = restricted(command)
         var answer = await attempt(Record.guarding(command, at: now))
         // The record can come to depend on another one between attempts.
@@ -32,10 +38,17 @@ extension Records {
         return answer
     }
 
+    private func guarding<Record, Result: CommandResult>(
+        _ commands: [Command<Record>],
+        isTrial: Bool = false,
+        _ attempt: ([Command<Record>]) async -> [Result]
+    ) async -> [Result] {
+        await RouteGuard(self, isTrial: isTrial).run(commands) { await resolving($0, attempt) }
+    }
+
     /// Attempts many commands, and then once more those that depend on another record.
-    private func resolving<Record, Result>(
+    private func resolving<Record, Result: CommandResult>(
         _ asked: [Command<Record>],
-        _ refusal: (Result) -> Refusal?,
         _ attempt: ([Command<Record>]) async -> [Result]
     ) async -> [Result] {
         let (commands, start) = (restricted(asked), now)
@@ -43,7 +56,7 @@ extension Records {
         var known: [Refusal: Answer<Command<Record>.Variant>] = [:]
         var open: [(index: Int, command: Command<Record>)] = []
         for (index, result) in results.enumerated() {
-            guard let refusal = refusal(result) else { continue }
+            guard let refusal = result.refusal else { continue }
             if known[refusal] == nil { known[refusal] = await Record.dependency(of: refusal, in: self) }
             if case .done(let variant, _) = known[refusal] { open.append((index, variant(commands[index]))) }
         }
@@ -67,7 +80,7 @@ extension Records {
 
     /// Runs commands concurrently and returns their answers in the same order.
     func run<Record>(_ commands: [Command<Record>]) async -> [Answer<Versioned<Record>>] {
-        let answers = await resolving(commands, { $0.refusal }) { commands in
+        let answers = await guarding(commands) { commands in
             zip(commands, await outcomes(of: commands)).map { $0.answer($1) }
         }
         for case .done(let entry, _) in answers { take(entry) }
@@ -76,7 +89,7 @@ extension Records {
 
     /// Runs commands in bulk without reading the new records back, for callers that do not need them.
     func runInBulk<Record>(_ commands: [Command<Record>]) async -> [BulkAnswer<Record>] {
-        await resolving(commands, { $0.refusal }) { commands in
+        await guarding(commands) { commands in
             zip(commands, await outcomes(of: commands)).map { command, outcome in
                 guard case .chosen(let accepted) = outcome else { return .other(command.answer(outcome)) }
                 return .written(version: accepted.version.number)
@@ -122,7 +135,7 @@ extension Records {
 
     /// Returns the result that a command would have, based on a quorum read. Nothing is written.
     func dryRun<Record>(_ commands: [Command<Record>]) async -> [Answer<Record?>] {
-        await resolving(commands, { $0.refusal }) { commands in
+        await guarding(commands, isTrial: true) { commands in
             let changes = commands.map { (key: $0.key, change: Change.identity) }
             let outcomes = await registers.propose(changes, timeout: limits.batchTimeout)
             return zip(commands, outcomes).map { $0.observed.dryRun($1) }

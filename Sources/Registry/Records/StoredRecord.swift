@@ -25,6 +25,12 @@ protocol StoredRecord: RegistryRecord {
 
     /// Reads the record that a refusal asks for, and returns what gives it to a command. Most refusals ask for none.
     static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>?
+
+    /// Whether routes depend on this kind of record, so that its writes must pass `RouteGuard`.
+    static var affectsRoutes: Bool { get }
+
+    /// Describes this decided record to `RouteGuard`, or returns `nil` if it changes no route.
+    func routeWrite(replacing old: Self?) -> RouteWrite?
 }
 
 extension StoredRecord {
@@ -33,6 +39,8 @@ extension StoredRecord {
     mutating func follow(_ former: Self, version: UInt64, hasOlderMembers: Bool) {}
     static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self> { command }
     static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>? { nil }
+    static var affectsRoutes: Bool { false }
+    func routeWrite(replacing old: Self?) -> RouteWrite? { nil }
 }
 
 extension NumberRecord: StoredRecord {

@@ -5,13 +5,12 @@ import Wire
 struct CallTarget: Equatable {
     let lrn: TelephoneNumber?
     let addresses: [UInt8]
-    /// Without an LRN or a SIP address, the dialed digits must lead to the number's carrier.
     let isReachable: Bool
 
     init?(_ route: NumberRoute, _ record: NumberRecord) {
         guard route.ocn != nil else { return nil }
         (lrn, addresses) = (route.lrn, SIPAddresses.pack(record.reachability, of: record.number))
-        isReachable = lrn != nil || !addresses.isEmpty || !(route.isPorted || route.isPooled)
+        isReachable = route.leadsToCarrier || !addresses.isEmpty
     }
 }
 
@@ -76,20 +75,16 @@ extension Routes {
         order.hasIdleNumbers && order.state.isOpen ? order.numbers.filter { route(of: $0).ocn == nil } : []
     }
 
-    /// Returns the refusal of a port that leaves a number without a route, if the policy requires routes.
+    /// Returns in advance what `RouteGuard` says to a port: before a PIN is tried, or an order binds any number.
     func refusal(
         ofPorting numbers: [TelephoneNumber],
         to gaining: OCN,
         with routing: @autoclosure () -> PortOrderRouting
     ) async -> Refusal? {
-        guard records.tables.policy.porting.requiresRoute else { return nil }
+        guard RouteGuard(records).isRouteRequired else { return nil }
         // The carrier may just have set its default at another node.
         _ = await records.ask(for: [RegisterKeys.key(gaining)])
-        return unrouted(numbers, portedTo: gaining, with: routing()).first.map { number in
-            let rule =
-                "is required in this registry, and carrier \(gaining) has no default LRN for \(number). That carrier must set one, or request the port with an LRN or a SIP address"
-            return .field(FieldError(field: "routing", value: "", rule: rule))
-        }
+        return RouteGuard.refusal(porting: unrouted(numbers, portedTo: gaining, with: routing()), to: gaining)
     }
 
     /// Applies a port that is due.

@@ -58,12 +58,9 @@ public final class Routes: Sendable {
         return Entry(route: route, reachability: record.reachability, type: record.type)
     }
 
-    /// A preview passes the `plan` that would replace the one in force.
-    func route(of number: TelephoneNumber, record: NumberRecord?, at now: Timestamp, under plan: NumberingPlan? = nil)
-        -> NumberRoute
-    {
+    func route(of number: TelephoneNumber, record: NumberRecord?, at now: Timestamp) -> NumberRoute {
         let (blocks, own) = (blocks(around: number), record.flatMap { OwnRoute($0.settled(at: now)) })
-        let plan = plan ?? records.tables.policy.planWithKinds(of: number)
+        let plan = records.tables.policy.planWithKinds(of: number)
         var route = NumberRoute(of: number, own: own, blocks: blocks, plan: plan, routesByBlock: routesByBlock) {
             records.tables.ocn($0)?.record
         }

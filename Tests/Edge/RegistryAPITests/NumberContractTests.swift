@@ -11,7 +11,8 @@ struct NumberContractTests {
 
     @Test("The request shapes declare exactly the settable fields and the edits to tags")
     func settableFields() {
-        let names = NumberField.settableNames + TagEdit.allCases.map(\.rawValue) + ["custom"]
+        let names =
+            NumberField.settableNames + TagEdit.allCases.map(\.rawValue) + [NumberChanges.keepingName, "custom"]
         #expect(API.NumberFields.shape.layout.slots.map(\.name) == names)
         #expect(API.NumberUpdate.shape.layout.slots.map(\.name) == names)
         #expect(API.Allocation.shape.layout.slots.map(\.name) == ["ocn"] + names)
@@ -51,7 +52,8 @@ struct NumberContractTests {
         #expect(numbers[1].reachability.map(\.service) == ["sip"])
         #expect(numbers[1].type == .mobile)
         // Checking ignores undeclared members and absent optional members, so compare the names too.
-        expectNames(of: records, API.Number.self)
+        // Only the response to a write that harms calls has warnings.
+        expectNames(of: records + [["warnings": .null]], API.Number.self)
         // The fixture's node has no public address, so its certificates have no URL.
         let certificates = numbers.compactMap { $0.certificate?.json } + [["url": .null]]
         expectNames(of: certificates, API.NumberCertificateDetails.self)

@@ -2,15 +2,25 @@
 /// both added and removed.
 public struct NumberChanges: Hashable, Sendable {
     /// The edits, in `NumberField` order, followed by those that add or remove tags.
-    public let edits: [FieldEdit]
+    public private(set) var edits: [FieldEdit]
     /// The new values of custom fields, sorted by name. An empty text clears its field.
     package var custom: [CustomValue] = []
+    /// Whether a number that changes its customer keeps its reachability entries.
+    package var keepsReachability: Bool = false
+
+    /// The name under which `keepsReachability` is given along with the fields.
+    package static let keepingName: String = "keepReachability"
 
     public static let none = NumberChanges()
 
-    private init(edits: [FieldEdit] = [], custom: [CustomValue] = []) {
-        self.edits = edits
-        self.custom = custom
+    private init() {
+        edits = []
+    }
+
+    private func with(edits: [FieldEdit], custom: [CustomValue]) -> NumberChanges {
+        var changes = self
+        (changes.edits, changes.custom) = (edits, custom)
+        return changes
     }
 
     /// The edits' names and texts, with custom fields under their keys.
@@ -28,6 +38,13 @@ public struct NumberChanges: Hashable, Sendable {
         edits.reserveCapacity(values.count)
         for (name, text) in values.sorted(by: { $0.key < $1.key }) where TagEdit(rawValue: name) == nil {
             guard let field = NumberField(rawValue: name) else {
+                if name == Self.keepingName {
+                    keepsReachability = ["yes", "true"].contains(text)
+                    guard keepsReachability || ["no", "false", ""].contains(text) else {
+                        throw FieldError(field: name, value: text, rule: "must be true or false")
+                    }
+                    continue
+                }
                 guard let defined = fields.named(name) else { throw FieldError(unknownField: name) }
                 guard !custom.contains(where: { $0.name == defined.name }) else {
                     throw FieldError(field: defined.key, value: "", rule: "must be given only once")
@@ -131,7 +148,7 @@ public struct NumberChanges: Hashable, Sendable {
     }
 
     func without(_ field: NumberField) -> NumberChanges {
-        NumberChanges(edits: edits.filter { $0.field != field }, custom: custom)
+        with(edits: edits.filter { $0.field != field }, custom: custom)
     }
 
     /// Returns a refusal if the changes set a customer that does not belong to the carrier `ocn`.
@@ -179,7 +196,7 @@ public struct NumberChanges: Hashable, Sendable {
         guard !caller.isCarrier(ocn) else {
             return self
         }
-        return NumberChanges(
+        return with(
             edits: edits.filter { $0.field.access != .own || !$0.text.isEmpty },
             custom: custom.filter { $0.handling.privacy != .private || !$0.text.isEmpty }
         )
@@ -188,7 +205,7 @@ public struct NumberChanges: Hashable, Sendable {
     /// Returns the changes without those that only repeat a value of `record` as a spreadsheet would save it, such as
     /// `471` for `000471`.
     public func keepingDigits(of record: NumberRecord) -> NumberChanges {
-        NumberChanges(
+        with(
             edits: edits.filter { edit in
                 guard edit.text.utf8.first.map(FieldText.isDigit) == true, let present = record.text(of: edit.field)
                 else { return true }
@@ -201,7 +218,7 @@ public struct NumberChanges: Hashable, Sendable {
     func adding(_ edit: FieldEdit) -> NumberChanges {
         var edits = edits
         Self.set(edit, in: &edits)
-        return NumberChanges(edits: edits, custom: custom)
+        return with(edits: edits, custom: custom)
     }
 
     /// Returns a refusal if the changes set a certificate that is not valid for the number in `record`.
@@ -229,6 +246,7 @@ public struct NumberChanges: Hashable, Sendable {
 
     /// Adds the edits to a request's digest.
     func combine(into digest: inout RequestDigest) {
+        if keepsReachability { digest.combine(Self.keepingName) }
         for edit in edits where !edit.isDerived {
             digest.combine(edit.name)
             digest.combine(edit.text)

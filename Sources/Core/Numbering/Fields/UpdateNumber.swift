@@ -30,6 +30,7 @@ public struct UpdateNumber: Sendable {
             if let refusal = changes.refusalForSwitches(replacing: current) { throw refusal }
             var record = current
             try record.changeOwner(to: changes.customer(replacing: current.customer), gusi: gusi)
+            if changes.keepsReachability { record.reachability = current.reachability }
             changes.apply(to: &record)
             if let refusal = record.refusalOfTags ?? record.refusalOfCustomValues(after: current) { throw refusal }
             return record

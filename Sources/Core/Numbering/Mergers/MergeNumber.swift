@@ -54,6 +54,14 @@ public struct MergeNumber: Sendable {
         return old == nil ? .missingLRN : .inheritedLRN
     }
 
+    /// Whether a number has only its digits as a route, and they will lead to another carrier.
+    package func strands(_ record: NumberRecord) -> Bool {
+        let (number, before) = (record.number, routing.route(of: record.number, OwnRoute(record), in: routing.before))
+        return before.ocn != nil && before.lrn == nil && before.leadsToCarrier
+            && !routing.route(of: number, OwnRoute(merged(record)), in: routing.after).leadsToCarrier
+            && SIPAddresses.pack(record.reachability, of: number).isEmpty
+    }
+
     private func merged(_ current: NumberRecord) -> NumberRecord {
         var record = current
         if let port = record.port, port.isOpen {

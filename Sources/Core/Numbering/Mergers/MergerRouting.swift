@@ -62,6 +62,10 @@ public struct MergerRouting: Sendable {
 
     /// Returns the LRN of a number while it has the route `own` and lies in `blocks`.
     func lrn(of number: TelephoneNumber, _ own: OwnRoute?, in blocks: Blocks) -> TelephoneNumber? {
+        route(of: number, own, in: blocks).lrn
+    }
+
+    func route(of number: TelephoneNumber, _ own: OwnRoute?, in blocks: Blocks) -> NumberRoute {
         NumberRoute(
             of: number,
             own: own,
@@ -72,7 +76,7 @@ public struct MergerRouting: Sendable {
             routesByBlock: true
         ) {
             carrierLRN($0, number)
-        }.lrn
+        }
     }
 
     /// Returns the LRN that a pending port to one of the two carriers must be given, if it would otherwise inherit another.

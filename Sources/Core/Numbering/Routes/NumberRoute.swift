@@ -37,6 +37,9 @@ public struct NumberRoute: Hashable, Sendable {
     /// The carrier that receives the call, or `nil` if calls have no route.
     public var carrier: OCN? { routedBy == nil ? nil : ocn ?? blockHolder }
 
+    /// Whether calls arrive without a SIP address. If there is no LRN, the dialed digits must lead to the carrier.
+    package var leadsToCarrier: Bool { lrn != nil || !(isPorted || isPooled) }
+
     /// Derives a number's route.
     ///
     /// The number's own LRN takes precedence over its block's LRN, which takes precedence over the carrier's LRN. A

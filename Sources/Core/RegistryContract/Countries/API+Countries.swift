@@ -13,6 +13,7 @@ extension API {
         public let version = Member("version", .version, "0 for the built-in plan of +1.")
         public let updatedAt = Member("updatedAt", nullable: .time)
         public let plan = Member("plan", .plan, "The keys of a plan file, with every single value as a string.")
+        public let warnings = Member.warnings
     }
 
     public struct CountryDraft: RequestBody {

@@ -46,6 +46,7 @@ extension API {
         public let version = Member("version", .version)
         public let createdAt = Member("created_at", optional: .time)
         public let updatedAt = Member("updated_at", optional: .time)
+        public let warnings = Member.warnings
     }
 
     /// An address at which a number can be reached, as published in ENUM.

@@ -28,6 +28,8 @@ extension API {
         public let customer = Member("customer", clearable: .text, "The customer's ID or reference.")
         public let addTags = Member("addTags", optional: .tags, "Tags to add to the number's other tags.")
         public let removeTags = Member("removeTags", optional: .tags, "Tags to remove. The number keeps its others.")
+        public let keepReachability = Member(
+            "keepReachability", optional: .boolean, "Keep `reachability` even if the number leaves its customer.")
         public let custom = Member(
             "custom", optional: .customValues, "Custom fields by name. An empty value clears its field.")
     }

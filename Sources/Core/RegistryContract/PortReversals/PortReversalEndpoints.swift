@@ -76,6 +76,7 @@ extension API {
         public let reversal = PortReversalSummary()
         public let numbers = Member("numbers", .list(.number), "The numbers that are returned.")
         public let skipped = Member("skipped", .list(.object(SkippedNumbers.self)), "The numbers that stay ported.")
+        public let warnings = Member.warnings
     }
 
     /// Numbers of a port order that cannot be returned, for one reason.

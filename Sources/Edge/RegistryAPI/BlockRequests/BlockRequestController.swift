@@ -84,12 +84,7 @@ struct BlockRequestController: Controller {
             RateCenter($0)
         }
         let answer = await blockRequests.grant(try Self.id(call), body.block, rateCenter: center, try call.command())
-        let unrouted = try answer.get(call.requestID).unrouted
-        return try Reply(answer.map(\.request), to: call) { entry in
-            var granted = model(entry)
-            granted.warnings = PortWarning.stranded(unrouted).map { [$0.model] }
-            return granted
-        }
+        return try Reply(answer, to: call) { model($0) }
     }
 
     private func refuse(

@@ -86,7 +86,6 @@ struct BlockController: Controller {
         var changed = model(grant.block)
         changed.contaminated = grant.contaminated
         changed.isContaminatedTruncated = grant.isTruncated
-        changed.warnings = PortWarning.stranded(grant.unrouted).map { [$0.model] }
         return Reply(changed, version: grant.block.version, isReplay: answer.isReplay)
     }
 

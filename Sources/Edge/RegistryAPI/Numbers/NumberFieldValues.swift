@@ -47,7 +47,8 @@ enum NumberFieldValues {
             let tagEdit = known == nil ? TagEdit(anySpelling: member.name) : nil
             guard let field = tagEdit == nil ? known : NumberField.tags else {
                 // `NumberChanges` reports an unknown name, whatever the type of its value.
-                values[member.name] = scalar(member.value) ?? ""
+                values[member.name == "keep_reachability" ? NumberChanges.keepingName : member.name] =
+                    scalar(member.value) ?? ""
                 continue
             }
             let name = tagEdit?.rawValue ?? field.name

@@ -58,7 +58,12 @@ struct Reply<Output: APIShape> {
         isReplay: Bool = false,
         _ write: (inout JSONWriter) -> Void
     ) -> Reply {
-        var reply = Reply(raw: .json(version: version, isReplay: isReplay, write))
+        var reply = Reply(
+            raw: .json(version: version, isReplay: isReplay) { writer in
+                write(&writer)
+                addRouteWarnings(to: &writer)
+            }
+        )
         reply.status = status
         return reply
     }

@@ -26,14 +26,13 @@ extension Route {
         let preview = ChangePreview(for: try call.identifiedCaller())
         _ = try await preview.observing { () async throws(Problem) in try await handle(call) }
         let entries = preview.entries.filter { !$0.losses.isEmpty }
-        let impact = await routes.impact(of: preview)
         let warnings = await routes.warnings(beyondLossesOf: preview)
         let reply = Reply<API.Preview> {
             $0.count = entries.count
             $0.fields = entries.lossCounts.map { total in Model { ($0.field, $0.count) = (total.field, total.count) } }
             $0.records = entries.prefix(API.Preview.maximumListed).map(Self.model)
             $0.warnings = warnings.isEmpty ? nil : warnings
-            $0.routes = Model(impact)
+            $0.routes = Model(preview.routes.impact)
         }
         return reply.response(defaultStatus: Self.previewStatus)
     }

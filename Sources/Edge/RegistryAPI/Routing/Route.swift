@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import Registry
 import RegistryContract
 import RegistryHTTP
 
@@ -55,6 +56,12 @@ final class Route: Sendable {
         _ handler: @escaping @Sendable (APIRequest) async throws(Problem) -> Reply<Output>
     ) {
         self.init(endpoint) { (call, _) throws(Problem) in try await handler(call) }
+    }
+
+    /// Handles a request so that its `Reply` can say what it does to calls.
+    func watchingRoutes(_ call: APIRequest) async throws(Problem) -> Response {
+        guard endpoint.isWrite else { return try await handle(call) }
+        return try await RouteWatch().observing { () async throws(Problem) in try await handle(call) }
     }
 
     var method: HTTPRequest.Method { HTTPRequest.Method(endpoint.method.rawValue) ?? .get }

@@ -66,7 +66,8 @@ struct RouteResponder: HTTPResponder {
                 configuration: configuration
             )
             var response =
-                isPreview ? try await dryRunRoute.preview(call, callRoutes) : try await (dryRun ?? route).handle(call)
+                isPreview
+                ? try await dryRunRoute.preview(call, callRoutes) : try await (dryRun ?? route).watchingRoutes(call)
             if dryRun != nil {
                 response.headers[.dryRun] = "true"
                 response.headers[.eTag] = nil

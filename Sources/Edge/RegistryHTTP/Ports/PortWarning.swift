@@ -52,16 +52,6 @@ package struct PortWarning: Sendable {
         detail: "This registry refuses a port without a route."
     )
 
-    /// For numbers whose block has changed hands. Returns `nil` if there are none.
-    package static func stranded(_ count: Int) -> Self? {
-        RouteImpact(lost: count).sentences.first.map {
-            Self(
-                code: "no-route",
-                detail: $0 + " The carrier that has the numbers must give them an LRN, or set its default LRN."
-            )
-        }
-    }
-
     /// Returns `nil` if there are no fields.
     package static func losingValues(in fields: [NumberField]) -> Self? {
         guard !fields.isEmpty else { return nil }

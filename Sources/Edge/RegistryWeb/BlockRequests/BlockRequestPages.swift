@@ -24,7 +24,7 @@ struct BlockRequestPages: Sendable {
                     block,
                     rateCenter: BlockPages.rateCenter(request),
                     request.command()
-                ).map(\.request)
+                )
             },
             answer("refuse", .manageBlocks, "Request denied. The carrier will be notified.") { id, request in
                 await blockRequests.refuse(id, reason: request.form["reason"] ?? "", try request.command())

@@ -18,6 +18,8 @@ struct Cookies: Sendable {
     static let keptForm = "e164_form"
     /// A one-time notice for the next page.
     static let notice = "e164_notice"
+    /// One-time warnings about routes for the next page.
+    static let warning = "e164_warning"
     /// The cookie that stores the color theme, `light` or `dark`. Without this cookie, the console follows the system
     /// setting.
     static let theme = "e164_theme"

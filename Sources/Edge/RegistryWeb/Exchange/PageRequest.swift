@@ -184,7 +184,9 @@ package struct PageRequest: Sendable {
             body: .init(byteBuffer: ByteBuffer(string: text))
         )
         if let newVisitor { set(&response, Cookies.visitor, newVisitor, seconds: nil) }
-        if cookies[Cookies.notice] != nil { set(&response, Cookies.notice, "", seconds: 0) }
+        for name in [Cookies.notice, Cookies.warning] where cookies[name] != nil {
+            set(&response, name, "", seconds: 0)
+        }
         return response
     }
 
@@ -193,6 +195,7 @@ package struct PageRequest: Sendable {
         let target = Self.isOwnPath(path) ? path : "/"
         var response = Response(status: .seeOther, headers: [.location: target])
         if let notice { set(&response, Cookies.notice, notice.percentEncoded, seconds: 30) }
+        carryRouteWarnings(in: &response)
         return response
     }
 

@@ -85,7 +85,7 @@ enum Confirmation {
         if let removed, let warning = await request.site.customers.warning(aboutRemoving: removed) {
             return [warning] + LossWords(request: request).lines(preview.entries)
         }
-        let impact = await request.site.routes.impact(of: preview)
+        let impact = preview.routes.impact
         guard !isRerouting else { return RouteImpact(lost: impact.lost).sentences }
         return await request.site.routes.warnings(beyondLossesOf: preview)
             + impact.sentences(losing: preview.entries.lossCounts.map(\.field))

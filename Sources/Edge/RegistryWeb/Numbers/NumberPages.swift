@@ -109,7 +109,8 @@ struct NumberPages: Sendable {
             guard !values.isEmpty || certificate != nil else {
                 return request.redirect("/numbers/\(number)", notice: "No changes to save.")
             }
-            let changes = try await request.numberChanges(values, plan: request.country.policy.plan(of: number))
+            var changes = try await request.numberChanges(values, plan: request.country.policy.plan(of: number))
+            changes.keepsReachability = request.form.flag(NumberChanges.keepingName)
             let entry = try await numbers.update(
                 number,
                 changes: changes,

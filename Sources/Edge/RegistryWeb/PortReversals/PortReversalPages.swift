@@ -70,11 +70,11 @@ struct PortReversalPages: Sendable {
         var shown = problem
         let command = RegistryRequest(id: request.records.identifiers.requestID(), caller: caller)
         do throws(Explanation) {
-            let (answer, impact) = await request.site.routes.surveying(if: true, for: caller) {
+            let (answer, impact) = await RouteWatch.counting {
                 await dryRun.request(subject, cause: .other, command)
             }
             let plan = try answer.value(request.site)
-            model["routes"] = (impact?.sentences ?? []).map { ["text": $0] as Model }
+            model["routes"] = impact.sentences.map { ["text": $0] as Model }
             model["reversal"] = PortReversalModel.details(plan.record, request)
             model["isImmediate"] = plan.record.state == .approved
             let causes = PortReversalRecord.Cause.allCases.map { ($0.rawValue, String($0.sentence.dropLast())) }

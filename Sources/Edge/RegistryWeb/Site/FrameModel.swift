@@ -65,10 +65,10 @@ enum FrameModel {
         }
     }
 
-    /// Banners for conditions that block all changes or that need an administrator's attention.
+    /// Banners for lost routes, and for conditions that block all changes or that need an administrator's attention.
     private static func warnings(_ request: PageRequest) -> [Model] {
         let readiness = request.records.readiness
-        var texts: [String] = []
+        var texts = request.carriedRouteWarnings + request.routeWarnings
         if readiness.reads, !readiness.changes, let problem = readiness.problem {
             texts.append("Changes are unavailable: \(problem).")
         }

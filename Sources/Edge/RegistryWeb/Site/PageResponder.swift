@@ -50,7 +50,7 @@ struct PageResponder: HTTPResponder {
                 if isReading {
                     try await LocalFallback.allowing { try await route.handle(request) }
                 } else {
-                    try await route.handle(request)
+                    try await RouteWatch().observing { try await route.handle(request) }
                 }
             return response.body.contentLength == nil ? try guarding(response, of: request) : response
         } catch let explanation as Explanation {

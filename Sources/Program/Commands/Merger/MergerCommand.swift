@@ -62,6 +62,7 @@ struct MergerStart: AsyncParsableCommand {
             if !confirmation.yes, !dryRun.isOn {
                 let plan = try await start.adjusted { $0.askForDryRun() }(fill)
                 for line in MergerPrinter.lines(plan) { Terminal.say(line) }
+                RecordPrinter.warn(plan.json)
                 try Self.refuseIfBlocked(plan)
                 try confirmation.ask("Move these records from \(plan.from) to \(plan.to)?")
             }
@@ -75,6 +76,7 @@ struct MergerStart: AsyncParsableCommand {
                 printer.show(merger)
                 return try Self.refuseIfBlocked(merger)
             }
+            RecordPrinter.warn(merger.json)
             try await printer.follow(id, client)
         }
     }

@@ -10,6 +10,7 @@ struct MergerPrinter {
         guard output.format == .table, !output.quiet else {
             return RecordPrinter("id", columns: [], output).show(merger)
         }
+        RecordPrinter.warn(merger.json)
         for line in Self.lines(merger) { StandardOutput.write(line: line) }
     }
 

@@ -9,7 +9,8 @@ struct NumberUpdate: AsyncParsableCommand {
         commandName: "update",
         abstract: "Update a number's fields.",
         discussion: """
-            A number that moves to another customer loses its caller name, location, PIN and contacts. On a terminal, \
+            A number that moves to another customer loses its SIP addresses, certificate, caller name, location, PIN and \
+            contacts. If calls should still go to a SIP address, add --keep-reachability or set a new one. On a terminal, \
             the command shows what would be lost and asks first. In a script, check with --dry-run.
 
             Examples:
@@ -25,6 +26,7 @@ struct NumberUpdate: AsyncParsableCommand {
 
     @OptionGroup var fields: FieldOptions
     @OptionGroup var tags: TagOptions
+    @OptionGroup var reachability: ReachabilityOptions
 
     @Option(
         help: ArgumentHelp(
@@ -51,7 +53,7 @@ struct NumberUpdate: AsyncParsableCommand {
     func run() async throws {
         let chain = try certificate.map { [JSONValue.Member("certificate", .string(try CertificateFile.read($0)))] }
         let cleared = clear.map { JSONValue.Member($0, .null) }
-        let members = try fields.members() + tags.members + cleared + (chain ?? [])
+        let members = try fields.members() + tags.members + reachability.members + cleared + (chain ?? [])
         try await options.run { client in
             let record = try await options.send(client.v1.numbers.update, number) {
                 $0 = Model(unchecked: .object(members))

@@ -20,7 +20,8 @@ extension World {
         let (number, carrier) = (number(), pick(carriers))
         let routing: Fields =
             chance(50)
-            ? ["routingNumber": lrn(of: carrier, british: isBritish(number))] : ["reachability": "sip:\(carrier).example.net"]
+            ? ["routingNumber": lrn(of: carrier, british: isBritish(number))]
+            : ["reachability": "sip:\(carrier).example.net"]
         let body: Fields = ["ocn": carrier, "routing": routing]
         try await send(Request("POST /v1/numbers/{number}/port/hand-over", number, body: body), as: administrator)
         if chance(50) { try await changeCustomer(of: number) }
@@ -37,7 +38,11 @@ extension World {
             Request("POST /v1/orders", body: ["operation": "update", "range": range, "fields": fields, "job": true]),
             Request("POST /v1/numbers/import", csv: "number,\(field)\n\(number),\(value)\n"),
             Request("PATCH /v1/ocns/{ocn}", carrier, body: ["routingNumber": ""]),
-            Request("PATCH /v1/blocks/{block}", isBritish(number) ? britishBlock : "1212736-0", body: ["routingNumber": ""]),
+            Request(
+                "PATCH /v1/blocks/{block}",
+                isBritish(number) ? britishBlock : "1212736-0",
+                body: ["routingNumber": ""]
+            ),
         ]
         let client = staff(of: carrier)
         let reply = try await send(pick(requests), as: client)

@@ -14,7 +14,9 @@ struct LastRouteModel {
 extension Oracle {
     /// Runs before `service.routes` is updated. `exchange` is `nil` when only time has passed.
     func checkLastRoutes(_ effects: Effects, _ exchange: Exchange?, before: [String: NumberModel]) {
-        let (cause, isAnnounced) = (exchange?.request.route ?? "the passing of time", exchange?.reply.warnsOfNoRoute == true)
+        let (cause, isAnnounced) = (
+            exchange?.request.route ?? "the passing of time", exchange?.reply.warnsOfNoRoute == true
+        )
         if let job = service.lastRoutes.owingJob.take(), exchange?.subject == job, cause == "GET /v1/orders/{id}",
             exchange?.reply.isSuccess == true, !isAnnounced
         {
@@ -22,14 +24,28 @@ extension Oracle {
         }
         for (number, route) in effects.routes.sorted(by: { $0.key < $1.key }) where !route.isReachable {
             let isLost = service.routes[number]?.isReachable == true
-            guard isLost || service.routes[number] == nil && cause == "POST /v1/numbers/{number}/reclaim" else { continue }
+            guard isLost || service.routes[number] == nil && cause == "POST /v1/numbers/{number}/reclaim" else {
+                continue
+            }
             let isPorted = before[number]?.facts.carrier != carrier(of: number)
             if isLost, service.lastRoutes.isRequired {
-                report(.unaskedChange(of: "last route", by: "\(cause), against the policy"), number, about: number, "/v1/blocks", "/v1/ocns")
+                report(
+                    .unaskedChange(of: "last route", by: "\(cause), against the policy"),
+                    number,
+                    about: number,
+                    "/v1/blocks",
+                    "/v1/ocns"
+                )
             } else if cause == "POST /v1/orders", exchange?.reply.status == 202 {
                 service.lastRoutes.owingJob = exchange?.reply["id"]
             } else if !isAnnounced, !(isPorted && service.lastRoutes.warnedPorts.contains(number)) {
-                report(.unaskedChange(of: "last route", by: "\(cause), without a warning"), number, about: number, "/v1/blocks", "/v1/ocns")
+                report(
+                    .unaskedChange(of: "last route", by: "\(cause), without a warning"),
+                    number,
+                    about: number,
+                    "/v1/blocks",
+                    "/v1/ocns"
+                )
             }
         }
         guard effects.wrote else { return }
@@ -39,5 +55,5 @@ extension Oracle {
 }
 
 extension Reply {
-    var warnsOfNoRoute: Bool { text.contains("no-route") || json?["routes"]?["lost"]?.integer ?? 0 > 0 }
+    var warnsOfNoRoute: Bool { text.contains("have no route") || json?["routes"]?["lost"]?.integer ?? 0 > 0 }
 }

@@ -33,9 +33,13 @@ extension Oracle {
     func rerouted(by effects: Effects) -> (changed: Int, lost: Int) {
         guard effects.wrote else { return (0, 0) }
         let pairs = service.routes.map { (old: $1, new: effects.routes[$0]) }
+        let returned = effects.numbers.filter { facts in
+            [.reclaimNumber, .resumeNumber, .quarantineNumber].contains(facts.operation)
+                && service.routes[facts.number] == nil && effects.routes[facts.number]?.isReachable == false
+        }
         return (
             pairs.count { $0.new?.isReachable == true && $0.old != $0.new },
-            pairs.count { $0.old.isReachable && $0.new?.isReachable != true }
+            pairs.count { $0.old.isReachable && $0.new?.isReachable != true } + returned.count
         )
     }
 

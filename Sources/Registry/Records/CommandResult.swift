@@ -1,0 +1,23 @@
+import Numbering
+
+/// What became of a command, alone or in a batch.
+protocol CommandResult {
+    var refusal: Refusal? { get }
+    /// Whether it succeeded, or still may.
+    var mayBeWritten: Bool { get }
+}
+
+extension Answer: CommandResult {
+    var mayBeWritten: Bool {
+        switch self {
+        case .done, .unknown: true
+        case .rejected, .unavailable, .unreadable: false
+        }
+    }
+}
+
+extension BulkAnswer: CommandResult {
+    var mayBeWritten: Bool {
+        if case .other(let answer) = self { answer.mayBeWritten } else { true }
+    }
+}

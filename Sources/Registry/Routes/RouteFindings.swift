@@ -1,0 +1,47 @@
+import Numbering
+
+/// What some writes do to calls.
+struct RouteFindings: Sendable {
+    struct Effect: Sendable {
+        enum Tally { case changed, lost }
+
+        /// The position of the command that is to blame.
+        let cause: Int
+        var tally: Tally?
+        var warning: RouteWarning.Kind?
+        /// Whether `porting.requireRoute` forbids it.
+        var isForbidden = false
+    }
+
+    var effects: [TelephoneNumber: Effect] = [:]
+    /// Whether every number was examined.
+    var isExact = true
+    /// Whether a number that was not examined could lose its route.
+    var mayHideLosses = false
+
+    mutating func add(_ other: RouteFindings) {
+        effects.merge(other.effects) { $1 }
+        (isExact, mayHideLosses) = (isExact && other.isExact, mayHideLosses || other.mayHideLosses)
+    }
+
+    func filter(_ isKept: (Effect) -> Bool) -> RouteFindings {
+        RouteFindings(effects: effects.filter { isKept($1) }, isExact: isExact, mayHideLosses: mayHideLosses)
+    }
+
+    var impact: RouteImpact {
+        RouteImpact(
+            changed: effects.values.count { $0.tally == .changed },
+            lost: effects.values.count { $0.tally == .lost },
+            isExact: isExact
+        )
+    }
+
+    var warnings: [RouteWarning] {
+        guard !effects.isEmpty || mayHideLosses else { return [] }
+        return RouteWarning.Kind.allCases.compactMap { kind in
+            let numbers = effects.filter { $1.warning == kind }.keys
+            guard !numbers.isEmpty || kind == .unchecked && mayHideLosses else { return nil }
+            return RouteWarning(kind, count: numbers.count, example: numbers.min())
+        }
+    }
+}

@@ -1,0 +1,199 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Compares the routes before and after some writes, in the local replica. It must run before an inherited route changes.
+struct RouteSurvey {
+    /// A write, and the position of the command that causes it.
+    typealias Entry = (cause: Int, write: RouteWrite)
+
+    private(set) var findings = RouteFindings()
+    private let routes: Routes
+    private var records: Records { routes.records }
+    private var blocks = BlockMap<BlockRecord>()
+    private var carriers: [OCN: CarrierRouting] = [:]
+    private var plan: NumberingPlan?
+    /// How many more numbers may be read only because they inherit a route.
+    private var budget = 100_000
+    /// Whether to go past the budget in search of a first forbidden effect.
+    private var isExhaustive: Bool
+
+    init(of entries: [Entry], in records: Records, isCounting: Bool, isExhaustive: Bool) async {
+        // A new order book has no outdated copies of orders.
+        routes = Routes(records: records, orderBook: OrderBook(records: records))
+        self.isExhaustive = isExhaustive
+        var changedBlocks: [(cause: Int, block: BlockPrefix)] = []
+        for (cause, write) in entries {
+            switch write {
+            case .number(let old, let new): compare(old, with: new, cause)
+            case .order(let old, let new): compare(old, with: new, cause)
+            case .block(let new):
+                blocks.note(new.prefix, new, version: 1, occupies: true)
+                changedBlocks.append((cause, new.prefix))
+            case .carrier(let ocn, let old, let new):
+                carriers[ocn] = new
+                let isRisky = !isCovered(old, by: new)
+                if isRisky || isCounting { await scan(ocn, isRisky: isRisky, cause) }
+            case .plan(let new):
+                // Most changes to a plan affect no route, and can't wait for a whole country to be read.
+                (plan, self.isExhaustive) = (new.plan, false)
+                for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix("\(new.plan.code)")) {
+                    guard compare(inheriting: page.compactMap { RegisterKeys.number($0.key) }, cause) else { break }
+                }
+            }
+        }
+        if !changedBlocks.isEmpty { await scan(changedBlocks) }
+    }
+
+    // MARK: - Numbers and ports
+
+    private mutating func compare(_ stored: NumberRecord?, with next: NumberRecord, _ cause: Int) {
+        let (old, operation) = (stored.map(routes.settled), next.provenance.operation)
+        // The dry run of an approval hides the port's routing from the losing carrier.
+        let planned = operation == .approvePort ? stored : next.plansOwnPort || next.port != old?.port ? next : nil
+        let new = planned.flatMap(routes.ported) ?? routes.settled(next)
+        if new.ocn != old?.ocn, operation != .reversePort {
+            return notePort(from: old, to: new, isPlanned: next.plansOwnPort, cause)
+        }
+        var effect = effect(from: old, to: new, cause)
+        // Refusing would keep the number out of service, where it can't be given a route.
+        if next.isBackInService(after: old), target(after: new)?.isReachable == false {
+            (effect.tally, effect.warning) = (.lost, .noRoute)
+        }
+        note(effect, on: new.number)
+    }
+
+    private mutating func compare(_ old: PortOrderRecord, with new: PortOrderRecord, _ cause: Int) {
+        let isRerouted = new.routing != old.routing
+        for number in isRerouted ? Set(new.numbers) : Set(new.agreed).subtracting(old.agreed) {
+            if case .left = new.fate(of: number) { continue }
+            guard let record = local(number) else { continue }
+            let ported = record.ported(to: new.gaining, with: new.routing.routing(of: number))
+            notePort(from: record, to: ported, isPlanned: isRerouted, cause)
+        }
+    }
+
+    /// A port needs no warning from here, because its status has one for as long as it lacks a route.
+    private mutating func notePort(from old: NumberRecord?, to new: NumberRecord, isPlanned: Bool, _ cause: Int) {
+        var effect = effect(from: old, to: new, cause)
+        (effect.warning, effect.isForbidden) = (nil, isPlanned && target(after: new)?.isReachable == false)
+        note(effect, on: new.number)
+    }
+
+    // MARK: - Inherited routes
+
+    /// Whether every number that had a default LRN is sure to have one afterward.
+    private func isCovered(_ old: CarrierRouting, by new: CarrierRouting) -> Bool {
+        let (before, after, areas) = (Set(old.areas), Set(new.areas), Set(new.areas.map(\.areaCode)))
+        let standards = old.standard == new.standard ? [] : [old.standard, new.standard].compactMap(\.self)
+        let changed = standards + before.symmetricDifference(after).map(\.routingNumber)
+        let needingStandard = [old.standard] + old.areas.filter { !areas.contains($0.areaCode) }.map(\.routingNumber)
+        return old == .none
+            || changed.allSatisfy { records.tables.policy.planWithKinds(of: $0) == nil }
+                && needingStandard.allSatisfy { $0 == nil || $0?.callingCode == new.standard?.callingCode }
+    }
+
+    private mutating func scan(_ ocn: OCN, isRisky: Bool, _ cause: Int) async {
+        let registers = records.registers
+        for await rows in registers.indexPages(prefix: RegistryIndex.holdings(of: ocn, digits: "")) {
+            guard compare(inheriting: rows.compactMap { RegistryIndex.read($0)?.number }, isRisky: isRisky, cause)
+            else { return }
+        }
+        guard isRisky else { return }
+        for await rows in registers.indexPages(prefix: RegistryIndex.ports(.gaining, isEnded: false, of: ocn)) {
+            guard compare(inheriting: rows.compactMap { RegistryIndex.portNumber(of: $0) }, cause) else { return }
+        }
+    }
+
+    private mutating func scan(_ changed: [(cause: Int, block: BlockPrefix)]) async {
+        // Most blocks of a long list have no numbers, and one step on a reader thread finds that out for them all.
+        let occupied = await records.registers.reading { view in
+            changed.filter { _, block in
+                let prefix = RegisterKeys.numberPrefix(block.numbers.commonDigits)
+                return !block.ends(
+                    before: view.scan(prefix: prefix, after: block.keyBeforeNumbers, limit: 1).first?.key
+                )
+            }
+        }
+        for (cause, block) in occupied {
+            let prefix = RegisterKeys.numberPrefix(block.numbers.commonDigits)
+            for await page in records.registers.pages(prefix: prefix, after: block.keyBeforeNumbers) {
+                guard !block.ends(before: page.first?.key),
+                    compare(inheriting: page.compactMap { RegisterKeys.number($0.key) }.filter(block.contains), cause)
+                else { break }
+            }
+        }
+    }
+
+    /// Compares numbers whose own records stay the same, and returns whether the budget allowed that.
+    private mutating func compare(inheriting numbers: [TelephoneNumber], isRisky: Bool = true, _ cause: Int) -> Bool {
+        budget -= numbers.count
+        if budget < 0 { findings.isExact = false }
+        guard budget >= 0 || isExhaustive && isRisky else {
+            if isRisky { findings.mayHideLosses = true }
+            return false
+        }
+        for record in numbers.compactMap(local) {
+            var effect = effect(from: record, to: record, cause)
+            if let ported = routes.ported(record), self.effect(from: ported, to: ported, cause).isForbidden {
+                (effect.warning, effect.isForbidden) = (.noRoute, true)
+            }
+            if budget >= 0 || effect.isForbidden { note(effect, on: record.number) }
+        }
+        return true
+    }
+
+    // MARK: - One number
+
+    private func local(_ number: TelephoneNumber) -> NumberRecord? {
+        records.local(RegisterKeys.key(number)).map { routes.settled($0.record) }
+    }
+
+    private mutating func note(_ effect: RouteFindings.Effect, on number: TelephoneNumber) {
+        guard effect.tally != nil || effect.warning != nil || effect.isForbidden, findings.effects[number] == nil else {
+            return
+        }
+        findings.effects[number] = effect
+        if effect.isForbidden { isExhaustive = false }
+    }
+
+    private func effect(from old: NumberRecord?, to new: NumberRecord, _ cause: Int) -> RouteFindings.Effect {
+        var effect = RouteFindings.Effect(cause: cause)
+        guard let old, let before = CallTarget(routes.route(of: old), old) else { return effect }
+        let after = target(after: new)
+        guard let after, after.isReachable else {
+            guard before.isReachable else { return effect }
+            // A number that leaves service is meant to lose its calls.
+            return .init(cause: cause, tally: .lost, warning: after == nil ? nil : .noRoute, isForbidden: after != nil)
+        }
+        guard after != before else { return effect }
+        effect.tally = .changed
+        guard old.ocn == new.ocn else { return effect }
+        if after.addresses.isEmpty, !before.addresses.isEmpty, old.customer != new.customer {
+            effect.warning = .addressRemoved
+        } else if after.lrn != nil, after.lrn != before.lrn, after.lrn == OwnRoute(new)?.portRoutingNumber {
+            var unported = new
+            (unported.port, unported.arrivalLRN) = (nil, nil)
+            if target(after: unported)?.lrn == nil { effect.warning = .formerLRN }
+        }
+        return effect
+    }
+
+    /// Where a number's calls go once the writes are made.
+    private func target(after record: NumberRecord) -> CallTarget? {
+        guard let own = OwnRoute(record) else { return nil }
+        let number = record.number
+        let around =
+            blocks.values(in: number...number).map(BlockListing.init)
+            + routes.blocks(around: number).filter { blocks.entries[$0.prefix] == nil }
+        let heldFirst = around.filter { $0.holder != nil } + around.filter { $0.holder == nil }
+        let plan = plan ?? records.tables.policy.planWithKinds(of: number)
+        let route = NumberRoute(of: number, own: own, blocks: heldFirst, plan: plan, routesByBlock: true) { ocn in
+            var carrier = records.tables.ocn(ocn)?.record
+            if let routing = carriers[ocn] { carrier?.routing = routing }
+            return carrier
+        }
+        return CallTarget(route, record)
+    }
+}

@@ -1,0 +1,34 @@
+import Numbering
+
+/// What the answer to a write says about calls. The words suit a dry run too.
+package struct RouteWarning: Sendable {
+    package enum Kind: String, CaseIterable, Sendable {
+        case noRoute = "no-route"
+        case addressRemoved = "address-removed"
+        case formerLRN = "former-lrn"
+        case unchecked = "routes-unchecked"
+    }
+
+    package let kind: Kind
+    private let count: Int
+    private let example: TelephoneNumber?
+
+    package init(_ kind: Kind, count: Int, example: TelephoneNumber? = nil) {
+        (self.kind, self.count, self.example) = (kind, count, example)
+    }
+
+    /// `written` formats a number.
+    package func detail(_ written: (TelephoneNumber) -> String = { "\($0)" }) -> String {
+        let numbers =
+            example.map { written($0) + (count > 1 ? " and \(count - 1) more" : "") } ?? RouteImpact.numbers(count)
+        return switch kind {
+        case .noRoute:
+            "After this change, calls to \(numbers) have no route. They fail until the carrier sets an LRN or a SIP address."
+        case .addressRemoved:
+            "After this change, calls to \(numbers) go to the carrier's switch, because the former customer's SIP address is removed."
+        case .formerLRN:
+            "After this change, calls to \(numbers) go to the default LRN from the time of the port-in. Set another LRN if that switch is retired."
+        case .unchecked: "There are too many numbers to check them all. List the numbers without a route afterward."
+        }
+    }
+}

@@ -1,0 +1,109 @@
+import Numbering
+
+/// A decided write that can change where calls go. Making one reads no other record, so the replica's thread can do it.
+indirect enum RouteWrite: Equatable, Sendable {
+    case number(old: NumberRecord?, new: NumberRecord)
+    case order(old: PortOrderRecord, new: PortOrderRecord)
+    case block(BlockRecord)
+    case carrier(OCN, old: CarrierRouting, new: CarrierRouting)
+    case plan(CountryRecord)
+
+    /// Whether it changes the routes of numbers whose own records stay the same.
+    var isInherited: Bool {
+        switch self {
+        case .number, .order: false
+        case .block, .carrier, .plan: true
+        }
+    }
+
+    /// False if the write alone shows that there is nothing to warn of or refuse.
+    var isDoubtful: Bool {
+        switch self {
+        case .number(_, let new) where new.plansOwnPort: true
+        case .number(let old, let new):
+            OwnRoute(new) != nil
+                && (old?.reachability != new.reachability
+                    || new.routingNumber == nil && old.flatMap { OwnRoute($0) } != OwnRoute(new))
+        case .order(_, let new): new.provenance.operation == .setRouting
+        case .block, .carrier, .plan: true
+        }
+    }
+
+    var changesCustomer: Bool {
+        if case .number(let old?, let new) = self { old.customer != new.customer } else { false }
+    }
+
+    /// The carrier whose default LRN can make the write harmless.
+    var receiver: OCN? {
+        switch self {
+        case .number(_, let new): new.plansOwnPort ? new.port?.gaining : new.ocn
+        case .order(_, let new): new.gaining
+        case .block, .carrier, .plan: nil
+        }
+    }
+}
+
+extension NumberRecord {
+    static var affectsRoutes: Bool { true }
+
+    func routeWrite(replacing old: Self?) -> RouteWrite? {
+        if plansOwnPort || isBackInService(after: old) { return .number(old: old, new: self) }
+        // A port is judged when it is planned, because nothing can stop it once it is due.
+        guard let old, let route = OwnRoute(old), provenance.operation != .completePort,
+            route != OwnRoute(self) || old.reachability != reachability || old.port != port
+        else { return nil }
+        return .number(old: old, new: self)
+    }
+
+    /// Whether this version starts a port outside any order, or sets its routing.
+    var plansOwnPort: Bool {
+        switch provenance.operation {
+        case .requestPort, .handOverNumber, .restorePort, .resubmitPort, .setRouting: port != nil && port?.order == nil
+        default: false
+        }
+    }
+
+    /// An allocation doesn't count, because a new number often gets its route later.
+    func isBackInService(after old: Self?) -> Bool {
+        switch provenance.operation {
+        case .reclaimNumber, .resumeNumber, .quarantineNumber:
+            old.flatMap { OwnRoute($0) } == nil && OwnRoute(self) != nil
+        default: false
+        }
+    }
+}
+
+extension PortOrderRecord {
+    static var affectsRoutes: Bool { true }
+
+    func routeWrite(replacing old: Self?) -> RouteWrite? {
+        guard let old, old.routing != routing || provenance.operation == .approvePort else { return nil }
+        return .order(old: old, new: self)
+    }
+}
+
+extension BlockRecord {
+    static var affectsRoutes: Bool { true }
+
+    func routeWrite(replacing old: Self?) -> RouteWrite? {
+        old.map { BlockRoute($0) } == BlockRoute(self) && old?.keptLRNs == keptLRNs ? nil : .block(self)
+    }
+}
+
+extension OCNRecord {
+    static var affectsRoutes: Bool { true }
+
+    func routeWrite(replacing old: Self?) -> RouteWrite? {
+        guard let old, old.routing != routing else { return nil }
+        return .carrier(ocn, old: old.routing, new: routing)
+    }
+}
+
+extension CountryRecord {
+    static var affectsRoutes: Bool { true }
+
+    /// A plan only decides which kinds of number a default LRN suits.
+    func routeWrite(replacing old: Self?) -> RouteWrite? {
+        plan.hasRulesByKind || old?.plan.hasRulesByKind == true ? .plan(self) : nil
+    }
+}

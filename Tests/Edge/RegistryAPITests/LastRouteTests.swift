@@ -1,0 +1,175 @@
+import Formats
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+@Suite("A write that takes a number's last route says so, or is refused")
+struct LastRouteTests {
+    private let api: APIFixture
+    private var verizon: String { api.core.verizonToken }
+    private var telnyx: String { api.core.telnyxToken }
+    private var root: String { api.core.administratorToken }
+    private let path = "/v1/numbers/+12127360001"
+    private let noLRN = #"{"routingNumber": ""}"#
+    private let lrn = #"{"routingNumber": "+13129990000"}"#
+
+    /// Telnyx has ported in a number, and routes it only by its customer's SIP address.
+    init() async throws {
+        api = try await APIFixture()
+        for name in ["one", "two"] {
+            try await api.must(.post, "/v1/customers", as: telnyx, #"{"name": "\#(name)", "reference": "\#(name)"}"#)
+        }
+        try await api.must(.post, path + "/allocate", as: verizon)
+        try await api.must(.post, path + "/port/hand-over", as: verizon, #"{"ocn": "073H"}"#)
+        try await api.must(.patch, path, as: telnyx, #"{"customer": "one", "reachability": "sip:pbx.example.net"}"#)
+    }
+
+    private func require(_ isRequired: Bool) async throws {
+        try await api.must(.patch, "/v1/policy", as: root, #"{"settings": {"porting.requireRoute": "\#(isRequired)"}}"#)
+    }
+
+    private func warnings(_ reply: Reply) -> [String] {
+        reply["warnings"]?.elements?.compactMap { $0["code"]?.string } ?? []
+    }
+
+    private func hasAddress() async throws -> Bool {
+        try await api.must(.get, path, as: telnyx).text.contains("sip:pbx")
+    }
+
+    /// The policy refuses the request and its dry run. Without the policy, both warn.
+    private func expectGuarded(_ method: HTTPRequest.Method, _ path: String, as token: String, _ body: String)
+        async throws
+    {
+        for isRequired in [true, false] {
+            try await require(isRequired)
+            for query in ["?dryRun=true", ""] {
+                let reply = try await api.ask(method, path + query, as: token, body)
+                let isRefused = reply.status == 422 && reply.text.contains("without a route")
+                #expect(isRequired ? isRefused : warnings(reply) == ["no-route"], "\(reply.text)")
+            }
+        }
+    }
+
+    private func update(inJob isJob: Bool, _ fields: String) async throws -> Reply {
+        let body =
+            #"{"operation": "update", "range": {"first": "+12127360001", "count": 1}, "job": \#(isJob), "fields": {\#(fields)}}"#
+        let reply = try await api.must(.post, "/v1/orders", as: telnyx, body)
+        guard isJob else { return reply }
+        await api.core.registry.runDueWork()
+        return try await api.must(.get, "/v1/orders/" + (reply["id"]?.string ?? ""), as: telnyx)
+    }
+
+    @Test("An update of one number", arguments: [#"{"customer": "two"}"#, #"{"reachability": null}"#])
+    func single(body: String) async throws {
+        try await expectGuarded(.patch, path, as: telnyx, body)
+        #expect(try await !hasAddress())
+    }
+
+    @Test("A retry gets the warning again")
+    func retry() async throws {
+        for _ in 0..<2 {
+            #expect(
+                warnings(try await api.ask(.patch, path, as: telnyx, #"{"customer": "two"}"#, key: "k")) == ["no-route"]
+            )
+        }
+    }
+
+    @Test("A bulk update or a job, unless it keeps the address", arguments: [false, true])
+    func bulk(isJob: Bool) async throws {
+        try await require(true)
+        #expect(try await update(inJob: isJob, #""customer": "two""#).text.contains("without a route"))
+        let kept = try await update(inJob: isJob, #""customer": "two", "keepReachability": true"#)
+        #expect(try await hasAddress() && warnings(kept).isEmpty && kept["counts"]?["done"]?.integer == 1)
+        try await require(false)
+        #expect(warnings(try await update(inJob: isJob, #""customer": "one""#)) == ["no-route"])
+    }
+
+    @Test(
+        "A new customer gets the address only if asked, and the answer says when an LRN takes over",
+        arguments: [
+            (#""keepReachability": true"#, true), (#""reachability": "sip:pbx.example.net""#, true),
+            (#""routingNumber": "+13129990000""#, false),
+        ]
+    )
+    func newCustomer(member: String, isKept: Bool) async throws {
+        try await require(true)
+        let reply = try await api.must(.patch, path, as: telnyx, #"{"customer": "two", \#(member)}"#)
+        #expect(try await hasAddress() == isKept)
+        #expect(warnings(reply) == (isKept ? [] : ["address-removed"]))
+    }
+
+    @Test("Two requests can't each remove one of two routes")
+    func race() async throws {
+        try await api.must(.patch, path, as: telnyx, lrn)
+        try await require(true)
+        async let first = api.ask(.patch, path, as: telnyx, noLRN).status
+        async let second = api.ask(.patch, path, as: telnyx, #"{"reachability": null}"#).status
+        #expect(try await [first, second].sorted() == [200, 422])
+    }
+
+    @Test("Clearing a carrier's default LRN")
+    func defaultLRN() async throws {
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
+        try await api.must(.patch, path, as: telnyx, #"{"reachability": null}"#)
+        try await expectGuarded(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
+    }
+
+    @Test("Clearing a block's kept LRN")
+    func keptLRN() async throws {
+        let block = "/v1/blocks/1212737-0"
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212737-0", "ocn": "073H"}"#)
+        try await api.must(.patch, block, as: telnyx, lrn)
+        try await api.must(.post, "/v1/numbers/+12127370001/allocate", as: telnyx)
+        try await api.must(.post, block + "/transfer", as: root, #"{"ocn": "9104"}"#)
+        try await expectGuarded(.patch, block, as: telnyx, noLRN)
+    }
+
+    @Test("Moving the block that a pending port relies on")
+    func pendingPort() async throws {
+        try await api.must(.post, path + "/port", as: verizon, "{}")
+        try await expectGuarded(.post, "/v1/blocks", as: root, #"{"block": "1212736-0", "ocn": "073H"}"#)
+    }
+
+    @Test("A merger that takes a thousands-block out of its CO code")
+    func merger() async throws {
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212737", "ocn": "9104"}"#)
+        try await api.must(.post, "/v1/numbers/+12127370001/allocate", as: verizon)
+        try await expectGuarded(
+            .post,
+            "/v1/mergers",
+            as: root,
+            #"{"from": "9104", "to": "073H", "blocks": ["1212737-0"]}"#
+        )
+    }
+
+    @Test("A reversal to a carrier that has lost the block", arguments: [false, true])
+    func reversal(isRequired: Bool) async throws {
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736-0", "ocn": "073H"}"#)
+        try await require(isRequired)
+        let reply = try await api.must(.post, path + "/port/reverse", as: root, "{}")
+        #expect(warnings(reply) == (isRequired ? [] : ["no-route"]), "\(reply.text)")
+        #expect(try await hasAddress() == isRequired)
+    }
+
+    @Test("A number that is reclaimed without a route gets a warning, even under the policy")
+    func reclaim() async throws {
+        try await api.must(.patch, path, as: telnyx, #"{"reachability": null}"#)
+        try await require(true)
+        #expect(warnings(try await api.must(.post, path + "/release", as: telnyx)).isEmpty)
+        #expect(warnings(try await api.must(.post, path + "/reclaim", as: telnyx)) == ["no-route"])
+    }
+
+    @Test("Clearing a default LRN warns that a ported number goes back to an earlier one")
+    func formerLRN() async throws {
+        let (carrier, other) = ("/v1/ocns/073H", "/v1/numbers/+12127360002")
+        try await api.must(.patch, carrier, as: telnyx, lrn)
+        try await api.must(.post, other + "/allocate", as: verizon)
+        try await api.must(.post, other + "/port/hand-over", as: verizon, #"{"ocn": "073H"}"#)
+        #expect(
+            warnings(try await api.must(.patch, carrier, as: telnyx, #"{"routingNumber": "+13129990001"}"#)).isEmpty
+        )
+        #expect(warnings(try await api.must(.patch, carrier, as: telnyx, noLRN)) == ["former-lrn"])
+    }
+}
