@@ -8,6 +8,8 @@ struct MergerSurvey {
     var customers: [CustomerID] = []
     /// The customers that have moved, although the old carrier has given them a number that stays.
     var orphans: Set<CustomerID> = []
+    /// The numbers that lose their last route, which happens if their thousands-block leaves its CO code.
+    var stranded: [TelephoneNumber] = []
     private var found: [MergerConflict.Kind: MergerConflict] = [:]
 
     /// The conflicts, with the blocking ones first.
@@ -41,6 +43,7 @@ extension MergerInventory {
             for (record, merge) in commands(for: page, movedOrders: moving) {
                 if let customer = record.customer { owners.insert(customer) }
                 survey.note(merge.conflict(of: record), "\(record.number)")
+                if merge.strands(record) { survey.stranded.append(record.number) }
                 guard record.hasOpenSinglePort else { continue }
                 if record.port?.gaining == scope.target {
                     survey.note(.portBetweenCarriers, "\(record.number)")

@@ -62,6 +62,9 @@ public final class Mergers: Sendable {
             }
             let inventory = MergerInventory(records: records, id: id, scope: scope)
             guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
+            if let refusal = RouteGuard(records).refusal(ofMergerStranding: survey.stranded) {
+                return .rejected(refusal)
+            }
             (start.planned, start.conflicts) = (survey.counts, survey.conflicts)
             if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
             let started = await records.run(Command(key: key, decide: start.decide), orPropose: .merge(scope), request)

@@ -220,7 +220,7 @@ public final class Numbers: Sendable {
     }
 
     static func command(_ allocate: AllocateNumber) -> Command<NumberRecord> {
-        Command(key: RegisterKeys.key(allocate.number), decide: allocate.decide)
+        Command(key: RegisterKeys.key(allocate.number), routeRule: .exempt, decide: allocate.decide)
     }
 
     func releaseCommand(_ number: TelephoneNumber, context: CommandContext) -> Command<NumberRecord> {

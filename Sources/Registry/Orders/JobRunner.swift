@@ -164,15 +164,12 @@ struct JobRunner {
                     items[index].require(query.ocn, job.resolved(query).customer, at: records.now)
                 }
             }
-            guard job.step == .checking else { return await orders.decide(items) }
-            let (results, impact) = await orders.numbers.routes.surveying(
-                if: job.isDryRun && job.operation != .allocate,
-                for: job.caller
-            ) {
-                await orders.dryRun(of: items, spent: job.quota)
+            let (isTrial, watch) = (job.step == .checking, RouteWatch(isCounting: job.countsRoutes))
+            let results = await watch.observing {
+                isTrial ? await orders.dryRun(of: items, spent: job.quota) : await orders.decide(items)
             }
-            if let impact { job.routes.add(impact) }
-            job.quota += items.count(where: \.usesQuota)
+            if isTrial == job.isDryRun { job.routes.add(watch.impact) }
+            if isTrial { job.quota += items.count(where: \.usesQuota) }
             return results
         }
     }

@@ -33,6 +33,8 @@ extension OrderJob {
         }
         if let ocn { lines.add("ocn", ocn.description) }
         for edit in changes.edits { lines.add("field", edit.name, edit.text) }
+        // As a field, it keeps an older node from taking over the job and removing the addresses.
+        if changes.keepsReachability { lines.add("field", NumberChanges.keepingName, "yes") }
         for value in changes.custom {
             lines.add(
                 "custom",

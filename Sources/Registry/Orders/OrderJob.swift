@@ -100,6 +100,8 @@ public struct OrderJob: Equatable, Sendable {
     package internal(set) var partlyRestored: Int = 0
     /// What a dry run would do to the calls of the numbers that it has checked.
     package var routes = RouteImpact()
+    /// A real release is meant to end calls, and counting them would only slow it.
+    package var countsRoutes: Bool { operation != .allocate && (isDryRun || operation != .release) }
     /// The node that is running the job, and the time of that node's last heartbeat.
     public internal(set) var node: UInt16
     public internal(set) var updatedAt: Timestamp

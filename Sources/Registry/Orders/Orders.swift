@@ -87,7 +87,10 @@ public final class Orders: Sendable {
             tried.isDryRun = true
             let trial = try await deciding(tried, numbers, request) { await dryRun(of: $0) }
             let isRefused = order.isAllOrNothing && !trial.allSatisfy(\.outcome.isDone)
-            if isRefused { ChangePreview.current?.discard() }
+            if isRefused {
+                ChangePreview.current?.discard()
+                RouteWatch.current?.discard()
+            }
             if order.isDryRun { return OrderReport(state: .notDone, results: trial) }
             // An earlier attempt that passed the check may have allocated some of the numbers.
             let state = try await verdict?.propose(isRefused ? nil : .open)

@@ -167,11 +167,12 @@ package struct PortIns: Sendable {
         case .write where draft.pin != nil && record.isIdle:
             (plan.obstacles[number], group.numbers) = ([.notAssigned], [])
         case .write(let next), .repeated(let next, _):
-            if let refusal = await ports.refusal(ofRouting: port.routing, of: number, to: gaining) {
+            let routing = PortOrderRouting(common: port.routing.applied(to: .none))
+            if let refusal = await ports.routes.refusal(ofPorting: [number], to: gaining, with: routing) {
                 throw .rejected(refusal)
             }
             if draft.pin == nil { (group.dueAt, group.silence) = (next.port?.dueAt, next.port?.silence) }
-            group.routing = PortOrderRouting(common: port.routing.applied(to: .none))
+            group.routing = routing
             group.unrouted = ports.routes.unrouted([number], portedTo: gaining, with: group.routing)
         }
     }

@@ -14,7 +14,7 @@ extension PortReversals {
     /// Carries out the reversal in `answer` if it is approved, and returns its latest state.
     func carriedOut(_ answer: Answer<Versioned<PortReversalRecord>>) async -> Answer<Versioned<PortReversalRecord>> {
         guard case .done(let entry, let isReplay) = answer, entry.record.state == .approved,
-            !records.isDryRun || ChangePreview.current != nil
+            !records.isDryRun || RouteWatch.current != nil
         else { return answer }
         return await records.deciding(for: entry.record.port.losing) {
             var skipped: [String: [TelephoneNumber]] = [:]
@@ -27,7 +27,7 @@ extension PortReversals {
                     if let refusal = refusals[number] { skipped[refusal.code, default: []].append(number) }
                 }
             }
-            // A preview needs only the numbers.
+            // A dry run needs only the numbers.
             guard !records.isDryRun else { return answer }
             await closeObsoleteRequests(about: entry.record.port)
             var finish = FinishReversal(context: records.context(records.ownRequest), skipped: skipped)

@@ -1,8 +1,6 @@
 import Numbering
 
 extension Routes {
-    package func impact(of preview: ChangePreview) async -> RouteImpact { preview.routes.impact }
-
     /// Runs commands and, if they are a dry run, returns what they would do to calls.
     package func surveying<Value, Failure>(
         if isDryRun: Bool,

@@ -20,12 +20,12 @@ extension NumberRecord {
     ///
     /// - Throws: `portPending` while a port is open, because the port was requested for the current owner. Canceling
     ///   the port here instead would let a losing carrier stop any port by changing the number's customer.
-    mutating func changeOwner(to customer: CustomerID?, gusi: Identifier, at now: Timestamp? = nil) throws(Refusal) {
+    mutating func changeOwner(to customer: CustomerID?, gusi: Identifier, at now: Timestamp) throws(Refusal) {
         guard customer != self.customer else { return }
         if let port, port.isOpen { throw .portPending(since: port.requestedAt) }
         guard self.customer == nil else { return undergo(.customerChange, gusi: gusi) }
         // A first customer is the subscriber's account, unless a recent port has brought somebody else's number by mistake.
-        let isNewlyPorted = portedFrom != nil && now ?? updatedAt < latestArrival.adding(days: Self.mistakenPortDays)
+        let isNewlyPorted = portedFrom != nil && now < latestArrival.adding(days: Self.mistakenPortDays)
         if !hasSubscriber || isNewlyPorted { undergo(.subscriberChange) }
     }
 

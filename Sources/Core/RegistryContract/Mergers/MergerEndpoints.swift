@@ -54,6 +54,7 @@ extension API {
         public let node = Member("node", .count, "The node that runs or ran the merger.")
         public let startedAt = Member("startedAt", .time)
         public let updatedAt = Member("updatedAt", .time)
+        public let warnings = Member.warnings
     }
 
     public struct MergerTotals: ResponseBody {

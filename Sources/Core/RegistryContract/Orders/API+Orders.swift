@@ -99,7 +99,7 @@ extension API {
         public let position = Member("position", .count, "How many numbers the job has processed in this state.")
         public let counts = Member("counts", .object(OrderCounts.self))
         public let routes = Member(
-            "routes", optional: .object(RouteCounts.self), "In a dry run that could change routes.")
+            "routes", optional: .object(RouteCounts.self), "In a dry run or a job that could change routes.")
         public let undo = Member(
             "undo", optional: .object(OrderUndo.self), "After a release, the order that reclaims its aging numbers.")
         public let warnings = Member.warnings

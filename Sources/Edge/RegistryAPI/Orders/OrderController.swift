@@ -37,13 +37,14 @@ struct OrderController: Controller {
         }
         guard !order.isAllOrNothing || unread.isEmpty else { throw unread[0].problem }
         do throws(OrderError) {
-            let isSurveyed = order.isDryRun && order.operation != .allocate && ChangePreview.current == nil
-            let (report, impact) = try await callRoutes.surveying(if: isSurveyed, for: command.caller) {
-                () async throws(OrderError) in try await orders.place(order, command)
+            let isCounted = order.isDryRun && order.operation != .allocate
+            let watch = RouteWatch(isCounting: isCounted || ChangePreview.current != nil)
+            let report = try await watch.observing { () async throws(OrderError) in
+                try await orders.place(order, command)
             }
             try Self.check(report)
             orders.noteLater { [order] in await $0.note(order, report, command) }
-            return reply(report, order, impact, unread: unread, command)
+            return reply(report, order, isCounted ? watch.impact : nil, unread: unread, command)
         } catch {
             throw Self.problem(error, command)
         }

@@ -57,7 +57,10 @@ extension Model<API.OrderJob> {
             $0.problem = job.problem
             $0.undo = job.isForeign ? nil : .init(job.operation, job.requestID, done: counts.done)
             $0.warnings = ReclaimWarning(partlyRestored: job.partlyRestored).map { [$0.model] }
-            $0.routes = job.isDryRun ? .init(job.routes) : nil
+            $0.routes = job.isDryRun || job.countsRoutes ? .init(job.routes) : nil
+            if job.routes.lost > 0, job.operation != .release {
+                $0.warnings = ($0.warnings ?? []) + [.init(RouteWarning(.noRoute, count: job.routes.lost))]
+            }
             $0.total = job.total
             $0.position = job.position
             $0.counts = counts.model

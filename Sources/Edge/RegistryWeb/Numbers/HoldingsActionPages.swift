@@ -47,7 +47,7 @@ struct HoldingsActionPages: Sendable {
     /// The form fields that are not filters.
     private static let own: Set<String> = [
         "token", "request", "number", "all", "allTagged", "allUnrouted", "allCustom", "operation", "field", "value",
-        "run", "csv", "listColumn",
+        "run", "csv", "listColumn", NumberChanges.keepingName,
     ]
 
     private static func order(_ request: PageRequest) async throws -> (Order, unread: [String]) {
@@ -84,6 +84,7 @@ struct HoldingsActionPages: Sendable {
                 [form["field"] ?? "": form["value"] ?? ""],
                 plan: selection.plan(under: request.country.policy)
             )
+            order.changes.keepsReachability = form.flag(NumberChanges.keepingName)
         }
         return (order, unread)
     }

@@ -23,6 +23,8 @@ struct NumberModel {
             "locks": lockModels,
             "hasLocks": !record.locks.isEmpty,
             "isPublic": request.caller == nil,
+            "hasCustomersAddress": request.caller?.carrier != nil && record.customer != nil
+                && !record.reachability.isEmpty,
         ]
         if let carrier = site.carrierModel(record.ocn) { model["carrier"] = carrier }
         let route = site.routes.route(of: record)

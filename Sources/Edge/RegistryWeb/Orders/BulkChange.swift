@@ -24,7 +24,7 @@ struct BulkChange {
         guard let caller = request.caller, order.operation != .allocate else { return try await action() }
         let preview = ChangePreview(for: caller)
         let value = try await preview.observing(action)
-        if order.isDryRun { routes = await request.site.routes.impact(of: preview) }
+        if order.isDryRun { routes = preview.routes.impact }
         for entry in preview.entries { entries[entry.record] = entry }
         return value
     }
@@ -74,6 +74,7 @@ struct BulkChange {
     /// Lists the fields that the rules reset when a number changes hands.
     private func fields(resetOn transition: NumberTransition) -> String {
         let fields = NumberField.allCases.filter { $0 != .gusi && $0.property.fate(on: transition) == .reset }
+            .filter { $0 != .reachability || !order.changes.keepsReachability }
         let custom = request.customFields.active.filter { !$0.handling.survives(transition) }
         return (fields.map(\.name) + custom.map(\.key)).map(FieldWords.label).joined(separator: ", ") + " and Contacts"
     }
