@@ -41,7 +41,7 @@ def import_tests(demo, pages):
         page.press("Preview changes").shows("will not be imported: shown as")
         Select(page.all("#columns select")[2]).select_by_value("shown as=cnam")
         assert not page.all("#import-confirm"), "an outdated preview can be confirmed"
-        page.press("Preview changes").shows("9 new, 1 overwritten").shows("OLD NAME")
+        page.press("Preview changes").shows("9 new, 1 changed").shows("OLD NAME")
         wide, screen = page.driver.execute_script(WIDTHS)
         assert wide <= screen
         page.press("Import numbers").shows("Results")

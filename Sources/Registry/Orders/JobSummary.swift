@@ -35,11 +35,16 @@ public struct JobSummary: Equatable, Sendable {
     /// How many rows of an import's file have not arrived, or `nil` if its client doesn't say.
     public internal(set) var remaining: Int?
 
+    /// How many numbers an import released.
+    package internal(set) var released = 0
+    /// The lines and reasons of an import's first rejected rows, without their values.
+    package internal(set) var reasons: [String] = []
     /// A hash of the `Caller.principal` whose list has the job.
     let owner: String
     /// The latest requests that were counted, so that a retry is not counted again.
     var requests: [String] = []
 
+    static let reasonLimit = 50
     private static let tag = "job-summary 1"
 
     init(_ id: RequestID, kind: String, by caller: Caller, at now: Timestamp) {
@@ -77,6 +82,8 @@ public struct JobSummary: Equatable, Sendable {
         lines.add("job", id.text, kind, actor, owner, step.rawValue, "\(createdAt)", "\(updatedAt)")
         lines.add("counts", "\(total)", "\(done)", "\(rejected)")
         if let remaining { lines.add("remaining", "\(remaining)") }
+        if released > 0 { lines.add("released", "\(released)") }
+        if !reasons.isEmpty { lines.add("reasons", reasons) }
         lines.add("fields", fields)
         lines.add("requests", requests)
         return Array((Self.tag + "\n" + lines.text).utf8)
@@ -97,6 +104,8 @@ public struct JobSummary: Equatable, Sendable {
         (self.step, updatedAt) = (step, updated)
         (total, position, done, rejected) = (counts[0], counts[0], counts[1], counts[2])
         remaining = lines["remaining"]?.first.flatMap { Int($0) }
+        released = lines["released"]?.first.flatMap { Int($0) } ?? 0
+        reasons = lines["reasons"] ?? []
         fields = lines["fields"] ?? []
         requests = lines["requests"] ?? []
     }

@@ -59,19 +59,16 @@ extension Orders {
         }
     }
 
-    /// Adds one chunk of an import. Chunks whose request IDs differ only in a final `-NUMBER` are one import.
-    /// `remaining` is the number of rows after this chunk, if the client knows it.
+    /// Adds one chunk of an import. `remaining` is the number of rows after this chunk, if the client knows it.
     public func note(
         _ kind: JobSummary.Import,
         _ report: ImportReport,
         unread: Int,
         remaining: Int? = nil,
+        reasons: [String] = [],
         _ request: RegistryRequest
     ) async {
-        let index = request.id.text.split(separator: "-").last ?? ""
-        let isChunk = index.count <= 7 && index.allSatisfy(\.isNumber)
-        let id = (isChunk ? RequestID(request.id.text.dropLast(index.count + 1)) : nil) ?? request.id
-        var chunk = JobSummary(id, kind: kind.rawValue, by: request.caller, at: records.now)
+        var chunk = JobSummary(request.id.wholeImport, kind: kind.rawValue, by: request.caller, at: records.now)
         // Undecided rows are sent again under the same request ID, and are counted then.
         chunk.rejected =
             unread
@@ -82,6 +79,7 @@ extension Orders {
                 }
             }
         (chunk.done, chunk.remaining) = (report.changed, remaining)
+        (chunk.released, chunk.reasons) = (report.released.count, Array(reasons.prefix(JobSummary.reasonLimit)))
         chunk.total = report.changed + report.unchanged + chunk.rejected
         chunk.requests = [JobSummary.hash("\(request.id) \(chunk.total)", bytes: 4)]
         await write(chunk) { [chunk] known in
@@ -89,6 +87,8 @@ extension Orders {
             var sum = known
             (sum.total, sum.done) = (known.total + chunk.total, known.done + chunk.done)
             sum.rejected += chunk.rejected
+            sum.released += chunk.released
+            sum.reasons = Array((known.reasons + chunk.reasons).prefix(JobSummary.reasonLimit))
             sum.remaining = [known.remaining, chunk.remaining].compactMap(\.self).min()
             sum.requests = known.requests.suffix(31) + chunk.requests
             sum.updatedAt = chunk.updatedAt

@@ -54,7 +54,7 @@ struct BillingImportTests {
     @Test(
         "A second import neither accepts a rejected row nor moves a number",
         arguments: [
-            (["Smith,7,", "Smith,,"], 1), (["Acme,12,no address", "Acme,12,a@acme.example"], 1),
+            (["Smith,7,", "Smith,,"], 1), (["Acme,12,no address", "Acme,12,a@acme.example"], 0),
             (["Acme,0012,", "Acme,12,", "Acme Inc,12,"], 0),
         ]
     )

@@ -32,6 +32,36 @@ struct NumberImportTests {
         }
     }
 
+    @Test("Rows are compared across chunks")
+    func comparesChunks() async throws {
+        let node = FakeNode { _, _ in .imported(changed: 1, problems: []) }
+        try await FakeNode.run([node]) { addresses in
+            try await withTemporaryDirectory { directory in
+                try await withClient(addresses) { client in
+                    let path = directory + "/billing.csv"
+                    let rows = [
+                        "0,Disconnected,Former,9", "1,Active,Acme,1", "0,Active,Gym,3", "1,Active,Bolt,2",
+                        "2,Active,Spa,3",
+                    ]
+                    try write(
+                        Array(
+                            ("number,Status,Account Name,Account No\n" + rows.map { "212220010\($0)\n" }.joined()).utf8
+                        ),
+                        to: path
+                    )
+                    var options = ImportOptions()
+                    (options.chunkSize, options.mapping.addsCustomers) = (1, true)
+                    let summary = try await NumberImport(client: client, addsCustomers: true).importTable(
+                        path: path,
+                        options: options
+                    ) { _ in }.summary
+                    #expect(summary.nothing == 1 && summary.rejected == 2 && summary.written == 2)
+                }
+            }
+        }
+        #expect(node.asked.map { $0.target.contains("keepCustomers=true") } == [true, true])
+    }
+
     @Test("A preview is a dry run with the import's own rule for blank cells")
     func preview() async throws {
         let node = FakeNode { _, _ in

@@ -12,7 +12,7 @@ import Testing
     private static let reviewed: Set<String> = [
         "/proposals/{id}/approve", "/orders/{id}/undo",
         "/numbers/actions", "/my-numbers/actions", "/orders/{id}/carry-out", "/orders/{id}/cancel",
-        "/import", "/take-over", "/erase", "/mergers", "/policy", "/keys/{id}/revoke", "/ports/new",
+        "/import", "/erase", "/mergers", "/policy", "/keys/{id}/revoke", "/ports/new",
         "/port-orders/{id}/approve", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
     ]
 

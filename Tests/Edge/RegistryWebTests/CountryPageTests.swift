@@ -107,9 +107,9 @@ import Testing
     func readings() async throws {
         let order = try await web.post("/numbers/actions", as: .carrier, ["operation": "lock", "csv": "55 1234 5678"])
         #expect(order.text.contains("read as North America (+1): 55 1234 5678 is +15512345678"))
-        for path in ["/import", "/take-over"] {
-            let form = ["csv": "number,ocn\n020 7946 0012,9104", "country": "GB"]
-            #expect(try await web.post(path, as: .systemAdministrator, form).text.contains("is +442079460012"))
+        for mode in [[:], ["migrate": "1"]] {
+let form = mode.merging(["csv": "number,ocn\n020 7946 0012,9104", "country": "GB"]) { $1 }
+#expect(try await web.post("/import", as: .systemAdministrator, form).text.contains("is +442079460012"))
         }
     }
 
@@ -143,7 +143,7 @@ import Testing
             await registry.ports.request(of: RegistryFixture.number("+442079460012"), to: nil, pin: nil, asked)
         )
         let paths = """
-            / /home /help /find /numbers /lookup /import /take-over /ports /ports/new /blocks /block-requests \
+            / /home /help /find /numbers /lookup /import /ports /ports/new /blocks /block-requests \
             /customers /ocns /ocns/9104 /people /keys /mergers /reports /reports/disconnected /policy /countries/GB /activity /me \
             \(block) \(number) \(number)/history \(number)/port
             """

@@ -27,7 +27,7 @@ struct ImportMappingTests {
             #expect(preview.text.contains(">\(label) (guessed)<"), "\(label)")
         }
         let mapping = try #require(preview.text.firstRange(of: "id=\"columns\""))
-        #expect(preview.text[mapping.upperBound...].contains("Preview of changes"))
+        #expect(preview.text[..<mapping.lowerBound].contains("Preview of changes"))
         let guesses = preview.text.matches(of: /name="column" value="([^"]+)"/).map { ("column", String($0.1)) }
         #expect(guesses.map(\.1) == ["svcid=number", "custname=customer", "product=type", "svczip=location_zip"])
         // Without a preview, nobody would have seen the guesses.

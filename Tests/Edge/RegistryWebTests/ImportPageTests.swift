@@ -17,7 +17,7 @@ struct ImportPageTests {
         _ = try await web.post("/import", as: .carrier, ["csv": "number,cnam\n2122200905,OLD NAME", "run": "real"])
         #expect(!(try await web.ask(.get, "/import", as: .carrier).text.contains("value=\"real\"")))
         let preview = try await web.post("/import", as: .carrier, ["csv": "From,To,cnam\n2122200900,0909,NEW NAME"])
-        #expect(Self.words(preview.text).contains("9 new , 1 overwritten"), "\(Self.words(preview.text))")
+        #expect(Self.words(preview.text).contains("9 new, 1 changed"), "\(Self.words(preview.text))")
         #expect(Self.words(preview.text).contains("OLD NAME NEW NAME"))
         #expect(try await web.ask(.get, "/numbers/\(home)2122200900").text.contains("state-available"))
         let form = try #require(PageForm.all(in: preview.text, at: "/import").first { $0.action == "/import" })
@@ -41,9 +41,11 @@ struct ImportPageTests {
     func blankCells() async throws {
         let web = try await WebFixture()
         _ = try await web.post("/import", as: .carrier, ["csv": "number,cnam\n2122200905,OLD NAME", "run": "real"])
-        let csv = "number,cnam,reference,Status\n2122200905,,B-2,OK"
+        let csv = "number,cnam,reference\n2122200905,,B-2"
         let clearing = Self.words(try await web.post("/import", as: .carrier, ["csv": csv]).text)
-        #expect(clearing.contains("1 overwritten , 1 values cleared") && clearing.contains("in every row"))
+        #expect(clearing.contains("1 changed 1 value cleared"))
+        let doubted = try await web.post("/import", as: .carrier, ["csv": "number,Status\n2122200905,OK"])
+        #expect(doubted.status == 422 && doubted.text.contains("in every row"))
         let keeping = try await web.post("/import", as: .carrier, ["csv": csv, "keepBlank": "1"]).text
         let form = try #require(PageForm.all(in: keeping, at: "/import").first { $0.action == "/import" })
         _ = try await web.post("/import", as: .carrier, form.values.merging(["run": "real"]) { $1 })
@@ -74,6 +76,29 @@ struct ImportPageTests {
         }
     }
 
+    @Test("A batch knows the rest of its file, and Jobs keeps the reasons for rejected rows")
+    func batches() async throws {
+        let web = try await WebFixture()
+        let csv = "number,Status\n2122200901,Disconnected\n2122200902,Active\n2122200901,Active\n2122200902,Suspended"
+        for (lines, headline) in [
+            (["lastLine": "3"], "Results 1 rejected 1 skipped"), (["firstLine": "4"], "Results 1 new, 1 rejected"),
+        ] {
+            let page = try await web.post("/import", as: .carrier, lines.merging(["csv": csv, "run": "real"]) { $1 })
+            #expect(Self.words(page.text).contains(headline))
+        }
+        #expect(try await web.ask(.get, "/jobs", as: .carrier).text.contains("Line 5: Two rows disagree"))
+    }
+
+    @Test("An administrator is asked whose numbers a file has")
+    func carrier() async throws {
+        let web = try await WebFixture()
+        var form = ["csv": "number\n2122200901"]
+        #expect(try await web.post("/import", as: .systemAdministrator, form).text.contains("Whose numbers are these?"))
+        form["ocn"] = "9104"
+        let page = Self.words(try await web.post("/import", as: .systemAdministrator, form).text)
+        #expect(page.contains("1 new Import numbers") && page.contains("The file lacks"))
+    }
+
     @Test("A rejected number of a range is listed on its own")
     func rejectedInRange() async throws {
         let web = try await WebFixture()
@@ -84,36 +109,37 @@ struct ImportPageTests {
     @Test("A migration stops at a column that may be the status, and offers to map it and then its values")
     func mapping() async throws {
         let web = try await WebFixture()
-        var form = ["csv": "TN,Line Usage\n2122200911,W\n2122200912,Spare", "ocn": "9104", "run": "real"]
-        let stopped = try await web.post("/take-over", as: .systemAdministrator, form)
-        #expect(stopped.status == 422 && stopped.text.contains("line usage may be the status"))
+        var form = [
+            "csv": "TN,Line Usage\n2122200911,W\n2122200912,Spare", "ocn": "9104", "run": "real", "migrate": "1",
+        ]
+        let stopped = try await web.post("/import", as: .systemAdministrator, form)
+        #expect(stopped.status == 422 && stopped.text.contains("may be the status"))
         #expect(stopped.text.contains("<option value=\"line usage=state\">"))
         (form["column"], form["run"]) = ("line usage=state", "dry")
-        let preview = try await web.post("/take-over", as: .systemAdministrator, form)
+        let preview = try await web.post("/import", as: .systemAdministrator, form)
         #expect(preview.text.contains("<option value=\"W=suspended\">") && preview.text.contains("id=\"rejects\""))
         (form["status"], form["run"]) = ("W=suspended", "real")
-        _ = try await web.post("/take-over", as: .systemAdministrator, form)
+        _ = try await web.post("/import", as: .systemAdministrator, form)
         #expect(try await web.ask(.get, "/numbers/\(home)2122200911").text.contains("state-suspended"))
         #expect(try await web.ask(.get, "/numbers/\(home)2122200912").text.contains("state-available"))
     }
 
-    @Test("An import stops at a column that may be the status, and offers only to assign or skip its values")
+    @Test("An import stops at a column that may be the status, and offers every state for its values")
     func importStatuses() async throws {
         let web = try await WebFixture()
         var form = ["csv": "TN,Line Usage\n2122200911,Working\n2122200912,D\n2122200913,Held", "run": "real"]
         let stopped = try await web.post("/import", as: .carrier, form)
-        #expect(stopped.status == 422 && stopped.text.contains("line usage may be the status"))
+        #expect(stopped.status == 422 && stopped.text.contains("may be the status"))
         #expect(stopped.text.contains("<option value=\"line usage=state\">"))
         (form["column"], form["run"]) = ("line usage=state", "dry")
         let preview = try await web.post("/import", as: .carrier, form).text
-        for text in ["D=assigned", "D=skip", "“D” is not recognized; map it", "“Held” must be", "system administrator"]
-        {
+        for text in ["D=assigned", "D=skip", "D=aging", "2 new, 1 rejected"] {
             #expect(preview.contains(text), "\(text)")
         }
-        #expect(!preview.contains("D=reserved") && !preview.contains("D=available"))
         (form["status"], form["run"]) = ("D=skip", "real")
         let result = Self.words(try await web.post("/import", as: .carrier, form).text)
-        #expect(result.contains("1 rejected") && result.contains("1 skipped"), "\(result)")
+        #expect(result.contains("2 new 1 skipped"), "\(result)")
+        #expect(try await web.ask(.get, "/numbers/\(home)2122200913").text.contains("state-reserved"))
         #expect(try await web.ask(.get, "/numbers/\(home)2122200911").text.contains("state-assigned"))
         #expect(try await web.ask(.get, "/numbers/\(home)2122200912").text.contains("state-available"))
     }

@@ -178,7 +178,7 @@ struct TaskTests {
         #expect(try await web.ask(.get, "/numbers/+12122200901").text.contains("state-assigned"))
         let table = "number,cnam\n+12122200902,ONE\n+12122200901,TWO\nnonsense,THREE\n"
         let dry = try await web.post("/import", as: .carrier, ["csv": table, "run": "dry"])
-        #expect(dry.text.contains("overwritten") && dry.text.contains("nonsense,THREE"))
+        #expect(dry.text.contains("1 new, 1 changed, 1 rejected") && dry.text.contains("nonsense,THREE"))
         #expect(try await web.ask(.get, "/numbers/+12122200902").text.contains("state-available"))
         let done = try await web.post("/import", as: .carrier, ["csv": table, "run": "real"])
         #expect(done.status == 200 && done.text.contains("changed"))
@@ -195,16 +195,16 @@ struct TaskTests {
     func migrate() async throws {
         let web = try await WebFixture()
         let table = "number,status,ported from\n+12122200911,active,073H\n+12122200912,spare,\n+12122200913,asleep,\n"
-        var form = ["csv": table, "ocn": "9104", "source": "the old system", "run": "dry"]
-        let dry = try await web.post("/take-over", as: .systemAdministrator, form)
+        var form = ["csv": table, "ocn": "9104", "source": "the old system", "migrate": "1", "run": "dry"]
+        let dry = try await web.post("/import", as: .systemAdministrator, form)
         #expect(dry.text.contains("would change") && dry.text.contains("asleep"), "\(dry.text)")
         #expect(try await web.ask(.get, "/numbers/+12122200911").text.contains("state-available"))
         form["run"] = "real"
-        let real = try await web.post("/take-over", as: .systemAdministrator, form)
+        let real = try await web.post("/import", as: .systemAdministrator, form)
         #expect(real.text.contains("id=\"balance\"") && !real.text.contains("class=\"uneven\""), "\(real.text)")
         let history = try await web.ask(.get, "/numbers/+12122200911/history", as: .systemAdministrator)
         #expect(history.text.contains("Migrated from another system") && history.text.contains("from the old system"))
-        #expect(try await web.post("/take-over", as: .carrier, form).status == 403)
+        #expect(try await web.post("/import", as: .carrier, form).status == 403)
     }
 
     @Test("The grid shows the states of a block's thousand numbers and allocates the selected ones")

@@ -169,3 +169,10 @@ public struct TextDecoder: Sendable {
         return output
     }
 }
+
+extension TextEncoding {
+    /// What to tell the user of a file that is only assumed to have this encoding.
+    package var warningAsGuess: String {
+        "The file is not UTF-8 and was read as \(rawValue). If accented names look wrong, save it as a workbook or as UTF-8, and import it again."
+    }
+}

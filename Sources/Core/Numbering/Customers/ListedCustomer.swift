@@ -16,15 +16,26 @@ package struct ListedCustomer: Hashable, Codable, Sendable {
     /// Like `key`, without what people and spreadsheets alter in an account number.
     package var looseKey: String { reference.map { "reference " + PortVerdict.account($0) } ?? key }
 
-    package var label: String { name + (reference.map { " (\($0))" } ?? "") }
+    /// Like `key`, without the leading zeros that a spreadsheet drops.
+package var accountKey: String {
+guard let reference, reference.utf8.allSatisfy(FieldText.isDigit) else { return key }
+return "reference " + reference.drop { $0 == "0" }
+}
+
+package var label: String { name + (reference.map { " (\($0))" } ?? "") }
 
     package var draft: CustomerDraft {
         CustomerDraft(name: name, reference: reference, contact: mail.map { .init(name: name, mail: $0) })
     }
 
-    /// Whether this describes another customer: by its account number and a similar name, or else by the same name.
+    /// Fills in the name and email address from another row of the same account.
+package func completed(by other: ListedCustomer) -> ListedCustomer {
+ListedCustomer(name: name == reference && other.name != other.reference ? other.name : name, reference: reference, mail: mail ?? other.mail)
+}
+
+/// Whether this describes another customer: by its account number and a similar name, or else by the same name.
     package func describes(_ other: ListedCustomer) -> Bool {
-        if reference != nil, reference == other.reference { return isNamed(like: other) }
+        if reference != nil, accountKey == other.accountKey { return isNamed(like: other) }
         let isNamesake = name.uppercased() == other.name.uppercased()
         guard reference != nil else { return isNamesake }
         // Without names, `1-23` and `12-3` are two accounts.

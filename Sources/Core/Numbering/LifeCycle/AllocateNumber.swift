@@ -132,7 +132,7 @@ public struct AllocateNumber: Sendable {
             ?? changes.refusalForSwitches(replacing: nil)
     }
 
-    private var claim: NumberClaim {
+    var claim: NumberClaim {
         var claim = NumberClaim(number: number, ocn: ocn, ocnRecord: nil, facts: facts, policy: policy)
         claim.$ocnRecord = $ocnRecord
         return claim

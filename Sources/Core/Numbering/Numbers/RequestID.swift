@@ -31,6 +31,13 @@ public struct RequestID: Hashable, Sendable, CustomStringConvertible {
         text.split(separator: ".").last.flatMap { Int($0) }.map(whole.part) == self
     }
 
+    /// The ID of the import that a chunk belongs to. The IDs of its chunks differ only in a final `-NUMBER`.
+    package var wholeImport: RequestID {
+        let index = text.split(separator: "-").last ?? ""
+        let isChunk = index.count <= 7 && index.allSatisfy(\.isNumber)
+        return (isChunk ? RequestID(text.dropLast(index.count + 1)) : nil) ?? self
+    }
+
     public var description: String {
         text
     }

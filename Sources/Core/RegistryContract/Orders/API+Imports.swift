@@ -17,6 +17,7 @@ extension API {
             "country", optional: .country, "The country whose plan describes the list, such as GB. Omit it under +1.")
         public let layout = Member(
             "layout", optional: .integer(1...100), "Which of the plan's layouts the list has, if several fit.")
+        public let columns = Member.columns
         public let moveInService = Member(
             "moveInService", optional: .boolean,
             "Let a block change hands although its holder has numbers in service there.")
@@ -45,7 +46,13 @@ extension API {
         )
         public let addCustomers = Member(
             "addCustomers", optional: .boolean,
-            "Read the columns customer_name, customer_reference and customer_email, and add the customers that you lack."
+            "Read the columns customer_name, customer_reference and customer_email, add the customers that you lack, and update the others."
+        )
+        public let keepCustomers = Member(
+            "keepCustomers", optional: .boolean,
+            "With addCustomers, leave the names and contacts of stored customers as they are.")
+        public let keepReachability = Member(
+            "keepReachability", optional: .boolean, "Keep the SIP addresses of a number that moves to another customer."
         )
         public let blankCells = Member(
             "blankCells", .choice(BlankCells.self), default: .clear,
@@ -97,19 +104,47 @@ extension API {
             "cleared", optional: .count, "In a number import, how many stored values this request cleared, if any."
         )
         public let warnings = Member(
-            "warnings", optional: .list(.text), "In a number import, the ignored columns that may be the status."
+            "warnings", optional: .list(.text), "What the import ignored although it may matter."
         )
         public let newCustomers = Member(
             "newCustomers", optional: .list(.object(NewCustomer.self)), "The customers that a number import adds.")
+        public let changedCustomers = Member(
+            "changedCustomers", optional: .list(.object(ChangedCustomer.self)),
+            "The stored customers that a number import changes.")
+        public let released = Member(
+            "released", optional: .list(.number),
+            "The numbers that a number import releases, because their rows say so.")
+        public let releasedBy = Member(
+            "releasedBy", optional: .text, "To undo those releases, place a reclaim order with this filter.")
+        public let withoutCustomer = Member(
+            "withoutCustomer", optional: .count,
+            "In a file with customers, how many of its numbers in service end up without one.")
+        public let absent = Member(
+            "absent", optional: .count,
+            "In a dry run of a number import, how many of your numbers in service this request lacks, up to 10,000. They stay in service."
+        )
         public let problems = Member("problems", .list(.object(ImportProblem.self)))
         public let routes = Member(
-            "routes", optional: .object(RouteCounts.self), "In a dry run, and for blocks that could change routes.")
+            "routes", optional: .object(RouteCounts.self), "In a dry run, and if the rows change routes.")
     }
 
     public struct NewCustomer: ResponseBody {
         public static let shape = Shape(Self())
         public let name = Member("name", .text)
         public let reference = Member("reference", nullable: .text)
+    }
+
+    public struct ChangedCustomer: ResponseBody {
+        public static let shape = Shape(Self())
+        public let old = Member("old", .object(CustomerDescription.self))
+        public let new = Member("new", .object(CustomerDescription.self))
+    }
+
+    public struct CustomerDescription: ResponseBody {
+        public static let shape = Shape(Self())
+        public let name = Member("name", .text)
+        public let reference = Member("reference", nullable: .text)
+        public let mail = Member("mail", nullable: .text)
     }
 
     /// What a row would change in a number that the carrier already holds.
@@ -125,6 +160,8 @@ extension API {
         public let field = Member("field", .text)
         public let old = Member("old", nullable: .text)
         public let new = Member("new", nullable: .text)
+        public let oldName = Member("oldName", optional: .text, "The name of the customer whose ID is `old`.")
+        public let newName = Member("newName", optional: .text, "The name of the customer whose ID is `new`.")
     }
 
     /// How many of a migration's numbers one carrier has in one state.

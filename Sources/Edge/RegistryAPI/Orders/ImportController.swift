@@ -1,3 +1,4 @@
+import Formats
 import HTTPTypes
 import Hummingbird
 import Numbering
@@ -45,6 +46,7 @@ struct ImportController: Controller {
                 call,
                 firstLine: query.firstLine,
                 sheet: query.sheet,
+                columns: query.columns,
                 plan: plan
             ) { $0.layout = query.layout }
             let rows = ImportedRows(table)
@@ -56,7 +58,8 @@ struct ImportController: Controller {
                 rows.problems,
                 rows: rows.entries.count,
                 noHolder: rows.skipped,
-                unusedColumns: table.list.unusedColumns
+                unusedColumns: table.list.unusedColumns,
+                warnings: table.warnings
             ).setting(.dryRun, isDryRun ? "true" : nil)
         }
         if let plan, !plan.has(.builtIn) {
@@ -102,7 +105,8 @@ struct ImportController: Controller {
             sheet: query.sheet,
             columns: query.columns,
             statuses: query.statuses,
-            lineTypes: query.lineTypes
+            lineTypes: query.lineTypes,
+            plan: plan ?? configuration.numbering().homePlan
         ) { ($0.customFields, $0.addsCustomers) = (fields, query.addCustomers ?? false) }
         if query.unknownColumns == .reject {
             if let name = table.list.places.unknown.first {
@@ -110,27 +114,36 @@ struct ImportController: Controller {
             }
             if let name = table.list.secretColumns.first { throw .field(name, "cannot be imported") }
         }
-        let warnings = table.list.survey?.warnings ?? []
         // A later chunk can't show that the whole file has the same status.
-        if query.firstLine > 1, let error = warnings.compactMap(\.problemOfPart).first { throw Problem(error) }
-        let parser = NumberImportParser(
-            table,
-            keepsBlank: query.blankCells == .keep,
-            addsCustomers: query.addCustomers ?? false,
-            fields: fields,
-            configuration: configuration.reading(in: plan)
-        )
+        if query.firstLine > 1, let error = table.list.survey?.warnings.compactMap(\.problemOfPart).first {
+            throw Problem(error)
+        }
+        var options = NumberImportParser.Options()
+        (options.keepsBlank, options.keepsReachability) = (query.blankCells == .keep, query.keepReachability ?? false)
+        (options.addsCustomers, options.keepsCustomers) = (query.addCustomers ?? false, query.keepCustomers ?? false)
+        options.fields = fields
+        let parser = NumberImportParser(table, options, configuration: configuration.reading(in: plan), at: records.now)
         let orders = query.dryRun ? dryRun.orders : orders
-        let report = try await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command).get(command.id)
+        var report = try await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command).get(command.id)
         if !query.dryRun { note(.numbers, report, unread: parser.problems.count, command) }
+        var unread = parser.problems
+        for index in unread.indices { unread[index].line = table.records[unread[index].line].line }
+        for index in report.problems.indices {
+            report.problems[index].line = table.records[report.problems[index].line].line
+        }
+        for index in report.overwrites.indices {
+            report.overwrites[index].line = table.records[report.overwrites[index].line].line
+        }
         return try Reply(
             report,
-            parser.problems,
+            unread,
             rows: parser.rows.count,
             noHolder: parser.skipped,
             unusedColumns: table.list.unusedColumns,
             listsOverwrites: query.dryRun,
-            warnings: warnings.map(\.text)
+            absent: query.dryRun
+                ? await numbers.absent(of: nil, caller: command.caller, isListed: parser.comparison.lists) : nil,
+            warnings: table.warnings + (options.keepsCustomers ? [] : parser.comparison.warnings)
         ).setting(.dryRun, query.dryRun ? "true" : nil)
     }
 
@@ -168,7 +181,8 @@ struct ImportController: Controller {
             rows: parser.rows.count,
             noHolder: parser.notHeld,
             unusedColumns: table.list.unusedColumns,
-            standing: report.standing
+            standing: report.standing,
+            warnings: table.warnings
         )
         return reply.setting(.dryRun, query.dryRun ? "true" : nil)
     }

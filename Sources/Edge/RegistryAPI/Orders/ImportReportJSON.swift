@@ -17,6 +17,7 @@ extension Reply<API.ImportReport> {
         unusedColumns: [String],
         standing: NumberCounts? = nil,
         listsOverwrites: Bool = false,
+        absent: AbsentNumbers? = nil,
         warnings: [String] = []
     ) throws(Problem) {
         var unknown = 0
@@ -25,7 +26,7 @@ extension Reply<API.ImportReport> {
             switch problem.reason {
             case .unknown: unknown += 1
             case .unavailable: unavailable += 1
-            case .malformed, .duplicate, .rejected: break
+            case .malformed, .duplicate, .contradicts, .rejected: break
             }
         }
         // If no row could be attempted, fail the whole request, so that clients retry on another node.
@@ -46,6 +47,11 @@ extension Reply<API.ImportReport> {
             $0.overwrites = listsOverwrites ? report.overwrites.map(Self.model) : nil
             $0.cleared = report.cleared > 0 ? report.cleared : nil
             $0.newCustomers = report.newCustomers.isEmpty ? nil : report.newCustomers.map { Model($0) }
+            $0.changedCustomers = report.changedCustomers.isEmpty ? nil : report.changedCustomers.map(Self.model)
+            $0.released = report.released.isEmpty ? nil : report.released
+            $0.withoutCustomer = report.withoutCustomer > 0 ? report.withoutCustomer : nil
+            $0.releasedBy = report.releasedBy?.text
+            $0.absent = absent?.count
             $0.routes = report.routes.map { Model($0) }
             $0.warnings = warnings.isEmpty ? nil : warnings
             $0.problems = problems.map(Self.model)
@@ -67,9 +73,19 @@ extension Reply<API.ImportReport> {
             $0.line = overwrite.line
             $0.number = overwrite.number
             $0.changes = overwrite.changes.map { change in
-                Model { ($0.field, $0.old, $0.new) = (change.field, change.old, change.new) }
+                Model {
+                    ($0.field, $0.old, $0.new) = (change.field, change.old, change.new)
+                    ($0.oldName, $0.newName) = (overwrite.labels[change.old ?? ""], overwrite.labels[change.new ?? ""])
+                }
             }
         }
+    }
+
+    private static func model(_ change: CustomerChange) -> Model<API.ChangedCustomer> {
+        let sides = [change.old, change.new].map { side in
+            Model<API.CustomerDescription> { ($0.name, $0.reference, $0.mail) = (side.name, side.reference, side.mail) }
+        }
+        return Model { ($0.old, $0.new) = (sides[0], sides[1]) }
     }
 
     private static func model(_ failure: ImportReport.RowFailure) -> Model<API.ImportProblem> {
@@ -77,11 +93,15 @@ extension Reply<API.ImportReport> {
         switch failure.reason {
         case .malformed(let detail): (row.code, row.detail) = ("malformed-row", detail)
         case .duplicate(let line): (row.code, row.detail) = ("duplicate-row", "This row duplicates line \(line).")
+        case .contradicts(let line):
+            (row.code, row.detail) = (
+                "duplicate-row", "Line \(line) has the same number and disagrees, so neither row is imported."
+            )
         case .unknown: (row.code, row.detail) = (ProblemCode.unknownOutcome.rawValue, "Import the row again.")
         case .unavailable: (row.code, row.detail) = (ProblemCode.noQuorum.rawValue, "Import the row again.")
         case .rejected(let refusal):
             let problem = Problem(refused: refusal)
-            (row.code, row.detail) = (problem.code.rawValue, problem.detail)
+            (row.code, row.detail) = (problem.code.rawValue, problem.detail + (failure.advice.map { " " + $0 } ?? ""))
             return Model(unchecked: .object((row.json.members ?? []) + problem.members))
         }
         return row

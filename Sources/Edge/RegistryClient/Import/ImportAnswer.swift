@@ -44,10 +44,21 @@ enum ImportAnswer {
         sent.overwrites = (report.overwrites ?? []).map { row in
             RowOverwrite(
                 key: row.number.description,
-                changes: row.changes.map { RowOverwrite.Change(field: $0.field, old: $0.old, new: $0.new) }
+                changes: row.changes.map {
+                    RowOverwrite.Change(field: $0.field, old: $0.oldName ?? $0.old, new: $0.newName ?? $0.new)
+                }
             )
         }
         sent.newCustomers = (report.newCustomers ?? []).map { ListedCustomer(name: $0.name, reference: $0.reference) }
+        sent.changedCustomers = (report.changedCustomers ?? []).map { change in
+            let sides = [change.old, change.new].map {
+                ListedCustomer(name: $0.name, reference: $0.reference, mail: $0.mail)
+            }
+            return CustomerChange(old: sides[0], new: sides[1])
+        }
+        sent.released = report.released?.count ?? 0
+        sent.withoutCustomer = report.withoutCustomer ?? 0
+        sent.warnings = report.warnings ?? []
         sent.cleared = report.cleared ?? 0
         if let counts = report.routes { sent.routes = counts.impact }
         return sent

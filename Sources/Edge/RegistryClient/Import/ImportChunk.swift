@@ -1,5 +1,4 @@
 import Formats
-import Numbering
 import NumberingLists
 
 /// Rows of a file that are sent together.
@@ -20,12 +19,7 @@ struct ImportChunk<Entry: Sendable>: Sendable {
         var index: Int
         var records: [CSVRecord]
         /// The outcome of each row. Every outcome is known by the time the chunk is done.
-        var outcomes: [RowOutcome]
-        var balance: InventoryBalance
-        var overwrites: [RowOverwrite]
-        var cleared: Int
-        var newCustomers: [ListedCustomer]
-        var routes: RouteImpact
+        var sent: SentRows
         var fraction: Double
     }
 }

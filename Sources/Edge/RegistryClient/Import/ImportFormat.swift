@@ -23,7 +23,13 @@ package protocol ImportFormat: Sendable {
     /// when only one node writes to its range, and more when two nodes compete for the range.
     func stretch(_ entry: List.Entry) -> UInt16?
 
-    /// Imports a file with `TableImport`, calling `watch` as it progresses. This is a protocol requirement so that each
+    /// Returns the format for a file whose rows have been compared.
+func following(_ examination: FileExamination) -> Self
+
+/// Returns the outcome of a row that is not sent because of another row in its file.
+func conflict(of entry: List.Entry, line: Int) -> RowOutcome?
+
+/// Imports a file with `TableImport`, calling `watch` as it progresses. This is a protocol requirement so that each
     /// format gets specialized code for its rows.
     func importTable(
         path: String,
@@ -41,6 +47,10 @@ extension ImportFormat {
     package var nothing: String { "no holder" }
     package var chunkLimit: Int { 20_000 }
     package var preview: Self? { nil }
+
+package func following(_ examination: FileExamination) -> Self { self }
+
+package func conflict(of entry: List.Entry, line: Int) -> RowOutcome? { nil }
 
     package func importTable(
         path: String,

@@ -11,7 +11,7 @@ struct ImportLedger {
     private let rejects: RejectedRows?
     private let reasonColumn: Int?
     private var fraction = 0.0
-    /// The hashes of the new customers. In a preview, a customer is new in every chunk that names it.
+    /// The hashes of the new and changed customers. A preview reports a customer in every chunk that names it.
     private var customers: Set<Int> = []
 
     /// Resumes saved progress for the same file and kind of import, or starts over.
@@ -50,17 +50,16 @@ struct ImportLedger {
 
     /// Records a finished chunk. All earlier chunks must be finished too.
     mutating func add<Entry>(_ done: ImportChunk<Entry>.Done) throws {
-        for (record, outcome) in zip(done.records, done.outcomes) {
+        for (record, outcome) in zip(done.records, done.sent.outcomes) {
             progress.summary.add(outcome, line: record.line)
             if case .rejected(let problem) = outcome {
                 rejects?.add(record.fields, reason: problem.reason, reasonColumn: reasonColumn)
             }
         }
-        progress.summary.add(done.balance)
-        progress.summary.add(done.overwrites)
-        let new = done.newCustomers.filter { customers.insert($0.key.hashValue).inserted }
-        progress.summary.add(customers: new)
-        progress.summary.add(cleared: done.cleared, routes: done.routes)
+        var sent = done.sent
+sent.newCustomers.removeAll { !customers.insert($0.key.hashValue).inserted }
+sent.changedCustomers.removeAll { !customers.insert($0.new.key.hashValue).inserted }
+progress.summary.add(effectsOf: sent)
         try rejects?.flush()
         progress.rejectsLength = rejects?.length ?? 0
         progress.chunks = done.index + 1

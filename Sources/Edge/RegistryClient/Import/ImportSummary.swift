@@ -53,6 +53,14 @@ package struct ImportSummary: Hashable, Codable, Sendable {
     package private(set) var customerCount: Int?
     package private(set) var customers: [ListedCustomer]?
 
+    /// How many stored customers were changed, and the first of the changes.
+    package private(set) var changedCustomerCount: Int?
+    package private(set) var changedCustomers: [CustomerChange]?
+    package private(set) var released: Int?
+    /// The first different warnings of the nodes.
+    package private(set) var warnings: [String]?
+    package private(set) var withoutCustomer: Int?
+
     package init() {}
 
     package var rejected: Int { rejections.reduce(0) { $0 + $1.count } }
@@ -71,29 +79,25 @@ package struct ImportSummary: Hashable, Codable, Sendable {
         }
     }
 
-    mutating func add(_ other: InventoryBalance) {
-        guard !other.isEmpty else { return }
-        var sum = balance ?? InventoryBalance()
-        sum.add(other)
-        balance = sum
-    }
-
-    mutating func add(_ more: [RowOverwrite]) {
-        guard !more.isEmpty else { return }
-        overwritten = (overwritten ?? 0) + more.count
-        overwrites = Array(((overwrites ?? []) + more).prefix(ImportSummary.maximumOverwrites))
-    }
-
-    mutating func add(customers more: [ListedCustomer]) {
-        guard !more.isEmpty else { return }
-        customerCount = (customerCount ?? 0) + more.count
-        customers = Array(((customers ?? []) + more).prefix(10))
-    }
-
-    mutating func add(cleared count: Int, routes more: RouteImpact) {
-        if more != RouteImpact() { routes = routes ?? RouteImpact() }
-        routes?.add(more)
-        if count > 0 { cleared = (cleared ?? 0) + count }
+    mutating func add(effectsOf sent: SentRows) {
+        func raise(_ total: inout Int?, by count: Int) { if count > 0 { total = (total ?? 0) + count } }
+        func keep<Item>(_ more: [Item], in first: inout [Item]?, atMost limit: Int, of total: inout Int?) {
+            raise(&total, by: more.count)
+            if !more.isEmpty { first = Array(((first ?? []) + more).prefix(limit)) }
+        }
+        if !sent.balance.isEmpty { balance = balance ?? InventoryBalance() }
+        balance?.add(sent.balance)
+        if sent.routes != RouteImpact() { routes = routes ?? RouteImpact() }
+        routes?.add(sent.routes)
+        keep(sent.overwrites, in: &overwrites, atMost: Self.maximumOverwrites, of: &overwritten)
+        keep(sent.newCustomers, in: &customers, atMost: 10, of: &customerCount)
+        keep(sent.changedCustomers, in: &changedCustomers, atMost: Self.maximumOverwrites, of: &changedCustomerCount)
+        for warning in sent.warnings where warnings?.count ?? 0 < 20 && warnings?.contains(warning) != true {
+            warnings = (warnings ?? []) + [warning]
+        }
+        raise(&cleared, by: sent.cleared)
+        raise(&released, by: sent.released)
+        raise(&withoutCustomer, by: sent.withoutCustomer)
     }
 
     private mutating func add(_ problem: RowProblem, line: Int) {

@@ -11,11 +11,32 @@ package struct SentRows: Sendable {
     /// How many stored values were cleared.
     package var cleared = 0
     package var newCustomers: [ListedCustomer] = []
+    package var changedCustomers: [CustomerChange] = []
+    package var released = 0
+    package var warnings: [String] = []
+    package var withoutCustomer = 0
     package var routes = RouteImpact()
 
     package init(_ outcomes: [RowOutcome], balance: InventoryBalance = InventoryBalance()) {
         self.outcomes = outcomes
         self.balance = balance
+    }
+
+    /// Takes in the answer for some of the rows, which are at `places`.
+    mutating func add(_ part: SentRows, at places: [Int]) {
+        for (place, answer) in zip(places, part.outcomes) {
+            // If a row's outcome was unknown and it is now unchanged, this import wrote it.
+            outcomes[place] = outcomes[place] == .unknown && answer == .unchanged ? .written : answer
+        }
+        balance.add(part.balance)
+        overwrites += part.overwrites
+        cleared += part.cleared
+        newCustomers += part.newCustomers
+        changedCustomers += part.changedCustomers
+        released += part.released
+        warnings += part.warnings
+        withoutCustomer += part.withoutCustomer
+        routes.add(part.routes)
     }
 }
 

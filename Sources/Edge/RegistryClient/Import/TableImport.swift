@@ -16,6 +16,8 @@ package struct ImportOptions: Sendable {
     package var rejectsPath: String?
     /// What the user says about the columns and status values.
     package var mapping = ColumnMapping()
+    /// The result of reading the file in advance, if the caller has done that.
+    package var examination: FileExamination?
     /// The maximum number of consecutive retries in which no row gets a definite outcome.
     package var retries = 60
     package var retryPause: Duration = .milliseconds(200)
@@ -36,14 +38,14 @@ package struct ImportStatus: Sendable {
 package struct ImportReport: Sendable {
     package var summary: ImportSummary
     package var end: TableEnd
+    /// The start of the request IDs of all chunks.
+    package var id: String
     package var resumedRows: Int
     /// The columns that were ignored, named as in the file's header.
     package var unusedColumns: [String]
-    /// The encoding that was assumed, if it had to be guessed.
-    package var guessedEncoding: TextEncoding?
     /// Whether every number of an inventory was taken to be assigned, because the file has no status column.
     package var lacksStatus = false
-    /// What the user should know about the ignored columns that may be the status.
+    /// What the user should know about the way that the file was read.
     package var warnings: [String] = []
 }
 
@@ -73,8 +75,17 @@ package struct TableImport<Format: ImportFormat>: Sendable {
 
     /// Runs the import, calling `watch` as it progresses.
     package func run(path: String, watch: (ImportStatus) -> Void) async throws -> ImportReport {
+        let examination = try options.examination ?? FileExamination(path: path, as: Format.List.self, options.mapping)
+        return try await TableImport(format: format.following(examination), options: options).run(
+            path,
+            examination.warnings,
+            watch
+        )
+    }
+
+    private func run(_ path: String, _ warnings: [String], _ watch: (ImportStatus) -> Void) async throws -> ImportReport
+    {
         let table = try TableFile<Format.List>(path: path, mapping: options.mapping)
-        let warnings = try Self.warnings(table.list, path: path, options.mapping)
         let size = min(options.chunkSize, format.chunkLimit)
         var ledger = try ImportLedger(
             path: path,
@@ -97,32 +108,12 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         return ImportReport(
             summary: ledger.progress.summary,
             end: table.end ?? .complete,
+            id: ledger.progress.importID,
             resumedRows: ledger.resumedRows,
             unusedColumns: format.unusedColumns(table.list),
-            guessedEncoding: table.guessedEncoding,
             lacksStatus: (table.list as? InventoryList)?.lacksStatus ?? false,
             warnings: warnings
         )
-    }
-
-    /// Reads the whole file in advance if it has a column that may be the status, because its last row can show that
-    /// none of it should be imported.
-    private static func warnings(_ list: Format.List, path: String, _ mapping: ColumnMapping) throws -> [String] {
-        guard var survey = (list as? NumberList)?.survey else { return [] }
-        let table = try TableFile<NumberList>(path: path, mapping: mapping)
-        while let record = try table.next() {
-            guard !Task.isCancelled else {
-                throw ImportInterruption(summary: ImportSummary(), cause: CancellationError())
-            }
-            do {
-                try survey.add(record)
-            } catch {
-                throw FileProblem(
-                    "\(path): line \(record.line): \(error.sentence)" + TableFile<NumberList>.mappingAdvice
-                )
-            }
-        }
-        return survey.warnings.map(\.text)
     }
 
     private func send(
@@ -161,17 +152,16 @@ package struct TableImport<Format: ImportFormat>: Sendable {
 
     /// Sends a chunk until the outcome of every row is known.
     private func done(_ chunk: Chunk, importID: String) async throws -> Chunk.Done {
-        var balance = InventoryBalance()
         var outcomes: [RowOutcome] = Array(repeating: .notTried, count: chunk.rows.count)
-        var overwrites: [RowOverwrite] = []
-        var cleared = 0
-        var newCustomers: [ListedCustomer] = []
-        var routes = RouteImpact()
         var places: [Int] = []
         var rows: [Format.List.Entry] = []
         for (place, row) in chunk.rows.enumerated() {
             switch row.content {
             case .entry(let entry):
+                if let conflict = format.conflict(of: entry, line: row.record.line) {
+                    outcomes[place] = conflict
+                    continue
+                }
                 rows.append(entry)
                 places.append(place)
             case .nothing: outcomes[place] = .nothing
@@ -182,21 +172,14 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         guard let requestID = RequestID("\(importID)-\(chunk.index)") else {
             preconditionFailure("an import's ID is short and printable")
         }
+        var total = SentRows(outcomes)
         // Resend only the undecided rows, with the same request ID.
         var attempts = 0
         while !rows.isEmpty {
             let sent = try await format.send(rows, requestID: requestID, node: chunk.node + attempts)
             let answers = sent.outcomes
-            balance.add(sent.balance)
-            overwrites += sent.overwrites
-            cleared += sent.cleared
-            newCustomers += sent.newCustomers
-            routes.add(sent.routes)
             precondition(answers.count == rows.count, "every row has an answer")
-            for (place, answer) in zip(places, answers) {
-                // If a row's outcome was unknown and it is now unchanged, this import wrote it.
-                outcomes[place] = outcomes[place] == .unknown && answer == .unchanged ? .written : answer
-            }
+            total.add(sent, at: places)
             let open = answers.indices.filter { answers[$0].isOpen }
             attempts = open.count < rows.count ? 1 : attempts + 1
             rows = open.map { rows[$0] }
@@ -210,12 +193,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         return Chunk.Done(
             index: chunk.index,
             records: chunk.rows.map(\.record),
-            outcomes: outcomes,
-            balance: balance,
-            overwrites: overwrites,
-            cleared: cleared,
-            newCustomers: newCustomers,
-            routes: routes,
+            sent: total,
             fraction: chunk.fraction
         )
     }

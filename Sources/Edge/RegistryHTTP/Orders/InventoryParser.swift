@@ -11,8 +11,13 @@ package struct InventoryParser {
     package private(set) var notHeld = 0
 
     /// Parses the table. `ocn` is the default carrier for rows without one.
-    package init(_ table: ListTable<InventoryList>, ocn: OCN?, configuration: APIConfiguration) {
-        for record in table.records {
+    package init(
+        _ table: ListTable<InventoryList>,
+        lines: Range<Int> = 0..<Int.max,
+        ocn: OCN?,
+        configuration: APIConfiguration
+    ) {
+        for record in table.records where lines.contains(record.line) {
             switch table.list.read(record) {
             case .entry(let entry):
                 do throws(FieldError) {

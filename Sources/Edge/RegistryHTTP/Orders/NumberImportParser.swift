@@ -9,53 +9,108 @@ import RegistryContract
 /// Read-only columns are validated if they affect the import and are otherwise ignored, so an export can be imported
 /// unchanged.
 package struct NumberImportParser {
+    package struct Options {
+        /// Whether a blank cell leaves the stored value as it is. Otherwise, it clears the value.
+        package var keepsBlank = false
+        package var addsCustomers = false
+        package var keepsCustomers = false
+        package var keepsReachability = false
+        /// The carrier of the rows that name none.
+        package var ocn: OCN?
+        package var fields: [CustomField] = []
+
+        /// The lines of the batch to import.
+        package var lines: ClosedRange<Int> = 1...Int.max
+
+        package init() {}
+    }
+
+    /// The numbers of a range share a line, so the `line` of a row or a problem is its index in the table's records.
     package private(set) var rows: [NumberImportRow] = []
     package private(set) var problems: [ImportReport.RowFailure] = []
-    /// The number of rows whose status is mapped to `skip`.
+    /// The number of rows that have nothing to import.
     package private(set) var skipped = 0
-
+    package let comparison: RowComparison
     private let configuration: APIConfiguration
-    private let keepsBlank: Bool
-    private let addsCustomers: Bool
-    private let fields: [CustomField]
+    private let options: Options
+    private let now: Timestamp
 
-    /// With `keepsBlank`, a blank cell leaves the stored value as it is. Otherwise, it clears the value.
-    package init(
-        _ table: ListTable<NumberList>,
-        keepsBlank: Bool = false,
-        addsCustomers: Bool,
-        fields: [CustomField],
-        configuration: APIConfiguration
-    ) {
-        self.configuration = configuration
-        self.keepsBlank = keepsBlank
-        self.addsCustomers = addsCustomers
-        self.fields = fields
-        for record in table.records {
+    package init(_ table: ListTable<NumberList>, _ options: Options, configuration: APIConfiguration, at now: Timestamp)
+    {
+        (self.configuration, self.options, self.now) = (configuration, options, now)
+        comparison = RowComparison(
+            table.list,
+            reader: configuration.reader,
+            addsCustomers: options.addsCustomers,
+            at: now
+        ) { body in
+            for record in table.records { body(record) }
+        }
+        let conflicts = comparison.conflicts
+        for (index, record) in table.records.enumerated() where options.lines.contains(record.line) {
             switch table.list.read(record) {
             case .entry(let entry):
                 do throws(FieldError) {
-                    rows.append(try row(entry, line: record.line))
+                    let number = try configuration.listedNumber(entry.number)
+                    switch conflicts[number, record.line] {
+                    case .superseded: skipped += 1
+                    case .repeats(let line): add(.duplicate(of: line), index)
+                    case .contradicts(let line): add(.contradicts(line), index)
+                    case nil:
+                        var row = try row(entry, of: number, at: index)
+                        row.keepsCustomer = options.keepsCustomers || conflicts.disputesCustomer(of: entry)
+                        rows.append(row)
+                    }
                 } catch {
-                    add(.rejected(.field(error)), record)
+                    add(.rejected(.field(error)), index)
                 }
-            case .wrong(let error): add(.rejected(.field(error)), record)
-            case .malformed(let problem): add(.malformed(problem), record)
+            case .wrong(let error): add(.rejected(.field(error)), index)
+            case .malformed(let problem): add(.malformed(problem), index)
             case .nothing: skipped += 1
             }
         }
     }
 
-    private mutating func add(_ reason: ImportReport.Reason, _ record: CSVRecord) {
-        problems.append(.init(line: record.line, reason: reason))
+    private mutating func add(_ reason: ImportReport.Reason, _ index: Int) {
+        problems.append(.init(line: index, reason: reason))
     }
 
-    private func row(_ entry: NumberList.Entry, line: Int) throws(FieldError) -> NumberImportRow {
-        let number = try configuration.listedNumber(entry.number)
+    private func row(_ entry: NumberList.Entry, of number: TelephoneNumber, at index: Int) throws(FieldError)
+        -> NumberImportRow
+    {
         let plan = configuration.numbering().plan(of: number)
-        var ocn: OCN?
-        var changes = entry.custom.filter { !keepsBlank || !$0.value.allSatisfy(\.isWhitespace) }
-        var padded: [NumberField: FieldError] = [:]
+        var row = NumberImportRow(line: index, number: number, ocn: options.ocn, changes: .none)
+        (row.state, row.disconnectedAt) = (try entry.state(at: now), entry.disconnectedAt)
+        var texts = try texts(of: entry, plan, for: &row)
+        let customer = NumberField.customer.name
+        row.hasCustomerColumn = texts[customer] != nil || !entry.customer.isEmpty
+        if options.addsCustomers, row.state != .reserved, let described = entry.describedCustomer {
+            (texts[customer], row.customer) = (described.text, described.customer)
+            row.lacksAccount = !described.text.isEmpty && row.customer == nil
+        }
+        if options.keepsBlank { texts = texts.filter { !$0.value.allSatisfy(\.isWhitespace) } }
+        // Neither state takes fields. The customer tells whose line has ended.
+        if row.state == .aging || row.state == .reserved {
+            (texts, row.padded) = (texts.filter { $0.key == customer && row.state == .aging }, [:])
+        }
+        let choices = options.fields.filter { $0.kind == .choice }.map { (name: $0.name, key: $0.key) }
+        for (name, key) in choices + [(NumberField.certificate.name, NumberField.certificate.name)] {
+            guard let text = texts[key] else { continue }
+            do throws(FieldError) { _ = try NumberChanges([key: text], plan: plan, fields: options.fields) } catch {
+                row.unsettable.append((name, text, error))
+                texts[key] = nil
+            }
+        }
+        row.changes = try NumberChanges(texts, plan: plan, fields: options.fields)
+        row.changes.keepsReachability = options.keepsReachability
+        return row
+    }
+
+    /// Returns the cells of the fields that a carrier can set, and notes in `row` what the other cells say.
+    private func texts(of entry: NumberList.Entry, _ plan: NumberingPlan?, for row: inout NumberImportRow)
+        throws(FieldError) -> [String: String]
+    {
+        var changes = entry.custom
         for value in entry.values {
             let text = value.text
             switch value.field {
@@ -64,41 +119,21 @@ package struct NumberImportParser {
                 guard let code = OCN(written: text) else {
                     throw FieldError(field: "ocn", value: text, rule: "must be 4 digits or capital letters")
                 }
-                ocn = code
-            case .state where !text.isEmpty && text != NumberState.assigned.rawValue:
-                throw NumberList.problem(state: text)
+                row.ocn = code
+            case .version: row.version = UInt64(text).flatMap { $0 > 0 ? $0 : nil }
             case let field where field.editors != .registry:
-                if keepsBlank, text.allSatisfy(\.isWhitespace) { break }
                 let whole =
                     !plan.has(.places) && field == .locationZIP ? nil : SpreadsheetDigits.padded(text, as: field)
                 changes[field.name] = whole ?? text
                 guard let whole else { break }
                 let rule = "is too short: a spreadsheet may have dropped the leading zero of \(whole)"
-                padded[field] = FieldError(field: field.name, value: text, rule: rule)
+                row.padded[field] = FieldError(field: field.name, value: text, rule: rule)
             default:
                 break
             }
         }
 
-        let described = addsCustomers ? entry.describedCustomer : nil
-        if let text = described?.text { changes[NumberField.customer.name] = keepsBlank && text.isEmpty ? nil : text }
-        var retired: [(name: String, text: String, error: FieldError)] = []
-        for field in fields where field.kind == .choice {
-            guard let text = changes[field.key] else { continue }
-            do throws(FieldError) { _ = try field.stored(text) } catch {
-                retired.append((field.name, text, error))
-                changes[field.key] = nil
-            }
-        }
-        var row = NumberImportRow(
-            line: line,
-            number: number,
-            ocn: ocn,
-            changes: try NumberChanges(changes, plan: plan, fields: fields)
-        )
-        (row.padded, row.retired, row.customer) = (padded, retired, described?.customer)
-        row.lacksAccount = described?.text.isEmpty == false && row.customer == nil
-        return row
+        return changes
     }
 }
 
@@ -115,4 +150,9 @@ extension APIConfiguration {
             throw FieldError(field: "number", value: text, rule: rule)
         }
     }
+}
+
+extension ListTable {
+    /// What the user should know about the sheet and its unused columns.
+    package var warnings: [String] { sheetWarnings + (list.survey?.warnings.map(\.text) ?? []) }
 }

@@ -157,6 +157,7 @@ struct ExperimentPages: Sendable {
         if let number {
             model["number"] = request.site.numberModel(number)
             model["raced"] = number.description
+            model["importer"] = request.demo?.cast.map { DemoModel.persona($0.losing) }
             model["haveAllLearned"] =
                 attempts.isEmpty && nodes.allSatisfy { $0.knowsHolder && !$0.isAbsent && $0.copy == nodes[0].copy }
         }

@@ -10,7 +10,7 @@ enum PageHints {
             "block": "+\(code) …xxx", "blockForm": "Block", "areaRouting": "\(code)-… +\(code)…",
             "postalLabel": plan.postalCodeWord.capitalizedFirst,
             "searchAdvice": "Try a number, a block or a carrier.", "blockList": "list its blocks.",
-            "state": "", "importRows": "number,type,tags", "routingRow": "", "migrationRow": "",
+            "state": "", "importRows": "number,type,tags", "routingRow": "",
         ]
     }
 
@@ -22,6 +22,5 @@ enum PageHints {
         "blockList": "list CO codes such as 212-736 and thousands-blocks such as 212-736-1.", "state": "NY",
         "importRows": "number,cnam,type,location_zip\n+12125550123,JANE DOE,mobile,10025",
         "routingRow": "212-555-0123,212-555-0000,FRONT DESK",
-        "migrationRow": "+12125550123,9104,assigned,,2019-03-05,073H",
     ]
 }

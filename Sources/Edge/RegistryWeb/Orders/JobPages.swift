@@ -55,7 +55,10 @@ struct JobPages: Sendable {
         return [
             "name": title(job), "path": job.isBackground ? "/orders/" + job.id.text.percentEncoded : "",
             "status": status(job, now: site.records.now), "class": isUnfinished ? "tag-warn" : isDone ? "tag-ok" : "",
-            "result": result(job), "undo": isRelease && !isUnfinished ? OrderPages.undoPath(job.id) : "",
+            "result": result(job),
+            "undo": isRelease && !isUnfinished || job.released > 0 ? OrderPages.undoPath(job.id) : "",
+            "reasons": job.reasons.map { ["text": $0] as Model }, "hasReasons": !job.reasons.isEmpty,
+            "hasMoreReasons": job.rejected > job.reasons.count,
             "rejected": job.rejected == 0 ? "" : CountWords.grouped(job.rejected),
             "actor": HistoryModel.name(ofActor: job.actor) + (job.carrier.map { " at \(site.carrier($0))" } ?? ""),
             "started": site.timeModel(job.createdAt),

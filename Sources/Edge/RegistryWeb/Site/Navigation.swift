@@ -70,7 +70,6 @@ enum Navigation {
                 Page(text: "Find a number", address: "/find", isShown: { _ in true }),
                 Page(text: "Look up", address: "/lookup", isShown: may(.listHoldings)),
                 Page(text: "Import", address: "/import", isShown: may(.importNumbers)),
-                Page(text: "Migration", address: "/take-over", isShown: may(.takeOverNumber)),
                 Page(text: "Jobs", address: "/jobs", isShown: may(.importNumbers), details: "/orders"),
             ]
         ),

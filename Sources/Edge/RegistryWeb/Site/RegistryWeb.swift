@@ -75,7 +75,8 @@ public enum RegistryWeb {
             BlockPages(numbers: registry.numbers, blocks: registry.blocks, orderPages: orders).routes,
             orders.routes,
             JobPages(orders: registry.orders).routes,
-            ImportPages(orders: registry.orders, dryRun: registry.dryRun().orders).routes,
+            ImportPages(orders: registry.orders, dryRun: registry.dryRun().orders, freeNumbers: registry.freeNumbers)
+                .routes,
             ReportPages(reports: registry.reports).routes,
             ActivityPages(changes: registry.changes).routes,
             DisconnectionPages(reports: registry.reports).routes,
@@ -110,7 +111,6 @@ public enum RegistryWeb {
             IdentityProviderPages(page: ocns).routes,
             AreaCodePages(areaCodes: registry.areaCodes).routes,
             MergerPages(mergers: registry.mergers, dryRun: registry.dryRun().mergers).routes,
-            MigrationPages(orders: registry.orders).routes,
             ClusterPages(changes: registry.changes, nodes: registry.nodes, forks: registry.forks).routes,
             PolicyPages(policies: registry.policies, dryRun: registry.dryRun().policies).routes,
             CompanyPages(companies: registry.companies, proposals: registry.proposals).routes,

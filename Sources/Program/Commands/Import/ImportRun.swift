@@ -47,6 +47,7 @@ struct ImportRun: Sendable {
     var confirmation: Confirmation?
     /// What to ask if more can be lost than the rows show.
     var question: String?
+    var examination: FileExamination?
 
     /// Help text about resuming and exit status, shared by all import commands.
     static let discussion = """
@@ -75,13 +76,35 @@ struct ImportRun: Sendable {
 
     /// Runs the import. `prepare` writes what the rows depend on, once the user has confirmed.
     func run<Format: ImportFormat>(_ format: Format, nodes: Int, prepare: () async throws -> Void = {}) async throws {
-        try await confirm(format, nodes: nodes)
+        var run = self
+        run.mapping.isReviewed = confirmation?.hasAudience ?? false
+        run.examination = try await Self.interruptibly { [run] in
+            try FileExamination(path: path, as: Format.List.self, run.mapping)
+        }
+        for warning in run.examination?.warnings ?? [] { Terminal.complain(TextTable.printable(warning)) }
+        try await run.confirm(format, nodes: nodes)
         if !isDryRun { try await prepare() }
         let sender = isDryRun ? format.preview ?? format : format
-        let work = Task { try await transfer(sender, nodes: nodes) }
+        try await Self.interruptibly { [run] in try await run.transfer(sender, nodes: nodes) }
+    }
+
+    private static func interruptibly<Value: Sendable>(_ body: @escaping @Sendable () async throws -> Value)
+        async throws -> Value
+    {
+        let work = Task { try await body() }
         let interruption = Interruption(notice: "stopping; interrupt again to stop immediately") { work.cancel() }
         defer { withExtendedLifetime(interruption) {} }
-        try await work.value
+        do { return try await work.value } catch {
+            guard work.isCancelled, !(error is ExitCode) else { throw error }
+            Terminal.say("Stopped.")
+            throw ExitCode(Interruption.status)
+        }
+    }
+
+    /// Says which of the carrier's numbers in service the file lacks.
+    private func absent(_ format: some ImportFormat) async throws -> String? {
+        guard let comparison = examination?.comparison else { return nil }
+        return try await (format as? NumberImport)?.absent(from: comparison)?.sentence()
     }
 
     private func settings(nodes: Int) -> ImportOptions {
@@ -89,12 +112,15 @@ struct ImportRun: Sendable {
         settings.chunkSize = options.chunk
         settings.concurrency = options.concurrency ?? 2 * nodes
         settings.mapping = mapping
+        settings.examination = examination
         return settings
     }
 
     /// Shows what the import would overwrite or clear, and asks whether to go on. A script is never asked.
     private func confirm<Format: ImportFormat>(_ format: Format, nodes: Int) async throws {
-        guard let confirmation, confirmation.hasAudience, !isDryRun, let preview = format.preview else { return }
+        guard let confirmation, confirmation.hasAudience, !isDryRun else { return }
+        let doubt = examination?.warnings.isEmpty == false ? "Continue?" : nil
+        guard let preview = format.preview else { return try await confirmation.review(doubt) { [] } }
         var bar = ProgressBar(noun: format.noun + " checked", isQuiet: options.quiet)
         let summary: ImportSummary
         do {
@@ -110,27 +136,19 @@ struct ImportRun: Sendable {
             }
             return try confirmation.ask("The changes can't be previewed: \(error.cause)\nImport without a preview?")
         }
+        if let line = try await absent(format) { Terminal.say(line) }
+        let effects = Self.effects(summary) + summary.rejections.map { TextTable.printable("Rejected: " + $0.text) }
         guard let overwritten = summary.overwritten else {
-            return try await confirmation.review(question) {
-                Self.newCustomers(summary) + (summary.routes?.sentences ?? [])
-            }
+            return try await confirmation.review(question ?? doubt) { effects }
         }
         printOverwrites(summary, of: format, with: Terminal.say)
-        for line in Self.newCustomers(summary) + (summary.routes?.sentences ?? []) { Terminal.say(line) }
+        for line in effects { Terminal.say(line) }
+        let releasing = summary.released.map { ", release \(ProgressText.grouped($0)) of them" } ?? ""
         let clearing = summary.cleared.map { " and clear \(Self.values($0))" } ?? ""
         try confirmation.ask(
-            question ?? "Overwrite \(ProgressText.grouped(overwritten)) of the existing \(format.noun)\(clearing)?"
+            question
+                ?? "Overwrite \(ProgressText.grouped(overwritten)) of the existing \(format.noun)\(releasing)\(clearing)?"
         )
-    }
-
-    private static func newCustomers(_ summary: ImportSummary) -> [String] {
-        guard let count = summary.customerCount, let first = summary.customers else { return [] }
-        let names = first.map(\.label).joined(separator: ", ") + (count > first.count ? ", ..." : "")
-        return [TextTable.printable("\(ProgressText.grouped(count)) new customer\(count == 1 ? "" : "s"): \(names)")]
-    }
-
-    private static func values(_ count: Int) -> String {
-        ProgressText.grouped(count) + (count == 1 ? " value" : " values")
     }
 
     private func transfer<Format: ImportFormat>(_ format: Format, nodes: Int) async throws {
@@ -154,7 +172,13 @@ struct ImportRun: Sendable {
                 )
             }
             bar.end()
-            try finish(report, of: format, elapsed: bar.elapsed)
+            let elapsed = bar.elapsed
+            try finish(
+                report,
+                of: format,
+                absent: isDryRun && !options.quiet ? await absent(format) : nil,
+                elapsed: elapsed
+            )
         } catch let error as ImportInterruption {
             bar.end()
             print(error.summary, of: format)
@@ -170,11 +194,19 @@ struct ImportRun: Sendable {
         }
     }
 
-    private func finish(_ report: ImportReport, of format: some ImportFormat, elapsed: Duration) throws {
-        for warning in report.warnings { Terminal.complain(warning) }
-        if !options.quiet || report.end != .complete || report.summary.isFutile || report.summary.routes?.lost ?? 0 > 0
-        {
+    private func finish(_ report: ImportReport, of format: some ImportFormat, absent: String?, elapsed: Duration) throws
+    {
+        for warning in report.summary.warnings ?? [] where !report.warnings.contains(warning) {
+            Terminal.complain(TextTable.printable(warning))
+        }
+        let hasLosses =
+            report.summary.rejected > 0 || report.summary.released != nil || report.summary.routes?.lost ?? 0 > 0
+        if !options.quiet || report.end != .complete || hasLosses {
             print(report.summary, of: format)
+            if let absent { Terminal.say(absent) }
+            if !isDryRun, report.summary.released != nil {
+                Terminal.say("To undo the releases, run: e164 order place reclaim --released-by \(report.id)")
+            }
             if report.summary.rows == 0 { Terminal.say("The file has no rows after the header.") }
             if report.lacksStatus { Terminal.say("The file has no status column, so every number counts as assigned.") }
             if !report.unusedColumns.isEmpty {
@@ -185,21 +217,6 @@ struct ImportRun: Sendable {
                 || report.summary.rejections.contains { $0.kind.hasSuffix("add the customer first") }
             if format is NumberImport, !mapping.addsCustomers, namesCustomers {
                 Terminal.say("To add the file's customers too, pass --add-customers.")
-            }
-            if mapping.addsCustomers, report.summary.customers == nil, report.summary.written > 0,
-                !report.unusedColumns.isEmpty
-            {
-                Terminal.say(
-                    "No customer is new. If an ignored column has their names, pass --column HEADING=customer_name."
-                )
-            }
-            if let encoding = report.guessedEncoding {
-                Terminal.say(
-                    """
-                    The file is not UTF-8 and was read as \(encoding.rawValue). Check that accented names \
-                    imported correctly.
-                    """
-                )
             }
             let rows = report.summary.rows - report.resumedRows
             let rate = Int(Double(rows) / max(elapsed.seconds, 0.001))
@@ -217,49 +234,5 @@ struct ImportRun: Sendable {
             )
         }
         throw ExitStatus.refused.code
-    }
-
-    private func print(_ summary: ImportSummary, of format: some ImportFormat) {
-        let (nothing, overwritten) = (format.nothing, summary.overwritten ?? 0)
-        var written = [(isDryRun ? "would be written" : "written", summary.written), ("unchanged", summary.unchanged)]
-        if isDryRun, format is NumberImport {
-            written[0...0] = [("would be new", summary.written - overwritten), ("would be overwritten", overwritten)]
-        } else if isDryRun, format is BlockImport || format is CountryBlockImport {
-            written = [("new or unchanged", summary.written - overwritten), ("would be overwritten", overwritten)]
-        }
-        var table = TextTable(["what", "rows"])
-        let others = [("rejected", summary.rejected), (nothing, summary.nothing)]
-        for (what, count) in [("rows", summary.rows)] + written + others where what != nothing || count > 0 {
-            table.add([what, ProgressText.grouped(count)])
-        }
-        if let cleared = summary.cleared {
-            table.add([isDryRun ? "would be cleared" : "cleared", Self.values(cleared)])
-        }
-        for line in table.lines(withHeader: false) + Self.newCustomers(summary) + (summary.routes?.sentences ?? []) {
-            StandardOutput.write(line: line)
-        }
-        for rejection in summary.rejections.sorted(by: { ($1.count, $0.code) < ($0.count, $1.code) }) {
-            StandardOutput.write(line: TextTable.printable("  " + rejection.text))
-        }
-        printOverwrites(summary, of: format) { StandardOutput.write(line: $0) }
-        if let balance = summary.balance {
-            BalancePrinter(balance: balance, rejected: summary.rejected, isDryRun: isDryRun).show()
-        }
-        if let file = options.rejects, summary.rejected > 0 { Terminal.say("The rejected rows are in \(file).") }
-    }
-
-    private func printOverwrites(_ summary: ImportSummary, of format: some ImportFormat, with write: (String) -> Void) {
-        if let overwrites = summary.overwrites {
-            var table = TextTable([String(format.noun.dropLast()), "field", "old", "new"])
-            for row in overwrites {
-                for change in row.changes { table.add([row.key, change.field, change.old ?? "", change.new ?? ""]) }
-            }
-            for line in table.lines() { write(line) }
-            let more = (summary.overwritten ?? 0) - overwrites.count
-            if more > 0 { Terminal.say("... and \(ProgressText.grouped(more)) more \(format.noun).") }
-        }
-        if summary.cleared != nil, (format as? NumberImport)?.keepsBlank == false {
-            Terminal.say("A blank cell clears the stored value unless you pass --keep-blank.")
-        }
     }
 }

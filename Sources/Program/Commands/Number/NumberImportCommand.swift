@@ -6,7 +6,7 @@ import RegistryClient
 struct NumberImportCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "import",
-        abstract: "Allocate and update numbers from a file.",
+        abstract: "Make your numbers match a file, such as a billing export.",
         discussion: """
             The header row names the fields, such as number,ocn,cnam,type. Only the number column is required. \
             Available numbers are allocated, and numbers that the carrier already holds are updated. You can import a \
@@ -18,10 +18,11 @@ struct NumberImportCommand: AsyncParsableCommand {
             asks for confirmation. With --dry-run, it only shows them.
 
             With --add-customers, the columns customer_name, customer_reference (the account number) and \
-            customer_email describe each number's customer. Existing customers are not changed.
+            customer_email describe each number's customer. A changed name or email address under the same account \
+            number is applied.
 
-            Only assigned numbers can be imported, so map each status value to assigned or skip. For other states, a \
-            system administrator runs `e164 number migrate`.
+            A status column can make a number assigned, suspended, intermediate, reserved or administrative. A \
+            disconnected line is released. A number that the file lacks is counted in the preview, and stays as it is.
 
             \(ImportRun.files)
 
@@ -40,8 +41,11 @@ struct NumberImportCommand: AsyncParsableCommand {
     @Flag(help: "Keep a stored value if its cell is blank, instead of clearing it.")
     var keepBlank = false
 
-    @Flag(help: "Add the customers that the file names, if you don't have them yet.")
-    var addCustomers = false
+    @Flag(help: "Add the customers that the file names, and update those that you have.")
+var addCustomers = false
+
+@Flag(help: "Keep the SIP addresses of a number that moves to another customer.")
+var keepReachability = false
 
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
@@ -58,22 +62,16 @@ struct NumberImportCommand: AsyncParsableCommand {
         try await client.run(change: change) { client in
             var mapping = try await origin.mapping(mapping.mapping(), for: path, client)
             mapping.addsCustomers = addCustomers
-            try await ImportRun(
+            var format = NumberImport(client: client, keepsBlank: keepBlank, addsCustomers: addCustomers, country: origin.country)
+format.keepsReachability = keepReachability
+try await ImportRun(
                 path: path,
                 options: options,
                 mapping: mapping,
                 isDryRun: dryRun.isOn,
                 confirmation: confirmation
             )
-            .run(
-                NumberImport(
-                    client: client,
-                    keepsBlank: keepBlank,
-                    addsCustomers: addCustomers,
-                    country: origin.country
-                ),
-                nodes: client.configuration.nodes.count
-            )
+            .run(format, nodes: client.configuration.nodes.count)
         }
     }
 }

@@ -52,6 +52,7 @@ struct NumberMigrate: AsyncParsableCommand {
 
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
+@OptionGroup var confirmation: Confirmation
     @OptionGroup(title: "Mapping") var mapping: MappingOptions
     @OptionGroup(title: "Import") var options: ImportRunOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -79,7 +80,8 @@ struct NumberMigrate: AsyncParsableCommand {
                 path: path,
                 options: options,
                 mapping: mapping,
-                isDryRun: dryRun.isOn
+                isDryRun: dryRun.isOn,
+confirmation: confirmation
             )
             .run(format, nodes: client.configuration.nodes.count)
         }

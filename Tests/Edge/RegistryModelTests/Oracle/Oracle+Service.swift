@@ -121,6 +121,7 @@ extension Oracle {
         guard selects(request, old) else { return false }
         switch what {
         case "state":
+            if request.route == "POST /v1/numbers/import" { return mentions("," + new.state) }
             let verbs = ["aging": "release", "suspended": "suspend", "assigned": "resume", "quarantined": "quarantine"]
             return (request["operation"] ?? request.route).hasSuffix(verbs[new.state] ?? new.state)
         case "LRN": return mentions("routingNumber")

@@ -23,6 +23,7 @@ enum Rule: Hashable, CustomStringConvertible {
     case unaskedChange(of: String, by: String)
     case wrongSwitch(String)
     case leftBehind(String)
+    case roundTrip
     case retry(route: String)
     case unfenced(String)
     case serverError(route: String)
@@ -49,6 +50,7 @@ enum Rule: Hashable, CustomStringConvertible {
         case .unaskedChange(let what, let cause): "A number in service changed its \(what) through \(cause), unasked."
         case .wrongSwitch(let whose): "A number's calls go to a switch of \(whose)."
         case .leftBehind(let what): "A refused or failed request left behind \(what)."
+        case .roundTrip: "The import of an unedited export changed or rejected a row."
         case .retry(let route): "Repeating \(route) changed what it had done."
         case .unfenced(let cause): "A deactivation would not have waited for \(cause). Run it in Records.deciding."
         case .serverError(let route): "\(route) answered with an internal error."

@@ -75,7 +75,8 @@ final class World {
     /// What can change where a number's calls go, or whether it is in service.
     static var serviceActions: [Action] {
         [
-            numberActions, orderActions, routeActions, portActions, portOrderActions, portRoutingActions, mergerActions,
+            numberActions, syncActions, orderActions, routeActions, portActions, portOrderActions, portRoutingActions,
+            mergerActions,
             registryActions, countryActions, retryActions, clockActions,
         ].flatMap(\.self)
     }

@@ -317,7 +317,7 @@ const decodeText = bytes => {
 };
 
 // Returns the text of a dropped or chosen file. The node decodes it, decompresses it, or converts a sheet to CSV.
-const readTable = async (file, form, sheet) => {
+const readTable = async (file, form, sheet, warn) => {
   const bytes = new Uint8Array(await file.arrayBuffer());
   if (bytes.length > largestUpload) return decodeText(bytes);
   let binary = "";
@@ -328,6 +328,7 @@ const readTable = async (file, form, sheet) => {
   const text = await response.text();
   if (response.status === 409) throw Object.assign(new Error(), { sheets: text.split("\n") });
   if (!response.ok || response.redirected) throw new Error(response.status === 422 ? text : "The file could not be read. Try again.");
+  warn(decodeURIComponent(response.headers.get("E164-File-Warning") ?? ""));
   return text;
 };
 
@@ -336,12 +337,18 @@ const prepareDrops = root => {
     const text = area.querySelector("textarea");
     const file = area.querySelector("input[type=file]");
     let menu;
+    const note = area.appendChild(element("p", { class: "warn-text mb-0", role: "status" }));
+    const warn = words => {
+      note.textContent = words;
+      if (text.form.elements.fileWarning) text.form.elements.fileWarning.value = words;
+    };
     const take = async (chosen, sheet) => {
       if (!chosen) return;
       if (!sheet) menu?.remove();
       let problem = "";
+      warn("");
       try {
-        text.value = area.dataset.drop === "table" ? await readTable(chosen, area.closest("form"), sheet) : await chosen.text();
+        text.value = area.dataset.drop === "table" ? await readTable(chosen, area.closest("form"), sheet, warn) : await chosen.text();
       } catch (error) {
         problem = error.message;
         if (error.sheets) {

@@ -1,4 +1,4 @@
-// The import and migration pages: large tables are sent in batches, and the results of the batches are added up.
+// The import page: a large table is imported in batches, and the results of the batches are added up.
 "use strict";
 
 // Splits CSV text into records with their line numbers. If quotes are unbalanced, each line is a record.
@@ -12,9 +12,9 @@ const csvRecords = text => {
   return isOpen ? lines.map((text, index) => ({ line: index + 1, text })) : records;
 };
 
-// In a preview, a customer is new in every batch that names it.
+// In a preview, a customer is reported by every batch that names it.
 const addCustomers = (sum, part) => {
-  if (!part || part.hidden) return;
+  if (part.hidden) return;
   const list = sum.querySelector("ul"), keys = sum.keys ??= new Set(sum.hidden ? [] : sum.dataset.keys.split(" "));
   list.append(...[...part.querySelectorAll("li")].filter(item => !keys.has(item.dataset.key)).slice(0, 500 - list.children.length));
   for (const key of part.dataset.keys.split(" ")) keys.add(key);
@@ -28,12 +28,16 @@ const addResults = (sum, part) => {
     figure.dataset.count = Number(figure.dataset.count) + Number(more[index].dataset.count);
     figure.textContent = Number(figure.dataset.count).toLocaleString("en-US");
   });
-  const totals = root => root.querySelectorAll("[data-count]:not(td)");
-  add(totals(sum), totals(part));
-  addCustomers(sum.querySelector("#new-customers"), part.querySelector("#new-customers"));
-  for (const id of ["#import-reading", "#import-warnings"]) {
-    const notes = sum.querySelector(id);
-    if (!notes.children.length) notes.append(...part.querySelector(id).children);
+  for (const list of part.querySelectorAll("[data-keys]")) addCustomers(sum.querySelector("#" + list.id), list);
+  if (part.querySelector("#import-undo form")) sum.querySelector("#import-undo").replaceWith(part.querySelector("#import-undo"));
+  const more = part.querySelectorAll("data");
+  sum.querySelectorAll("data").forEach((figure, index) => {
+    const keys = figure.dataset.list ? sum.querySelector("#" + figure.dataset.list).keys : undefined;
+    figure.value = keys?.size ?? Number(figure.value) + Number(more[index].value);
+  });
+  for (const sentence of sum.querySelectorAll("[data-sentence]")) {
+    const words = ({ value, dataset }) => `${Number(value).toLocaleString("en-US")} ${value === "1" ? dataset.one : dataset.many}`;
+    sentence.textContent = [...sentence.nextElementSibling.children].filter(figure => figure.value !== "0").map(words).join(", ") || sentence.textContent;
   }
   for (const table of part.querySelectorAll("table")) {
     const known = sum.querySelector("#" + table.id)?.tBodies[0];
@@ -52,19 +56,7 @@ const addResults = (sum, part) => {
   }
 };
 
-// Adds the status values and line types that first appear in a later batch to the mapping.
-const addValues = (sum, part) => {
-  for (const group of sum?.querySelectorAll("[data-values]") ?? []) {
-    for (const menu of part.querySelectorAll(`#${group.id} > *`)) {
-      if (![...group.children].some(other => other.dataset.key === menu.dataset.key)) group.append(menu);
-    }
-  }
-};
-
-// The node accepts an unrecognized status only if every row has it, but it sees one batch at a time.
-const uniformStatuses = part => [...part.querySelectorAll("[data-uniform]")].map(warning => warning.textContent.toLowerCase()).join();
-const mixedStatuses = "A column that may be the status has different values in this file. Map the column to Status, or ignore it.";
-
+// Each batch brings the whole file, so that the node can compare all rows.
 // Each batch's request ID is derived from the form's, so sending the form again repeats nothing.
 const sendInBatches = async (form, run, records, size) => {
   const values = new FormData(form), bar = document.getElementById("import-progress");
@@ -75,8 +67,8 @@ const sendInBatches = async (form, run, records, size) => {
   const count = number => Math.max(0, number).toLocaleString("en-US");
   for (let first = 0; first < records.length && !failure; first += size) {
     const body = new URLSearchParams(values);
-    body.set("csv", [...head, ...records.slice(first, first + size)].map(record => record.text).join("\n"));
-    body.set("firstLine", records[first].line - (first ? records[head.length].line - 1 : 0));
+    body.set("firstLine", records[first].line);
+    if (records[first + size]) body.set("lastLine", records[first + size].line - 1);
     body.set("request", values.get("request").slice(0, 50) + "-" + first);
     body.set("run", run);
     body.set("remaining", Math.max(0, records.length - first - size));
@@ -89,22 +81,17 @@ const sendInBatches = async (form, run, records, size) => {
     const part = page.getElementById("import-results");
     if (!first && part) {
       [results, mapping] = [part, page.getElementById("import-mapping")];
-      // Later batches repeat the title and the header row.
       head = records.filter(record => record.line <= Number(part.dataset.headingLine));
       if (!response.ok) {
         failure = page.querySelector("#import-problem .alert-box");
         break;
       }
-      // They also repeat the guesses, so that the whole file is read in one way.
-      const columns = values.getAll("column");
-      for (const { value } of part.querySelectorAll("#import-confirm [name=column]")) if (!columns.includes(value)) values.append("column", value);
-    } else if (part && response.ok && uniformStatuses(part) === uniformStatuses(results)) {
+    } else if (part && response.ok) {
       addResults(results, part);
-      addValues(mapping, page);
     } else {
       // The node's own advice is about this batch alone.
       const said = [...page.querySelectorAll("main .alert-box :is(strong, [data-detail])")].map(line => line.textContent).join(" ");
-      const reason = part && response.ok ? mixedStatuses : said || "The node refused this batch.";
+      const reason = said || "The node refused this batch.";
       const advice = run === "dry" ? "Nothing was changed." : "The rows before it were imported. It is safe to import the whole file again.";
       failure = element("div", { class: "alert-box", role: "alert" }, `Stopped at line ${records[first].line}. ${advice} ${reason}`);
     }
@@ -116,7 +103,7 @@ const sendInBatches = async (form, run, records, size) => {
   }
   results = document.getElementById("import-results");
   const confirm = results.querySelector("#import-confirm");
-  if (confirm && failure) confirm.remove(); else if (confirm) confirm.elements.csv.value = values.get("csv");
+  if (failure) confirm?.remove();
   if (failure) document.getElementById("import-problem").append(failure);
   bar.hidden = true;
   prepareSaving(results);
@@ -129,8 +116,14 @@ document.addEventListener("submit", async event => {
   if (!size || records.length <= size) return;
   event.preventDefault();
   if (form.dataset.sending) return;
+  // The margin is for the columns that a preview adds to its form.
+  if (String(new URLSearchParams(new FormData(form))).length + 65536 > form.dataset.sizeLimit) {
+    form.elements.csv.setCustomValidity("This file is too large for the console. Split it, or use the command line.");
+    return form.reportValidity();
+  }
   form.dataset.sending = "yes";
-  try { await sendInBatches(form, event.submitter?.value ?? "dry", records, size); } finally { delete form.dataset.sending; }
+  // Ten batches are enough to show progress.
+  try { await sendInBatches(form, event.submitter?.value ?? "dry", records, Math.max(size, Math.ceil(records.length / 10))); } finally { delete form.dataset.sending; }
 }, true);
 
 // A preview is only good for the data that was previewed.

@@ -20,12 +20,13 @@ enum MappingModel {
             let automatic = column.recognized.map { label($0) + (column.isGuess ? " (guessed)" : "") }
             var (model, isChosen) = menu("column", column.name, automatic ?? "Not imported", fields, form)
             model["examples"] = column.examples.joined(separator: ", ")
-            return (model, isChosen || automatic != nil)
+            (model["doubt"], model["isUnknown"]) = (column.doubt ?? "", column.doubt != nil)
+            return (model, isChosen || automatic != nil || column.doubt != nil)
         }
         let ignored = menus.filter { !$0.isUsed }
         let isFolded = ignored.count > shownIgnored && ignored.count < menus.count
         var groups: [Model] = []
-        if let statuses = sketch.statuses { groups.append(statusGroup(statuses, List.importsAllStates, form)) }
+        if let statuses = sketch.statuses { groups.append(statusGroup(statuses, form)) }
         if let types = sketch.lineTypes { groups.append(lineTypeGroup(types, form)) }
         return [
             "columns": menus.filter { $0.isUsed || !isFolded }.map(\.model), "isFolded": isFolded,
@@ -33,17 +34,21 @@ enum MappingModel {
         ]
     }
 
-    private static func statusGroup(_ statuses: [TableSketch.Value], _ hasAllStates: Bool, _ form: FormValues) -> Model
-    {
-        let states =
-            hasAllStates
-            ? ColumnMapping.states.map { ($0, $0 == "available" ? "available (not imported)" : $0) }
-            : [("assigned", "assigned"), (ColumnMapping.skip, "Skip these rows")]
-        let menus = statuses.map { status -> Model in
-            let automatic = status.recognized.map { hasAllStates || $0 == "assigned" ? $0 : $0 + " (rejected)" }
-            return menu("status", status.value, automatic ?? unknown, states, form).model
+    private static func statusGroup(_ statuses: [TableSketch.Value], _ form: FormValues) -> Model {
+        let words = ["available": "Skip these rows", "aging": "Disconnected"]
+        let states = ColumnMapping.states.map {
+            ($0 == "available" ? ColumnMapping.skip : $0, words[$0] ?? $0.capitalizedFirst)
         }
-        return ["id": "statuses", "title": "Status values", "menus": menus, "isAssignedOnly": !hasAllStates]
+        let menus = statuses.map { status -> Model in
+            menu(
+                "status",
+                status.value,
+                status.recognized.map { words[$0] ?? $0.capitalizedFirst } ?? unknown,
+                states,
+                form
+            ).model
+        }
+        return ["id": "statuses", "title": "Status values", "menus": menus]
     }
 
     private static func lineTypeGroup(_ values: [TableSketch.Value], _ form: FormValues) -> Model {
@@ -52,7 +57,7 @@ enum MappingModel {
             let automatic = types.first { $0.0 == type.recognized }?.1
             return menu("lineType", type.value, automatic ?? unknown, types, form).model
         }
-        return ["id": "line-types", "title": "Line types", "menus": menus, "isAssignedOnly": false]
+        return ["id": "line-types", "title": "Line types", "menus": menus]
     }
 
     /// A menu whose values are pairs such as `usage=state`. The first option maps nothing.
@@ -70,7 +75,7 @@ enum MappingModel {
             ["value": option.value, "text": option.text, "isChosen": option.value == chosen]
         }
         let model: Model = [
-            "input": field, "name": name.isEmpty ? "(empty)" : name, "choices": choices, "examples": "",
+            "input": field, "name": name.isEmpty ? "(empty)" : name, "choices": choices, "examples": "", "doubt": "",
             "isUnknown": automatic == unknown && chosen == nil,
         ]
         return (model, chosen != nil)
@@ -83,6 +88,7 @@ enum MappingModel {
     private static let labels = [
         "number": "Number or range", "from": "First number of a range", "to": "Last number of a range",
         "count": "Size of a range", "number_part": "Part of the number", "state": "Status",
+        "disconnect_date": "Disconnect date",
         "ported": "Ported (yes or no)", "lnp_type": "LNP type", "download_reason": "NPAC download reason",
         "customer_name": "Customer's name", "customer_reference": "Customer's account number",
         "customer_email": "Customer's email",

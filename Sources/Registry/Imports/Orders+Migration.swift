@@ -64,13 +64,14 @@ extension Orders {
             var report = InventoryMigrationReport()
             let items = migrationItems(rows, from: source, context: records.context(request), &report.rows)
             if isDryRun {
-                let (answers, routes) = await numbers.routes.surveying(if: true, for: request.caller) {
+                let (answers, routes) = await RouteWatch.counting {
                     await records.dryRun(items.map(\.command))
                 }
                 report.rows.routes = routes
                 for (item, answer) in zip(items, answers) { note(answer, of: item, in: &report) }
             } else {
-                let answers = await records.run(items.map(\.command))
+                let (answers, routes) = await RouteWatch.counting { await records.run(items.map(\.command)) }
+if routes != RouteImpact() { report.rows.routes = routes }
                 for (item, answer) in zip(items, answers) {
                     report.rows.note(answer, line: item.line, request: request)
                     switch answer {

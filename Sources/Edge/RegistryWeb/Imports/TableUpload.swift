@@ -4,23 +4,25 @@ import Numbering
 import NumberingLists
 import Registry
 
-/// The table that was submitted to the import or migration page, with the guesses about its columns.
+/// The table that was submitted to the import page, with the guesses about its columns.
 struct TableUpload<List: MappableList> {
     let request: PageRequest
     let sketch: TableSketch?
     private let bytes: [UInt8]
     private let moreTargets: [String]
-    /// The line at which the table starts in its file. The browser's script sends a large file in batches.
-    private let firstLine: Int
+    /// The lines to import. Each batch of a large file comes with the whole file, so that all are read in one way.
+    let lines: ClosedRange<Int>
 
     init(_ request: PageRequest) {
         self.request = request
         // `table()` reports an unknown country.
         _ = try? request.chooseCountry(request.form)
         bytes = Array((request.form.raw("csv") ?? "").utf8)
-        firstLine = request.form["firstLine"].flatMap { Int32($0) }.map { max(Int($0), 1) } ?? 1
-        // Later batches, and the import itself, get the guesses that the first batch of the preview made.
-        let suggests = TableForm.isDryRun(request) && firstLine == 1
+        let line = { (name: String) in request.form[name].flatMap { Int($0) } }
+        let first = max(line("firstLine") ?? 1, 1)
+        lines = first...max(first, line("lastLine") ?? .max)
+        // The import itself gets the guesses that its preview made.
+        let suggests = TableForm.isDryRun(request)
         let mapping = (try? Self.mapping(request)) ?? ColumnMapping()
         moreTargets = mapping.moreTargets
         sketch = TableSketch(bytes, as: List.self, mapping: mapping, suggests: suggests)
@@ -35,6 +37,7 @@ struct TableUpload<List: MappableList> {
     private static func mapping(_ request: PageRequest, guesses: [String] = []) throws(Explanation) -> ColumnMapping {
         var mapping = try TableForm.mapping(request, guesses: guesses)
         (mapping.customFields, mapping.addsCustomers) = (request.customFields, request.form.flag("addCustomers"))
+        (mapping.isReviewed, mapping.isPorted) = (true, request.form.flag("ported"))
         return mapping
     }
 
@@ -46,13 +49,32 @@ struct TableUpload<List: MappableList> {
     func table() throws(Explanation) -> ListTable<List> {
         try request.chooseCountry(request.form)
         var mapping = try Self.mapping(request, guesses: guesses)
-        if List.importsAllStates { mapping.carriers = request.records.carrierNames(in: mapping.plan.country) }
+        if List.self is InventoryList.Type { mapping.carriers = request.records.carrierNames(in: mapping.plan.country) }
         do throws(ListProblem) {
             let limit = request.records.limits.importRows
-            return try ListTable(bytes, firstLine: firstLine, limit: limit, mapping: mapping)
+            let table = try ListTable<List>(bytes, limit: lines == 1...Int.max ? limit : 10 * limit, mapping: mapping)
+            guard table.records.count(where: { lines.contains($0.line) }) <= limit else {
+                throw .tooManyRows(limit: limit)
+            }
+            return table
         } catch {
             throw explanation(of: error)
         }
+    }
+
+    /// Returns the carrier that a system administrator chose for the rows that name none.
+    func carrier(of table: ListTable<List>) throws(Explanation) -> OCN? {
+        let chosen = try request.ocn("ocn")
+        guard chosen ?? request.caller?.ocn == nil, !table.list.targets.values.contains(NumberField.ocn.name) else {
+            return chosen
+        }
+        throw Explanation(
+            .unprocessableContent,
+            "field",
+            "Whose numbers are these?",
+            detail: "Choose a carrier below, then preview the file again.",
+            advice: "Nothing was changed."
+        )
     }
 
     /// Says how the table's numbers without a country code are read. The text is empty if there are none.
@@ -64,9 +86,8 @@ struct TableUpload<List: MappableList> {
         return NationalReading(texts, in: request.country.plan, request)?.warning ?? ""
     }
 
-    /// The values that the import and migration pages share.
     func model(problem: Explanation?, results: Model?) -> Model {
-        var model: Model = ["csv": request.form.raw("csv") ?? "", "part": "\(TableForm.rowsOfPart)"]
+        var model: Model = ["csv": request.form.raw("csv") ?? ""]
         model["problem"] = problem.map { AlertModel.make($0) }
         model["results"] = results
         model["mapping"] = sketch.map { MappingModel.make($0, as: List.self, with: moreTargets, request.form) }
@@ -83,12 +104,16 @@ struct TableUpload<List: MappableList> {
                 sketch == nil
                 ? "Start the table with a header row, such as number,cnam,type."
                 : "Choose “Number or range” for that column below, then update the preview."
+        case .heading where sketch?.columns.contains { $0.doubt != nil } == true:
+            title = "Check the columns below."
+            detail = "The marked columns could change what is imported. Choose what each one is, or ignore it."
         case .heading(let error, _):
             title = "Check the columns below."
             // The menus call the `state` field Status.
             detail =
                 "The column \(error.field) \(error.rule.replacing("to state, or to ignore", with: "to Status, or ignore it"))."
-        case .table, .tooManyRows: break
+        case .tooManyRows: detail += " Split the file, or use the command line."
+        case .table: break
         }
         return Explanation(.unprocessableContent, "field", title, detail: detail, advice: "Nothing was changed.")
     }

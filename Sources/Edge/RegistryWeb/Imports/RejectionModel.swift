@@ -1,4 +1,3 @@
-import Formats
 import Numbering
 import Registry
 import RegistryHTTP
@@ -12,18 +11,22 @@ struct RejectionModel {
     private let reason: String
     /// The reason with the row's own values.
     let detail: String
+    private let advice: String
     private let line: Int
     private let text: String
 
     /// `text` is the row as it is written in the file.
-    init(_ problem: ImportReport.RowFailure, text: String, in records: [CSVRecord], _ site: Site) {
-        (line, self.text) = (records[problem.line].line, text)
+    init(_ problem: ImportReport.RowFailure, line: Int, text: String, _ site: Site) {
+        (self.line, self.text) = (line, text)
         var particulars: String?
         switch problem.reason {
         case .malformed(let text): reason = "The row " + text + "."
-        case .duplicate(let index):
+        case .duplicate(let other):
             reason = "An earlier row has the same number."
-            particulars = "Line \(records[index].line) has the same number."
+            particulars = "Line \(other) has the same number."
+        case .contradicts(let other):
+            reason = "Two rows disagree about a number, so neither is imported."
+            particulars = "Line \(other) has the same number with another customer, status or route."
         case .rejected(.field(let error)):
             let label = error.field == NumberField.state.name ? "The status" : FieldWords.label(error.field)
             // What follows the rule for a number is about the particular number.
@@ -36,10 +39,13 @@ struct RejectionModel {
         case .unknown: reason = "Outcome unknown. Import the row again."
         case .unavailable: reason = "This node could not process the row. Import the row again."
         }
-        detail = particulars ?? reason
+        (detail, advice) = (particulars ?? reason, problem.advice ?? "")
     }
 
-    var row: Model { ["line": "\(line)", "detail": detail, "text": text] }
+    /// What the list of jobs keeps.
+    var summary: String { "Line \(line): \(reason)" }
+
+    var row: Model { ["line": "\(line)", "detail": advice.isEmpty ? detail : detail + " " + advice, "text": text] }
 
     /// Groups rows by reason, with the most frequent reason first.
     static func groups(_ rejections: [RejectionModel]) -> [Model] {
@@ -51,7 +57,8 @@ struct RejectionModel {
                     return ["line": "\(rejection.line)", "text": rejection.text, "detail": own]
                 }
                 return [
-                    "reason": group[0].reason, "count": "\(group.count)", "figure": CountWords.grouped(group.count),
+                    "reason": group[0].reason, "advice": group[0].advice, "count": "\(group.count)",
+                    "figure": CountWords.grouped(group.count),
                     "examples": examples,
                 ]
             }

@@ -2,7 +2,7 @@ import Numbering
 
 /// The result of importing a chunk of rows.
 public struct ImportReport: Sendable {
-    /// What a dry run found that the rows do to calls.
+    /// What the rows do to calls.
     package var routes: RouteImpact?
     /// The number of rows that changed a record.
     public var changed = 0
@@ -17,6 +17,14 @@ public struct ImportReport: Sendable {
 
     /// The customers that were added for the rows.
     package var newCustomers: [ListedCustomer] = []
+    package var changedCustomers: [CustomerChange] = []
+    /// How many of the changed rows are about numbers that the carrier held and keeps.
+    package var updated = 0
+    package var released: [TelephoneNumber] = []
+    /// The ID by which an order can reclaim those numbers.
+    package var releasedBy: RequestID?
+    /// In a file that names customers, how many of its numbers in service end up without one.
+    package var withoutCustomer = 0
 
     public init() {}
 
@@ -24,6 +32,8 @@ public struct ImportReport: Sendable {
     public struct RowFailure: Sendable {
         public var line: Int
         public var reason: Reason
+        /// What the user can do about the row, if its reason doesn't say.
+        package var advice: String?
 
         public init(line: Int, reason: Reason) {
             self.line = line
@@ -36,6 +46,8 @@ public struct ImportReport: Sendable {
         case malformed(String)
         /// The row duplicates the row at the given line of the same chunk, and that other row takes precedence.
         case duplicate(of: Int)
+        /// The row and the one at the given line disagree, so neither is imported.
+        case contradicts(Int)
         case rejected(Refusal)
         /// The outcome is unknown. Import the row again to learn the outcome.
         case unknown
@@ -60,6 +72,21 @@ public struct ImportReport: Sendable {
         case .done(let entry, let isReplay):
             let isOwn = entry.record.requests.entry(for: request.id, of: Requester(request.caller)) != nil
             if isReplay, !isOwn { unchanged += 1 } else { changed += 1 }
+        default: note(failure: answer, line: line)
+        }
+    }
+
+    mutating func note(changed overwrite: ImportOverwrite?) {
+        changed += 1
+        guard let overwrite else { return }
+        overwrites.append(overwrite)
+        cleared += overwrite.clearedCount
+        if overwrite.isRelease { released.append(overwrite.number) } else { updated += 1 }
+    }
+
+    mutating func note<Value>(failure: Answer<Value>, line: Int) {
+        switch failure {
+        case .done: break
         case .rejected(let refusal): problems.append(RowFailure(line: line, reason: .rejected(refusal)))
         case .unknown: problems.append(RowFailure(line: line, reason: .unknown))
         case .unavailable, .unreadable: problems.append(RowFailure(line: line, reason: .unavailable))

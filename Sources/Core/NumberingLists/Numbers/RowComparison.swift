@@ -1,0 +1,136 @@
+import Formats
+import Numbering
+
+/// Compares the rows of a whole file of numbers, so that the result of an import doesn't depend on how it is split.
+package struct RowComparison: Sendable {
+    /// Calls its argument with every row of the file.
+    package typealias Pass = ((CSVRecord) -> Void) throws -> Void
+
+    private struct Mention {
+        let line: Int
+        /// A hash of whose the number is, its state and its route, or `nil` if the row is invalid.
+        let claim: Int?
+        /// When the line ended, or `nil` if it is in use.
+        let end: Timestamp?
+    }
+
+    package private(set) var conflicts = RowConflicts()
+    private var listed = NumberBits()
+    /// The first email cell that has no address.
+    private var unreadMail: String?
+
+    /// Reads the file once, and a second time if it repeats a number. Only the repeated rows take memory.
+    package init(_ list: NumberList, reader: NumberReader, addsCustomers: Bool, at now: Timestamp, pass: Pass) rethrows
+    {
+        var repeated = NumberBits()
+        var accounts: [String: ListedCustomer] = [:]
+        try pass { record in
+            guard let (number, entry) = Self.read(record, list, reader) else { return }
+            if !listed.insert(number) { repeated.insert(number) }
+            guard addsCustomers, let entry, (try? entry.state(at: now)) != .aging else { return }
+            unreadMail = unreadMail ?? entry.unreadMail
+            guard let customer = entry.describedCustomer?.customer else { return }
+            let known = accounts[customer.accountKey]?.completed(by: customer) ?? customer
+            accounts[customer.accountKey] = known
+            let isRenamed =
+                customer.reference != nil && customer.name != customer.reference && customer.name != known.name
+            if isRenamed || customer.mail.map({ $0.lowercased() != known.mail?.lowercased() }) == true {
+                conflicts.accounts[customer.accountKey] = known.label
+            }
+        }
+        guard !repeated.isEmpty else { return }
+        var mentions: [TelephoneNumber: [Mention]] = [:]
+        try pass { record in
+            guard let (number, entry) = Self.read(record, list, reader), repeated.contains(number) else { return }
+            let state = try? entry?.state(at: now)
+            let end = state == .aging ? entry?.disconnectedAt ?? .epoch : nil
+            mentions[number, default: []].append(Mention(line: record.line, claim: entry?.claim(state), end: end))
+        }
+        for (number, rows) in mentions { settle(rows, of: number) }
+    }
+
+    package func lists(_ number: TelephoneNumber) -> Bool { listed.contains(number) }
+
+    /// The differences that an import ignores.
+    package var warnings: [String] {
+        var warnings: [String] = []
+        if case let labels = conflicts.accounts.values.sorted(), !labels.isEmpty {
+            let names =
+                labels.prefix(5).map(excerpt).joined(separator: ", ")
+                + (labels.count > 5 ? " and \(labels.count - 5) more" : "")
+            warnings.append(
+                "The rows of \(names) disagree about the customer's name or email address, so they don't change what is stored."
+            )
+        }
+        if let unreadMail {
+            warnings.append("Email cells without an address, such as '\(excerpt(unreadMail))', are ignored.")
+        }
+        return warnings
+    }
+
+    private static func read(_ record: CSVRecord, _ list: NumberList, _ reader: NumberReader) -> (
+        TelephoneNumber, NumberList.Entry?
+    )? {
+        switch list.read(record) {
+        case .entry(let entry): (try? reader.number(entry.number)).map { ($0, entry) }
+        case .wrong, .malformed: list.numberText(in: record).flatMap { try? reader.number($0) }.map { ($0, nil) }
+        case .nothing: nil
+        }
+    }
+
+    /// A number's past lines give way to its present one, or else to the one that ended last.
+    private mutating func settle(_ rows: [Mention], of number: TelephoneNumber) {
+        let latest = rows.reversed().max { $0.end ?? .latest < $1.end ?? .latest }
+        let present = rows.filter { $0.end == nil && $0.claim != nil }
+        let rival = present.first { $0.claim != present[0].claim }
+        for row in rows where row.end != nil && row.line != latest?.line { conflicts[number, row.line] = .superseded }
+        for row in present {
+            if let rival {
+                conflicts[number, row.line] = .contradicts(row.claim == present[0].claim ? rival.line : present[0].line)
+            } else if row.line != present[0].line {
+                conflicts[number, row.line] = .repeats(present[0].line)
+            }
+        }
+    }
+}
+
+/// A set of numbers that takes one bit for each if they are close together.
+private struct NumberBits {
+    private var words: [UInt64: UInt64] = [:]
+
+    var isEmpty: Bool { words.isEmpty }
+
+    func contains(_ number: TelephoneNumber) -> Bool {
+        words[number.value / 64, default: 0] >> (number.value % 64) & 1 == 1
+    }
+
+    /// Returns whether the number is new.
+    @discardableResult
+    mutating func insert(_ number: TelephoneNumber) -> Bool {
+        defer { words[number.value / 64, default: 0] |= 1 << (number.value % 64) }
+        return !contains(number)
+    }
+}
+
+extension NumberList.Entry {
+    /// Returns the state that the row's status and disconnect date ask for, or `nil` if they say nothing.
+    package func state(at now: Timestamp) throws(FieldError) -> NumberState? {
+        let status = values.first { $0.field == .state }.flatMap { NumberState(rawValue: $0.text) }
+        guard let hasEnded = disconnectedAt.map({ $0 <= now }) else { return status }
+        guard let status else { return hasEnded ? .aging : nil }
+        guard hasEnded == (status == .aging) else {
+            throw FieldError(
+                field: NumberField.state.name,
+                value: status.rawValue,
+                rule: "contradicts the disconnect date; correct one of them"
+            )
+        }
+        return status
+    }
+
+    fileprivate func claim(_ state: NumberState?) -> Int {
+        let fields: [NumberField] = [.ocn, .reference, .routingNumber, .reachability]
+        let owner = describedCustomer.map { $0.customer?.accountKey ?? $0.text }
+        return ([owner, state?.rawValue] + values.filter { fields.contains($0.field) }.map(\.text)).hashValue
+    }
+}

@@ -1,0 +1,54 @@
+import Formats
+import Numbering
+import NumberingLists
+
+#if canImport(FoundationEssentials)
+import FoundationEssentials
+#else
+import Foundation
+#endif
+
+/// Reads a whole file before it is imported, because its last row can show that an earlier one must not be.
+package struct FileExamination: Sendable {
+    package private(set) var warnings: [String] = []
+    /// Only a list of numbers has one.
+    package private(set) var comparison: RowComparison?
+    private let mapping: ColumnMapping
+
+    var reader: NumberReader { NumberReader(plans: mapping.otherPlans, home: mapping.plan) }
+
+package init<List: NumberingList>(path: String, as _: List.Type, _ mapping: ColumnMapping) throws {
+        self.mapping = mapping
+        let table = try TableFile<List>(path: path, mapping: mapping)
+        var survey = table.list.survey
+        func judge(_ line: Int?, _ step: () throws(FieldError) -> Void) throws {
+            do { try step() } catch {
+                throw FileProblem(
+                    "\(path): " + (line.map { "line \($0): " } ?? "") + error.sentence + TableFile<List>.mappingAdvice
+                )
+            }
+        }
+        func pass(_ body: (CSVRecord) -> Void) throws {
+            let file = table.end == nil ? table : try TableFile<List>(path: path, mapping: mapping)
+            while let record = try file.next() {
+                if file === table { try judge(record.line) { () throws(FieldError) in try survey?.add(record) } }
+                body(record)
+            }
+        }
+        if let list = table.list as? NumberList {
+            let now = Timestamp(millisecondsSinceEpoch: UInt64(Date().timeIntervalSince1970 * 1_000))
+            comparison = try RowComparison(
+                list,
+                reader: reader,
+                addsCustomers: mapping.addsCustomers,
+                at: now,
+                pass: pass
+            )
+        } else {
+            try pass { _ in }
+        }
+        try judge(nil) { () throws(FieldError) in try survey?.finish() }
+        warnings = table.sheetWarnings + (survey?.warnings.map(\.text) ?? []) + (comparison?.warnings ?? [])
+        if let encoding = table.guessedEncoding { warnings.append(encoding.warningAsGuess) }
+    }
+}

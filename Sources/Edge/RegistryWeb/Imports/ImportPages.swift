@@ -1,0 +1,95 @@
+import HTTPTypes
+import Hummingbird
+import Numbering
+import NumberingLists
+import Registry
+import RegistryHTTP
+
+/// `/import`: previews a table of numbers, and then imports it. A system administrator can migrate it instead.
+struct ImportPages: Sendable {
+    let orders: Orders
+    /// A dry-run version of the order service, which writes nothing.
+    let dryRun: Orders
+    let freeNumbers: FreeNumbers
+
+    var routes: [PageRoute] {
+        [
+            PageRoute(.get, "/import", .operation(.importNumbers)) { request in
+                page(request, ["csv": try await DemoBillingFile.text(for: request, freeNumbers) ?? ""])
+            },
+            PageRoute(.post, "/import", .operation(.importNumbers), formLimit: TableForm.sizeLimit) { request in
+                request.form.flag("migrate") ? try await take(request, migrate) : try await take(request, sync)
+            },
+            PageRoute(.post, "/import/file", .operation(.importNumbers), formLimit: TableForm.sizeLimit) { request in
+                TableForm.read(request)
+            },
+            PageRoute(.get, "/take-over", .operation(.takeOverNumber)) { $0.redirect("/import?migrate=1") },
+        ]
+    }
+
+    private func page(_ request: PageRequest, _ values: Model, status: HTTPResponse.Status = .ok) -> Response {
+        var model = values
+        for name in ["keepBlank", "keepReachability", "ported"] { model[name] = request.form.flag(name) }
+        for name in ["ocn", "source", "fileWarning"] { model[name] = request.form[name] ?? "" }
+        model["addCustomers"] = request.http.method == .get || request.form.flag("addCustomers")
+        model["canMigrate"] = PageRoute.admits(request.caller, .operation(.takeOverNumber))
+        model["migrate"] = request.form.flag("migrate") || request.query.flag("migrate")
+        model["isSample"] = request.http.method == .get && values["csv"] as? String != ""
+        (model["part"], model["sizeLimit"]) = ("\(TableForm.rowsOfPart)", "\(TableForm.sizeLimit)")
+        return request.page("import", title: "Import", model, status: status)
+    }
+
+    private func take<List>(_ request: PageRequest, _ run: (TableUpload<List>) async throws -> Model) async throws
+        -> Response
+    {
+        let upload = await TableUpload<List>.latest(request)
+        do {
+            return page(request, upload.model(problem: nil, results: try await run(upload)))
+        } catch let explanation as Explanation where !explanation.isUnknown {
+            return page(request, upload.model(problem: explanation, results: nil), status: explanation.status)
+        }
+    }
+
+    private func sync(_ upload: TableUpload<NumberList>) async throws -> Model {
+        let (request, table) = (upload.request, try upload.table())
+        let (site, command, isDryRun) = (request.site, try request.command(), TableForm.isDryRun(request))
+        var options = NumberImportParser.Options()
+        (options.keepsBlank, options.keepsReachability) = (
+            request.form.flag("keepBlank"), request.form.flag("keepReachability")
+        )
+        (options.addsCustomers, options.fields) = (request.form.flag("addCustomers"), request.customFields)
+        (options.ocn, options.lines) = (try upload.carrier(of: table), upload.lines)
+        let parser = NumberImportParser(
+            table,
+            options,
+            configuration: site.configuration.api.reading(in: request.country.plan),
+            at: request.now
+        )
+        let report = try await (isDryRun ? dryRun : orders).importNumbers(
+            parser.rows,
+            listsOverwrites: isDryRun,
+            command
+        ).value(site)
+        let results = ImportResults(report, unread: parser.problems, of: table, upload)
+        try await results.note(.numbers, in: orders)
+        let changes = ImportedChanges(report: report, request: request)
+        var model = results.model(
+            changes.figures,
+            skipped: .init(parser.skipped, "skipped"),
+            warnings: parser.comparison.warnings
+        )
+        model.merge(changes.model(of: parser.rows)) { $1 }
+        if isDryRun, upload.lines.lowerBound == 1 {
+            let absent = await site.numbers.absent(
+                of: options.ocn,
+                caller: command.caller,
+                isListed: parser.comparison.lists
+            )
+            model["absent"] = absent?.sentence(writing: site.configuration.national)
+        }
+        model["reading"] = upload.reading(of: table) { $0.number }
+        model["undo"] = report.releasedBy.map(OrderPages.undoPath)
+        model["button"] = "Import numbers"
+        return model
+    }
+}

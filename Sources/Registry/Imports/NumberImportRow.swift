@@ -1,0 +1,35 @@
+import Numbering
+
+/// One row of a list of numbers.
+public struct NumberImportRow: Sendable {
+    public var line: Int
+    public var number: TelephoneNumber
+    /// The carrier, or `nil` for the caller's carrier.
+    public var ocn: OCN?
+    public var changes: NumberChanges
+    /// The fields whose values were too short and were padded with zeros, each with the error for the short value. The
+    /// row is accepted only if the number already has the padded values.
+    public var padded: [NumberField: FieldError] = [:]
+    /// Cells that an import can't set, such as a certificate or a retired choice. A number that has the value can keep it.
+    package var unsettable: [(name: String, text: String, error: FieldError)] = []
+
+    /// The customer, if it is to be added unless the carrier has it.
+    package var customer: ListedCustomer?
+    /// Whether the row names a customer, but its cell for the account number is blank.
+    package var lacksAccount = false
+package var hasCustomerColumn = false
+/// Whether a stored customer keeps its name and contact, whatever the row says.
+package var keepsCustomer = false
+package var state: NumberState?
+package var disconnectedAt: Timestamp?
+/// The version of the number that the row was exported from.
+package var version: UInt64?
+
+    public init(line: Int, number: TelephoneNumber, ocn: OCN?, changes: NumberChanges) {
+        self.line = line
+        self.number = number
+        self.ocn = ocn
+        self.changes = changes
+    }
+}
+

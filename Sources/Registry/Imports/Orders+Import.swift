@@ -1,0 +1,140 @@
+import Numbering
+import Wire
+
+extension Orders {
+    private typealias OpenRow = (row: ImportedRow, item: Item)
+
+    /// Gives numbers the states, fields and customers of their rows. No two rows have the same `line` or number.
+    ///
+    /// Rows that match the existing records change nothing, so it is safe to repeat an import.
+    ///
+    /// With `listsOverwrites`, the report has the old and new values of each update. For a preview, set it and call this
+    /// method on `Registry.dryRun()`.
+    public func importNumbers(_ rows: [NumberImportRow], listsOverwrites: Bool = false, _ request: RegistryRequest)
+        async -> Answer<ImportReport>
+    {
+        let resource = AuthorizationTable.Resource(ocn: request.caller.ocn)
+        if let denial = records.denial(of: .importNumbers, caller: request.caller, resource: resource) {
+            return .rejected(denial)
+        }
+        let doubts = numbers.doubts(
+            about: rows.lazy.map { ($0.number, $0.ocn ?? request.caller.ocn) },
+            rows.compactMap(\.changes.alternativeProvider)
+        )
+        return await records.deciding(confirming: doubts) {
+            await .of { try await write(rows, listsOverwrites: listsOverwrites, request) }
+        }
+    }
+
+    private func write(_ rows: [NumberImportRow], listsOverwrites: Bool, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Answer<ImportReport>
+    {
+        let customers = try await ImportedCustomers(rows, numbers.customers, request)
+        var report = ImportReport()
+        var open = await prepare(rows, customers, request, &report)
+        for (index, item) in await counted(open.map(\.item)).enumerated() { open[index].item = item }
+        let ready = open.filter { $0.item.earlyOutcome == nil }
+        var stopped = await customers.add(for: ready.map { ($0.row.line, $0.item.command) }, noting: &report)
+        for (row, item) in open {
+            if stopped[row.line] != nil, let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
+            if let refusal = item.refusal { stopped[row.line] = .rejected(refusal) }
+            if item.isUnavailable { stopped[row.line] = .unavailable }
+        }
+        report.problems += stopped.map { ImportReport.RowFailure(line: $0, reason: $1) }
+        open.removeAll { stopped[$0.row.line] != nil }
+        let (answers, routes) = await RouteWatch.counting { await run(open) }
+        if records.isDryRun || routes != RouteImpact() { report.routes = routes }
+        let accepted = zip(open, answers).filter { $0.row.isAccepted($1) }.map(\.0.row.line)
+        let unfinished = await customers.update(for: accepted, noting: &report)
+        for ((row, item), answer) in zip(open, answers) {
+            if unfinished.contains(row.line) {
+                report.problems.append(.init(line: row.line, reason: .unknown))
+            } else {
+                row.note(answer, in: &report)
+            }
+            if answer.refusal != nil, let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
+        }
+        report.overwrites = listsOverwrites ? report.overwrites.map(customers.naming) : []
+        if !records.isDryRun, !report.released.isEmpty { report.releasedBy = request.id.wholeImport }
+        report.problems.sort { $0.line < $1.line }
+        return .done(report, isReplay: false)
+    }
+
+    /// Returns the rows that need a consensus round, and reports the others.
+    private func prepare(
+        _ rows: [NumberImportRow],
+        _ customers: ImportedCustomers,
+        _ request: RegistryRequest,
+        _ report: inout ImportReport
+    ) async -> [OpenRow] {
+        let context = records.context(request)
+        var facts: [BlockPrefix: CodeFacts] = [:]
+        var rules: [TelephoneNumber?: LRNRule] = [:]
+        var open: [OpenRow] = []
+        for row in rows {
+            let key = RegisterKeys.key(row.number)
+            do throws(Refusal) {
+                guard let ocn = row.ocn ?? request.caller.ocn else {
+                    // An administrator's export has the numbers that the registry itself holds.
+                    guard let known = records.local(key, as: NumberRecord.self)?.record, known.ocn == nil,
+                        known.state == row.state
+                    else { throw .field(.missingOCN) }
+                    report.unchanged += 1
+                    continue
+                }
+                let changes = try customers.changes(in: row, at: ocn)
+                if let refusal = numbers.refusal(of: changes) { throw refusal }
+                let allocate = numbers.allocation(
+                    of: row.number,
+                    to: ocn,
+                    changes: numbers.locatedHere(changes, for: row.number),
+                    context: context,
+                    facts: numbers.facts(about: row.number, knowing: &facts)
+                )
+                // A row that the numbering plan or the reference tables refuse needs no consensus round, unless the carrier
+                // may already hold the number.
+                let refusal = row.state == .aging ? nil : numbers.earlyRefusal(allocate)
+                if let refusal, records.registers.local(key) == nil { throw refusal }
+                if let lrn = changes.routingNumber, rules[lrn] == nil {
+                    rules[lrn] = await numbers.routes.rule(for: lrn, at: request.caller.carrier, routing: row.number)
+                }
+                let imported = await ImportedRow(row, allocate, records)
+                // A row whose allocation is refused must not use any quota, especially not another carrier's quota.
+                let payer =
+                    refusal == nil && imported.mayAllocate(in: records)
+                    ? numbers.quotaHolder(row.number, ocn, allocate.facts, context) : nil
+                open.append(
+                    (
+                        imported,
+                        Item(
+                            number: row.number,
+                            command: imported.command(obeying: rules[changes.routingNumber]),
+                            countedFor: payer
+                        )
+                    )
+                )
+            } catch {
+                report.problems.append(.init(line: row.line, reason: .rejected(error)))
+            }
+        }
+        return open
+    }
+
+    /// Runs the rows' first steps together, then their second steps, and so on.
+    private func run(_ rows: [OpenRow]) async -> [BulkAnswer<NumberRecord>] {
+        var answers = await records.runInBulk(rows.map(\.item.command))
+        var places = Array(rows.indices)
+        while true {
+            places = places.filter { rows[$0].row.hasNextStep(after: answers[$0]) }
+            guard !places.isEmpty else { return answers }
+            for (place, answer) in zip(places, await records.runInBulk(places.map { rows[$0].item.command })) {
+                // A part of the row has been written, so the client must not hear that nothing was.
+                if case .other(.unavailable) = answer {
+                    answers[place] = .other(.unknown)
+                } else {
+                    answers[place] = answer
+                }
+            }
+        }
+    }
+}
