@@ -146,9 +146,6 @@ public protocol MappableList: NumberingList {
     /// The names of the fields that a column can be mapped to.
     static var targets: [String] { get }
 
-    /// Whether numbers can be imported in states other than assigned.
-    static var importsAllStates: Bool { get }
-
     /// The name of the field that each used column is read as, by the column's index.
     var targets: [Int: String] { get }
 }

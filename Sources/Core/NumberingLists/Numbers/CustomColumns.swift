@@ -13,7 +13,7 @@ package struct CustomColumns: Hashable, Sendable {
             let others = places.find(names).filter { place in
                 // A billing file's `Category` must not be published because a public field happens to have that name.
                 let isMeant =
-                    [.private, .personal].contains(field.handling.privacy) || isExport
+                    ![.public, .shared].contains(field.handling.privacy) || isExport
                     || places.name(place) == field.key
                 // A merger can bring `costcenter` to a carrier that has `cost_center`.
                 return !places.isMapped(place) && (!isMeant || defined.named(places.name(place)) ?? field != field)

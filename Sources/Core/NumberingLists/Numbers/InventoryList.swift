@@ -116,7 +116,6 @@ public struct InventoryList: MappableList {
     private var disconnect: DisconnectColumn?
     public var survey: ColumnSurvey?
 
-    public static let importsAllStates = true
     public static let targets =
         NumberColumns.targets + ["ocn", StatusColumn.ownName] + Column.allCases.map(\.rawValue) + ["reference"]
         + otherFields.map(\.name) + [DisconnectColumn.target]

@@ -53,11 +53,6 @@ public struct NumberList: MappableList {
     public let secretColumns: [String]
     public var unusedColumns: [String] { places.unused + secretColumns }
 
-    /// What to do about numbers that are not assigned.
-    public static let otherStates =
-        "other states need an inventory migration, which only a system administrator can run"
-
-    public static let importsAllStates = false
     public static let targets =
         NumberColumns.targets
         + NumberField.allCases.filter {
@@ -133,14 +128,6 @@ public struct NumberList: MappableList {
     /// The text of a row's number, even if another cell is wrong.
     package func numberText(in record: CSVRecord) -> String? {
         numbers.writtenText(in: record, places)
-    }
-
-    /// The error for an entry's state that is neither empty nor `assigned`.
-    public static func problem(state text: String) -> FieldError {
-        let rule =
-            InventoryState(text) == nil
-            ? "is not recognized; map it to assigned or skip" : "must be assigned or be mapped to skip; \(otherStates)"
-        return FieldError(field: StatusColumn.ownName, value: text, rule: rule)
     }
 
     /// Returns `nil` if the row says nothing about its state.

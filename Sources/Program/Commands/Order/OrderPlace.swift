@@ -189,7 +189,7 @@ struct OrderPlace: AsyncParsableCommand {
 
     /// Reads a file's numbers as lists that each fit into one order.
     private func parts(ofFile path: String) throws -> [[String]] {
-        var file = try list.open(path)
+        var file = try list.open(path, isReviewed: confirmation.hasAudience)
         var parts: [[String]] = []
         while case let texts = try file.next(atMost: API.Order.maximumListed), !texts.isEmpty { parts.append(texts) }
         guard !parts.isEmpty else { throw UsageProblem("The file contains no phone numbers.") }
