@@ -80,7 +80,7 @@ struct ReclaimTests {
         api.core.registers.forget(RegisterKeys.key(RegistryFixture.number(OwnedNumber.number)), version: 3)
         #expect(try await api.ask(.post, path + "/reclaim", as: verizon).text.contains("no reachable node"))
         try await api.must(.post, path + "/erase", as: owned.root)
-        try await steps("reclaim")
+        #expect(try await api.must(.post, path + "/reclaim", as: verizon).text.contains("partly-restored"))
     }
 
     @Test("A node that has missed the last change restores it all the same, or nothing")

@@ -165,14 +165,19 @@ struct NumberController: Controller {
         _ answer: Answer<Versioned<NumberRecord>>,
         _ command: RegistryRequest
     ) throws(Problem) -> Reply<API.Number> {
-        reply(try answer.get(command.id), caller: command.caller, isReplay: answer.isReplay)
+        let entry = try answer.get(command.id)
+        let warning = ReclaimWarning(entry.record).flatMap {
+            entry.record.provenance.requestID == command.id ? $0 : nil
+        }
+        return reply(entry, caller: command.caller, isReplay: answer.isReplay, warning: warning)
     }
 
     private func reply(
         _ entry: Versioned<NumberRecord>,
         caller: Caller?,
         isReplay: Bool = false,
-        now: Timestamp? = nil
+        now: Timestamp? = nil,
+        warning: ReclaimWarning? = nil
     ) -> Reply<API.Number> {
         let assignee = entry.record.ocn.flatMap(records.tables.company)
         let position = numbers.position(of: entry.record)
@@ -189,6 +194,7 @@ struct NumberController: Controller {
                 caller: caller,
                 now: now
             )
+            if let warning { writer.add(warnings: [warning.model.json]) }
         }
     }
 }
