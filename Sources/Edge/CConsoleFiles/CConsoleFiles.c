@@ -444,9 +444,6 @@ static const cconsole_file files[] = {
     {"templates/table-results.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/table-results.mustache"
     , 0}},
-    {"templates/take-over.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/take-over.mustache"
-    , 0}},
     {"templates/time.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/time.mustache"
     , 0}},
