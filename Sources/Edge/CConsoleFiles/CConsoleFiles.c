@@ -441,6 +441,9 @@ static const cconsole_file files[] = {
     {"templates/table-menu.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/table-menu.mustache"
     , 0}},
+    {"templates/table-sentence.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/table-sentence.mustache"
+    , 0}},
     {"templates/table-results.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/table-results.mustache"
     , 0}},

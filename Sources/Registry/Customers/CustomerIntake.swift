@@ -14,8 +14,8 @@ struct CustomerIntake {
     private let secret: SymmetricKey
     private var found: [ListedCustomer: CustomerID] = [:]
     /// The account numbers that rows give to stored customers.
-private var adopted: [CustomerID: String] = [:]
-/// The customers that have an ID but no record yet.
+    private var adopted: [CustomerID: String] = [:]
+    /// The customers that have an ID but no record yet.
     private(set) var missing: [CustomerID: ListedCustomer] = [:]
 
     init(_ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
@@ -31,36 +31,42 @@ private var adopted: [CustomerID: String] = [:]
     }
 
     /// Returns the ID that a customer has, or that `add` will give it. With `mayRename`, its account number is enough.
-mutating func id(of customer: ListedCustomer, mayRename: Bool = false) async -> Result<CustomerID, FieldError> {
-if let known = found[customer] { return .success(known) }
-do throws(FieldError) {
-let id = if let id = try await existing(customer, mayRename: mayRename) { id } else { try reserve(for: customer) }
-found[customer] = id
-return .success(id)
-} catch {
-return .failure(error)
-}
-}
+    mutating func id(of customer: ListedCustomer, mayRename: Bool = false) async -> Result<CustomerID, FieldError> {
+        if let known = found[customer] { return .success(known) }
+        do throws(FieldError) {
+            let id =
+                if let id = try await existing(customer, mayRename: mayRename) { id } else {
+                    try reserve(for: customer, mayRename: mayRename)
+                }
+            found[customer] = id
+            return .success(id)
+        } catch {
+            return .failure(error)
+        }
+    }
 
-/// Takes a row's customer for the present one of its number, if no lookup by account number could tell: that
-/// customer has none yet, has it with more zeros, or shares it since a merger.
-mutating func recognize(_ customer: ListedCustomer, as owner: CustomerRecord, mayRename: Bool) async -> Bool {
-guard let reference = customer.reference, customer.draft.problem == nil else { return false }
-let known = ListedCustomer(owner)
-if owner.reference == nil {
-guard customer.name != reference, customer.isNamed(like: known), adopted[owner.id] ?? reference == reference else { return false }
-} else {
-guard customer.accountKey == known.accountKey, mayRename || customer.isNamed(like: known) else { return false }
-}
-if owner.reference != reference, found[customer] != owner.id {
-guard found[customer] == nil, await customers.ids(by: reference, ocn).isEmpty else { return false }
-adopted[owner.id] = reference
-}
-found[customer] = found[customer] ?? owner.id
-return true
-}
+    /// Takes a row's customer for the present one of its number, if no lookup by account number could tell: that
+    /// customer has none yet, has it with more zeros, or shares it since a merger.
+    mutating func recognize(_ customer: ListedCustomer, as owner: CustomerRecord, mayRename: Bool) async -> Bool {
+        guard let reference = customer.reference, customer.draft.problem == nil else { return false }
+        let known = ListedCustomer(owner)
+        if owner.reference == nil {
+            guard customer.name != reference, customer.isNamed(like: known), adopted[owner.id] ?? reference == reference
+            else { return false }
+        } else {
+            guard customer.accountKey == known.accountKey, mayRename || customer.isNamed(like: known) else {
+                return false
+            }
+        }
+        if owner.reference != reference, found[customer] != owner.id {
+            guard found[customer] == nil, await customers.ids(by: reference, ocn).isEmpty else { return false }
+            adopted[owner.id] = reference
+        }
+        found[customer] = found[customer] ?? owner.id
+        return true
+    }
 
-private func existing(_ customer: ListedCustomer, mayRename: Bool) async throws(FieldError) -> CustomerID? {
+    private func existing(_ customer: ListedCustomer, mayRename: Bool) async throws(FieldError) -> CustomerID? {
         let name = CustomerName(customer.reference ?? customer.name)
         var ids: [CustomerID]
         if case .id(let id) = name {
@@ -73,14 +79,17 @@ private func existing(_ customer: ListedCustomer, mayRename: Bool) async throws(
             ids = await customers.ids(by: name.text, ocn)
         }
         if !ids.isEmpty, let reference = customer.reference {
-let alike = ids.filter { customers.local($0).map { customer.isNamed(like: ListedCustomer($0.record)) } ?? true }
-if !alike.isEmpty {
-ids = alike
-} else {
-// Under another customer's name, the account number is more likely mistyped.
-guard mayRename, CustomerID(reference) == nil, await customers.ids(named: customer.name, ocn).isEmpty else { throw Self.clash(customer) }
-}
-}
+            let alike = ids.filter {
+                customers.local($0).map { customer.isNamed(like: ListedCustomer($0.record)) } ?? true
+            }
+            if !alike.isEmpty {
+                ids = alike
+            } else {
+                // Under another customer's name, the account number is more likely mistyped.
+                guard mayRename, CustomerID(reference) == nil, await customers.ids(named: customer.name, ocn).isEmpty
+                else { throw Self.clash(customer) }
+            }
+        }
         if ids.isEmpty {
             let namesakes = await customers.ids(named: customer.name, ocn).compactMap { customers.local($0)?.record }
             ids = namesakes.filter { customer.describes(ListedCustomer($0)) }.map(\.id)
@@ -124,7 +133,7 @@ guard mayRename, CustomerID(reference) == nil, await customers.ids(named: custom
         throw FieldError(field: NumberField.customer.name, value: error.value, rule: "\(part) \(error.rule)")
     }
 
-    private mutating func reserve(for customer: ListedCustomer) throws(FieldError) -> CustomerID {
+    private mutating func reserve(for customer: ListedCustomer, mayRename: Bool) throws(FieldError) -> CustomerID {
         // An ID stays taken after its customer is removed or gets another reference.
         var attempt = 0
         while true {
@@ -139,7 +148,11 @@ guard mayRename, CustomerID(reference) == nil, await customers.ids(named: custom
                 return id
             }
             if stored?.isRemoved != true {
-                if customer.describes(known) { return id }
+                if customer.describes(known) {
+                    if stored == nil { missing[id] = known.completed(by: customer) }
+                    return id
+                }
+                if mayRename, stored != nil, customer.accountKey == known.accountKey { return id }
                 if customer.key == known.key { throw Self.clash(customer) }
             }
             attempt += 1
@@ -147,43 +160,51 @@ guard mayRename, CustomerID(reference) == nil, await customers.ids(named: custom
     }
 
     /// Gives stored customers the names and contacts of their rows. It is safe to try the `failed` ones again.
-func update(_ rows: [(id: CustomerID, customer: ListedCustomer)]) async -> (changes: [CustomerChange], failed: Set<CustomerID>) {
-let wanted = rows.compactMap { id, customer in
-customers.local(id).flatMap { CustomerChange($0.record, toMatch: customer) }.map { (id: id, customer: customer, change: $0) }
-}
-let commands = wanted.map { [context] id, customer, _ in
-Command<CustomerRecord>(key: RegisterKeys.key(id)) { current, version in
-guard let current else { return .refuse(.notFound) }
-guard let change = CustomerChange(current, toMatch: customer), current.requests.entry(for: context.requestID, of: context.requester) == nil
-else { return .repeated(current) }
-return PutCustomer(context: context, id: id, draft: change.draft(for: current), mustExist: true).decide(current: current, version: version)
-}
-}
-var (changes, failed): ([CustomerChange], Set<CustomerID>) = ([], [])
-for (item, answer) in zip(wanted, await customers.records.run(commands)) {
-guard case .done(let entry, _) = answer else {
-failed.insert(item.id)
-continue
-}
-guard entry.record.provenance.requestID == request.id else { continue }
-changes.append(item.change)
-await customers.announce(entry)
-}
-return (changes, failed)
-}
+    func update(_ rows: [(id: CustomerID, customer: ListedCustomer)]) async -> (
+        changes: [CustomerChange], failed: Set<CustomerID>
+    ) {
+        let wanted = rows.compactMap { id, customer in
+            customers.local(id).flatMap { CustomerChange($0.record, toMatch: customer) }.map {
+                (id: id, customer: customer, change: $0)
+            }
+        }
+        let commands = wanted.map { [context] id, customer, _ in
+            Command<CustomerRecord>(key: RegisterKeys.key(id)) { current, version in
+                guard let current else { return .refuse(.notFound) }
+                guard let change = CustomerChange(current, toMatch: customer),
+                    current.requests.entry(for: context.requestID, of: context.requester) == nil
+                else { return .repeated(current) }
+                return PutCustomer(context: context, id: id, draft: change.draft(for: current), mustExist: true).decide(
+                    current: current,
+                    version: version
+                )
+            }
+        }
+        var (changes, failed): ([CustomerChange], Set<CustomerID>) = ([], [])
+        for (item, answer) in zip(wanted, await customers.records.run(commands)) {
+            guard case .done(let entry, _) = answer else {
+                failed.insert(item.id)
+                continue
+            }
+            guard entry.record.provenance.requestID == request.id else { continue }
+            changes.append(item.change)
+            await customers.announce(entry)
+        }
+        return (changes, failed)
+    }
 
-private var context: CommandContext {
-var context = customers.records.context(request)
-context.expectedVersion = nil
-return context
-}
+    private var context: CommandContext {
+        var context = customers.records.context(request)
+        context.expectedVersion = nil
+        return context
+    }
 
-/// Adds those of the customers that are missing. It is safe to try the `failed` ones again.
+    /// Adds those of the customers that are missing. It is safe to try the `failed` ones again.
     func add(_ ids: [CustomerID]) async -> (added: [ListedCustomer], failed: Set<CustomerID>) {
         var rest = missing
         let wanted = ids.compactMap { id in rest.removeValue(forKey: id).map { (id: id, customer: $0) } }
         let context = context
-let commands = wanted.map { id, customer in
+        let commands = wanted.map { id, customer in
             let put = PutCustomer(context: context, id: id, draft: customer.draft, mustExist: false)
             return Command<CustomerRecord>(key: RegisterKeys.key(id)) { current, version in
                 guard let current else { return put.decide(current: nil, version: version) }

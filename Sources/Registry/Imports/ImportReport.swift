@@ -4,6 +4,8 @@ import Numbering
 public struct ImportReport: Sendable {
     /// What the rows do to calls.
     package var routes: RouteImpact?
+    /// How many of the numbers that lose their route stay in service.
+    package var stranded = 0
     /// The number of rows that changed a record.
     public var changed = 0
     /// The number of rows that matched the existing records.
@@ -74,6 +76,11 @@ public struct ImportReport: Sendable {
             if isReplay, !isOwn { unchanged += 1 } else { changed += 1 }
         default: note(failure: answer, line: line)
         }
+    }
+
+    mutating func note(_ watch: RouteWatch, isDryRun: Bool) {
+        if isDryRun || watch.impact != RouteImpact() { routes = watch.impact }
+        stranded = watch.warnings.first { $0.kind == .noRoute }?.count ?? 0
     }
 
     mutating func note(changed overwrite: ImportOverwrite?) {

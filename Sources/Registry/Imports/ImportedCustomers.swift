@@ -4,84 +4,86 @@ import Wire
 /// The customers that the rows of an import name.
 struct ImportedCustomers {
     private let customers: Customers
-private let request: RegistryRequest
+    private let request: RegistryRequest
     private let named: [CarriersCustomer: Result<CustomerID, FieldError>]
     private var intake: CustomerIntake?
     /// The lines of disconnected numbers, whose customers are not added.
-private let ended: Set<Int>
-/// By line.
+    private let ended: Set<Int>
+    /// By line.
     private var described: [Int: Result<CustomerID, FieldError>] = [:]
 
     /// What the rows that may change a stored customer say about it, by line.
-private var updates: [Int: ListedCustomer] = [:]
+    private var updates: [Int: ListedCustomer] = [:]
 
-init(_ rows: [NumberImportRow], _ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
+    init(_ rows: [NumberImportRow], _ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
         (self.customers, self.request) = (customers, request)
         ended = Set(rows.lazy.filter { $0.state == .aging }.map(\.line))
-let names = rows.lazy.filter { $0.customer == nil }.map {
+        let names = rows.lazy.filter { $0.customer == nil }.map {
             ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn))
         }
         named = await customers.ids(of: names, for: request.caller)
         // A former customer's row must not decide what a new customer is called.
-let listed = rows.filter { $0.customer != nil && $0.state != .aging } + rows.filter { $0.customer != nil && $0.state == .aging }
-guard !listed.isEmpty else { return }
-var intake = try await CustomerIntake(customers, request)
-var strangers: [Int: CustomerRecord] = [:]
-for row in listed {
-guard let customer = row.customer, let owner = owner(of: row.number) else { continue }
-if await intake.recognize(customer, as: owner, mayRename: !row.keepsCustomer) {
-described[row.line] = .success(owner.id)
-} else {
-strangers[row.line] = owner
-}
-}
-for row in listed {
-guard let customer = row.customer else { continue }
-if !row.keepsCustomer, row.state != .aging { updates[row.line] = customer }
-guard described[row.line] == nil else { continue }
-described[row.line] = await intake.id(of: customer, mayRename: !row.keepsCustomer).flatMap { id in
-Self.typo(in: customer, id, replacing: strangers[row.line]).map { .failure($0) } ?? .success(id)
-}
-}
-self.intake = intake
-}
+        let listed =
+            rows.filter { $0.customer != nil && $0.state != .aging }
+            + rows.filter { $0.customer != nil && $0.state == .aging }
+        guard !listed.isEmpty else { return }
+        var intake = try await CustomerIntake(customers, request)
+        var strangers: [Int: CustomerRecord] = [:]
+        for row in listed {
+            guard let customer = row.customer, let owner = owner(of: row.number) else { continue }
+            if await intake.recognize(customer, as: owner, mayRename: !row.keepsCustomer) {
+                described[row.line] = .success(owner.id)
+            } else {
+                strangers[row.line] = owner
+            }
+        }
+        for row in listed {
+            guard let customer = row.customer else { continue }
+            if !row.keepsCustomer, row.state != .aging { updates[row.line] = customer }
+            guard described[row.line] == nil else { continue }
+            described[row.line] = await intake.id(of: customer, mayRename: !row.keepsCustomer).flatMap { id in
+                Self.typo(in: customer, id, replacing: strangers[row.line]).map { .failure($0) } ?? .success(id)
+            }
+        }
+        self.intake = intake
+    }
 
-private var records: Records { customers.records }
+    private var records: Records { customers.records }
 
-/// A lagging node can miss the number's customer, and then imports the row as it is written.
-private func owner(of number: TelephoneNumber) -> CustomerRecord? {
-let id = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.customer
-return id.flatMap { customers.known($0, caller: request.caller) }.flatMap { $0.isRemoved ? nil : $0 }
-}
+    /// A lagging node can miss the number's customer, and then imports the row as it is written.
+    private func owner(of number: TelephoneNumber) -> CustomerRecord? {
+        let id = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.customer
+        return id.flatMap { customers.known($0, caller: request.caller) }.flatMap { $0.isRemoved ? nil : $0 }
+    }
 
-/// Returns a row's changes with its customer resolved.
-func changes(in row: NumberImportRow, at ocn: OCN) throws(Refusal) -> NumberChanges {
-let changes = row.changes.imported(by: request.caller, for: ocn)
-switch id(in: row, at: ocn) {
-case nil: return changes
-case .success(let id): return changes.naming(id)
-case .failure(let error):
-guard row.state == .aging || records.isRetry(request, on: row.number) else { throw .field(error) }
-return changes.naming(nil)
-}
-}
+    /// Returns a row's changes with its customer resolved.
+    func changes(in row: NumberImportRow, at ocn: OCN) throws(Refusal) -> NumberChanges {
+        let changes = row.changes.imported(by: request.caller, for: ocn)
+        switch id(in: row, at: ocn) {
+        case nil: return changes
+        case .success(let id): return changes.naming(id)
+        case .failure(let error):
+            guard row.state == .aging || records.isRetry(request, on: row.number) else { throw .field(error) }
+            return changes.naming(nil)
+        }
+    }
 
-/// Adds the customers' names, by which a user decides. A new customer has only its name in a preview.
-func naming(_ overwrite: ImportOverwrite) -> ImportOverwrite {
-var named = overwrite
-for (index, change) in overwrite.changes.enumerated() where change.field == NumberField.customer.name {
-for id in [change.old, change.new].compactMap({ CustomerID($0 ?? "") }) {
-named.labels["\(id)"] = customers.known(id, caller: request.caller).map { ListedCustomer($0).label }
-guard let new = intake?.missing[id] else { continue }
-named.changes[index] = TableChange(field: change.field, old: change.old, new: new.label + ", new")
-}
-}
-return named
-}
+    /// Adds the customers' names, by which a user decides. A new customer has only its name in a preview.
+    func naming(_ overwrite: ImportOverwrite) -> ImportOverwrite {
+        var named = overwrite
+        for (index, change) in overwrite.changes.enumerated() where change.field == NumberField.customer.name {
+            for id in [change.old, change.new].compactMap({ CustomerID($0 ?? "") }) {
+                named.labels["\(id)"] = customers.known(id, caller: request.caller).map { ListedCustomer($0).label }
+                guard let new = intake?.missing[id] else { continue }
+                named.changes[index] = TableChange(field: change.field, old: change.old, new: new.label + ", new")
+            }
+        }
+        return named
+    }
 
-private func id(in row: NumberImportRow, at ocn: OCN) -> Result<CustomerID, FieldError>? {
-guard row.customer == nil else { return described[row.line] }
-guard let name = row.changes.customer else { return nil }
+    private func id(in row: NumberImportRow, at ocn: OCN) -> Result<CustomerID, FieldError>? {
+        guard row.customer == nil else { return described[row.line] }
+        guard let name = row.changes.customer else { return nil }
         let found = named[CarriersCustomer(name: name, ocn: ocn)]
         guard row.lacksAccount else { return found }
         // A namesake that another row adds must not get the number, now or in a second import.
@@ -96,9 +98,12 @@ guard let name = row.changes.customer else { return nil }
     }
 
     /// Refuses to move a number between two customers of one name, because the account number is more likely mistyped.
-    private static func typo(in customer: ListedCustomer, _ id: CustomerID, replacing owner: CustomerRecord?) -> FieldError? {
-guard let owner, owner.id != id, CustomerID(customer.reference ?? "") == nil, owner.name.uppercased() == customer.name.uppercased()
-else { return nil }
+    private static func typo(in customer: ListedCustomer, _ id: CustomerID, replacing owner: CustomerRecord?)
+        -> FieldError?
+    {
+        guard let owner, owner.id != id, CustomerID(customer.reference ?? "") == nil,
+            owner.name.uppercased() == customer.name.uppercased()
+        else { return nil }
         let rule =
             "has another account number than the number's customer of that name; correct it, or move the number by hand"
         return FieldError(field: NumberField.customer.name, value: customer.label, rule: rule)
@@ -110,14 +115,15 @@ else { return nil }
     {
         guard let intake else { return [:] }
         let new = rows.compactMap { row -> (line: Int, command: Command<NumberRecord>, id: CustomerID)? in
-            guard case .success(let id)? = described[row.line], intake.missing[id] != nil, !ended.contains(row.line) else { return nil }
+            guard case .success(let id)? = described[row.line], intake.missing[id] != nil, !ended.contains(row.line)
+            else { return nil }
             return (row.line, row.command, id)
         }
         let doubtful = new.filter { row in
             let known = records.local(row.command.key, as: NumberRecord.self)
             // Only a whole dry run tells whether the number would lose its route.
-if known?.record.reachability.isEmpty == false { return true }
-return if case .refuse = row.command.decide(known?.record, known?.version ?? 0) { true } else { false }
+            if known?.record.reachability.isEmpty == false { return true }
+            return if case .refuse = row.command.decide(known?.record, known?.version ?? 0) { true } else { false }
         }
         var stopped: [Int: ImportReport.Reason] = [:]
         for (row, answer) in zip(doubtful, doubtful.isEmpty ? [] : await records.dryRun(doubtful.map(\.command))) {
@@ -129,19 +135,20 @@ return if case .refuse = row.command.decide(known?.record, known?.version ?? 0) 
         return stopped
     }
 
-/// Updates the stored customers of the rows that were accepted. Returns the lines to import again.
-func update(for lines: [Int], noting report: inout ImportReport) async -> Set<Int> {
-guard let intake else { return [] }
-let rows = lines.compactMap { line -> (line: Int, id: CustomerID, customer: ListedCustomer)? in
-guard case .success(let id)? = described[line], let customer = updates[line] else { return nil }
-return (line, id, customer)
-}
-// A file can have a customer's email address in only one of its rows.
-let merged = Dictionary(rows.map { ($0.id, $0.customer) }) { $0.completed(by: $1) }
-var seen: Set<CustomerID> = []
-let (changes, failed) = await intake.update(rows.filter { seen.insert($0.id).inserted }.map { ($0.id, merged[$0.id] ?? $0.customer) })
-let added = Set(report.newCustomers.map(\.key))
-report.changedCustomers = changes.filter { !added.contains($0.old.key) }
-return Set(rows.filter { failed.contains($0.id) }.map(\.line))
-}
+    /// Updates the stored customers of the rows that were accepted. Returns the lines to import again.
+    func update(for lines: [Int], noting report: inout ImportReport) async -> Set<Int> {
+        guard let intake else { return [] }
+        let rows = lines.compactMap { line -> (line: Int, id: CustomerID, customer: ListedCustomer)? in
+            guard case .success(let id)? = described[line], let customer = updates[line] else { return nil }
+            return (line, id, customer)
+        }
+        // A file can have a customer's email address in only one of its rows.
+        let merged = Dictionary(rows.map { ($0.id, $0.customer) }) { $0.completed(by: $1) }
+        var seen: Set<CustomerID> = []
+        let (changes, failed) = await intake.update(
+            rows.filter { seen.insert($0.id).inserted }.map { ($0.id, merged[$0.id] ?? $0.customer) }
+        )
+        report.changedCustomers = changes
+        return Set(rows.filter { failed.contains($0.id) }.map(\.line))
+    }
 }

@@ -20,19 +20,32 @@ final class ImportedRow: Sendable {
     private let progress = Mutex(Progress())
 
     private static let lostRoute = FieldError(
-        field: NumberField.reachability.name, value: "",
-        rule: "is the former customer's, and the number has no other route; give the row a SIP address or an LRN, or keep the addresses")
-    private static let outdated = "is outdated: the row would undo a later change to the number; export again, or clear this cell"
+        field: NumberField.reachability.name,
+        value: "",
+        rule:
+            "is the former customer's, and the number has no other route; give the row a SIP address or an LRN, or keep the addresses"
+    )
+    private static let outdated =
+        "is outdated: the row would undo a later change to the number; export again, or clear this cell"
 
     init(_ row: NumberImportRow, _ allocate: AllocateNumber, _ records: Records) async {
         let aging = row.state == .aging ? records.tables.aging(of: row.number) : nil
         (self.row, isDryRun) = (row, records.isDryRun)
-        sync = SyncNumber(allocate, state: row.state, disconnectedAt: row.disconnectedAt, aging: aging ?? allocate.policy.aging)
-        guard let version = row.version, case let key = RegisterKeys.key(row.number), version < records.registers.local(key)?.version.number ?? 0 else {
+        sync = SyncNumber(
+            allocate,
+            state: row.state,
+            disconnectedAt: row.disconnectedAt,
+            aging: aging ?? allocate.policy.aging
+        )
+        guard let version = row.version, case let key = RegisterKeys.key(row.number),
+            version < records.registers.local(key)?.version.number ?? 0
+        else {
             exported = nil
             return
         }
-        exported = await records.registers.history(key, version...version).first.flatMap { NumberRecord(content: $0.content) }
+        exported = await records.registers.history(key, version...version).first.flatMap {
+            NumberRecord(content: $0.content)
+        }
     }
 
     var line: Int { row.line }
@@ -66,7 +79,9 @@ final class ImportedRow: Sendable {
             progress.hasNextStep = !isDryRun && versions.count > 1
             progress.lacksCustomer = last.lacksCustomer
             guard !isContinued else { return }
-            progress.overwrite = held.map { ImportOverwrite(line: line, from: $0, to: last, for: sync.allocate.context.caller) }
+            progress.overwrite = held.map {
+                ImportOverwrite(line: line, from: $0, to: last, for: sync.allocate.context.caller)
+            }
         }
         return .write(isDryRun ? last : next)
     }
@@ -74,10 +89,13 @@ final class ImportedRow: Sendable {
     /// Returns the error for a cell that is acceptable only if the number already has its value.
     private func flaw(from held: NumberRecord?, to last: NumberRecord?) -> FieldError? {
         for cell in row.unsettable {
-            let stored = cell.name == NumberField.certificate.name
+            let stored =
+                cell.name == NumberField.certificate.name
                 ? held?.text(of: .certificate)
                 : held?.custom(shownTo: sync.allocate.context.caller).first { $0.name == cell.name }?.text
-            if stored?.split(whereSeparator: \.isNewline) != cell.text.split(whereSeparator: \.isNewline) { return cell.error }
+            if stored?.split(whereSeparator: \.isNewline) != cell.text.split(whereSeparator: \.isNewline) {
+                return cell.error
+            }
         }
         guard let last, !row.padded.isEmpty else { return nil }
         return differences(from: held, to: last).lazy.compactMap { self.row.padded[$0.field] }.first
@@ -100,16 +118,17 @@ final class ImportedRow: Sendable {
     }
 
     private static func advice(on refusal: Refusal) -> String? {
-switch refusal {
-case .blockHeldBy:
-"If you ported this line in before it was in this registry, send the rejected rows to a system administrator, who migrates them as ported. Then import the file again."
-case .taken: "If the line has ported out, remove its row. To port it in, request a port."
-case .aging: "If you released the number by mistake, reclaim it. Then import the file again."
-default: nil
-}
-}
+        switch refusal {
+        case .blockHeldBy:
+            "If you ported this line in before it was in this registry, send the rejected rows to a system administrator, who migrates them as ported. Then import the file again."
+        case .taken: "If the line has ported out, remove its row. To port it in, request a port."
+        case .aging:
+            "If you released the number by mistake, reclaim it, which restores its former customer. A new customer must wait until it has aged."
+        default: nil
+        }
+    }
 
-func isAccepted(_ answer: BulkAnswer<NumberRecord>) -> Bool {
+    func isAccepted(_ answer: BulkAnswer<NumberRecord>) -> Bool {
         switch answer {
         case .written, .other(.done): true
         case .other: false
@@ -123,15 +142,19 @@ func isAccepted(_ answer: BulkAnswer<NumberRecord>) -> Bool {
         case .other(.done(let entry, _)):
             progress.lacksCustomer = sync.held(entry.record)?.lacksCustomer == true
             if sync.hasChanged(entry.record) { report.note(changed: progress.overwrite) } else { report.unchanged += 1 }
+            // The answer to the first attempt may have been lost.
+            if progress.overwrite == nil, sync.hasReleased(entry.record) { report.released.append(row.number) }
         case .other(.rejected(.notAssigned)) where row.state == .aging: report.unchanged += 1
         case .other(.rejected(let refusal)):
-var failure = ImportReport.RowFailure(line: line, reason: .rejected(refusal))
-failure.advice = Self.advice(on: refusal)
-report.problems.append(failure)
-case .other(let failure): report.note(failure: failure, line: line)
+            var failure = ImportReport.RowFailure(line: line, reason: .rejected(refusal))
+            failure.advice = Self.advice(on: refusal)
+            report.problems.append(failure)
+        case .other(let failure): report.note(failure: failure, line: line)
         }
         // Only the number's carrier may know about its customers.
-        if isAccepted(answer), progress.lacksCustomer, row.hasCustomerColumn, sync.allocate.context.caller.isCarrier(sync.allocate.ocn) {
+        if isAccepted(answer), progress.lacksCustomer, row.hasCustomerColumn,
+            sync.allocate.context.caller.isCarrier(sync.allocate.ocn)
+        {
             report.withoutCustomer += 1
         }
     }

@@ -42,8 +42,7 @@ extension Orders {
         }
         report.problems += stopped.map { ImportReport.RowFailure(line: $0, reason: $1) }
         open.removeAll { stopped[$0.row.line] != nil }
-        let (answers, routes) = await RouteWatch.counting { await run(open) }
-        if records.isDryRun || routes != RouteImpact() { report.routes = routes }
+        let answers = await run(open, noting: &report)
         let accepted = zip(open, answers).filter { $0.row.isAccepted($1) }.map(\.0.row.line)
         let unfinished = await customers.update(for: accepted, noting: &report)
         for ((row, item), answer) in zip(open, answers) {
@@ -55,7 +54,7 @@ extension Orders {
             if answer.refusal != nil, let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
         }
         report.overwrites = listsOverwrites ? report.overwrites.map(customers.naming) : []
-        if !records.isDryRun, !report.released.isEmpty { report.releasedBy = request.id.wholeImport }
+        if !records.isDryRun, !report.released.isEmpty { report.releasedBy = request.id.undoableImport }
         report.problems.sort { $0.line < $1.line }
         return .done(report, isReplay: false)
     }
@@ -121,8 +120,11 @@ extension Orders {
     }
 
     /// Runs the rows' first steps together, then their second steps, and so on.
-    private func run(_ rows: [OpenRow]) async -> [BulkAnswer<NumberRecord>] {
-        var answers = await records.runInBulk(rows.map(\.item.command))
+    private func run(_ rows: [OpenRow], noting report: inout ImportReport) async -> [BulkAnswer<NumberRecord>] {
+        // Only a first step can change a route that the number had before.
+        let watch = RouteWatch(isCounting: true)
+        var answers = await watch.observing { await records.runInBulk(rows.map(\.item.command)) }
+        report.note(watch, isDryRun: records.isDryRun)
         var places = Array(rows.indices)
         while true {
             places = places.filter { rows[$0].row.hasNextStep(after: answers[$0]) }

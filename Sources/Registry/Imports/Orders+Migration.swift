@@ -63,15 +63,14 @@ extension Orders {
         return await records.deciding(confirming: doubts) {
             var report = InventoryMigrationReport()
             let items = migrationItems(rows, from: source, context: records.context(request), &report.rows)
+            let watch = RouteWatch(isCounting: true)
             if isDryRun {
-                let (answers, routes) = await RouteWatch.counting {
+                let answers = await watch.observing {
                     await records.dryRun(items.map(\.command))
                 }
-                report.rows.routes = routes
                 for (item, answer) in zip(items, answers) { note(answer, of: item, in: &report) }
             } else {
-                let (answers, routes) = await RouteWatch.counting { await records.run(items.map(\.command)) }
-if routes != RouteImpact() { report.rows.routes = routes }
+                let answers = await watch.observing { await records.run(items.map(\.command)) }
                 for (item, answer) in zip(items, answers) {
                     report.rows.note(answer, line: item.line, request: request)
                     switch answer {
@@ -81,6 +80,7 @@ if routes != RouteImpact() { report.rows.routes = routes }
                     }
                 }
             }
+            report.rows.note(watch, isDryRun: isDryRun)
             report.rows.problems.sort { $0.line < $1.line }
             return .done(report, isReplay: false)
         }

@@ -79,7 +79,8 @@ extension Orders {
                 }
             }
         (chunk.done, chunk.remaining) = (report.changed, remaining)
-        (chunk.released, chunk.reasons) = (report.released.count, Array(reasons.prefix(JobSummary.reasonLimit)))
+        chunk.released = report.releasedBy == chunk.id ? report.released.count : 0
+        chunk.reasons = Array(reasons.prefix(JobSummary.reasonLimit))
         chunk.total = report.changed + report.unchanged + chunk.rejected
         chunk.requests = [JobSummary.hash("\(request.id) \(chunk.total)", bytes: 4)]
         await write(chunk) { [chunk] known in

@@ -10,7 +10,7 @@ package struct RouteWarning: Sendable {
     }
 
     package let kind: Kind
-    private let count: Int
+    let count: Int
     private let example: TelephoneNumber?
 
     package init(_ kind: Kind, count: Int, example: TelephoneNumber? = nil) {

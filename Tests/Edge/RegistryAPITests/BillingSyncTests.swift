@@ -9,8 +9,8 @@ import Testing
 struct BillingSyncTests {
     private let api: APIFixture
     private let one = "\(home)2127360011"
-private let two = "\(home)2127360012"
-private let three = "\(home)2127360013"
+    private let two = "\(home)2127360012"
+    private let three = "\(home)2127360013"
     private let head = "number,Account Name,Account No,Billing Email\n"
 
     init() async throws {
@@ -29,7 +29,11 @@ private let three = "\(home)2127360013"
     func roundTrip() async throws {
         let states = ["assigned", "suspended", "intermediate", "reserved", "administrative", "aging", "assigned"]
         let rows = states.enumerated().map { "\(home)212736001\($0 + 1),\($1),Acme,7,R\($0)" }
-        #expect(try await api.sync("number,state,Account Name,Account No,reference\n" + rows.joined(separator: "\n"))["changed"] == 7)
+        #expect(
+            try await api.sync("number,state,Account Name,Account No,reference\n" + rows.joined(separator: "\n"))[
+                "changed"
+            ] == 7
+        )
         #expect(try await api.items("/v1/numbers").map { $0["state"]?.string } == states)
         let administrator = api.core.administratorToken
         try await api.must(.post, "/v1/numbers/\(home)2127360017/quarantine", as: administrator)
@@ -58,6 +62,7 @@ private let three = "\(home)2127360013"
         #expect(reply["changed"] == 1 && reply["rejected"] == 0, "\(reply.text)")
         #expect(try await api.items("/v1/customers").map { $0["name"] } == ["Gym"])
         #expect(try await api.sync(head + past).rejectedLines == [2])
+        #expect(try await api.sync("number,disconnect_date\n\(one),2023-06-30").rejectedLines == [2])
         #expect(try await [show(one)["state"], show(two)["state"]] == ["assigned", "available"])
     }
 
@@ -71,10 +76,21 @@ private let three = "\(home)2127360013"
     func undo() async throws {
         try await api.sync(head + "\(one),Acme,1,")
         let (owner, file) = (try await show(one)["customer"], "number,Status\n\(one),Disconnected\n\(two),Disconnected")
+        for status in ["Active", "Disconnected"] {
+            try await api.sync("number,Status\n\(three),\(status)", key: "january-\(status.count)")
+        }
         let id = try #require(try await api.sync(file, key: "january-0")["releasedBy"]?.string)
-        try await api.must(.post, "/v1/orders", as: api.core.verizonToken, #"{"operation": "reclaim", "where": {"releasedBy": "\#(id)"}}"#)
-        try await api.sync(file, key: "january-0")
-        #expect(try await [show(one)["state"], show(one)["customer"], show(two)["state"]] == ["assigned", owner, "aging"])
+        try await api.must(
+            .post,
+            "/v1/orders",
+            as: api.core.verizonToken,
+            #"{"operation": "reclaim", "where": {"releasedBy": "\#(id)"}}"#
+        )
+        #expect(try await api.sync(file, key: "january-0")["released"]?.elements?.count == 1)
+        #expect(try await show(three)["state"] == "aging")
+        #expect(
+            try await [show(one)["state"], show(one)["customer"], show(two)["state"]] == ["assigned", owner, "aging"]
+        )
     }
 
     @Test("A row whose first step has an unknown outcome is finished by the retry")
@@ -82,8 +98,11 @@ private let three = "\(home)2127360013"
         let file = "number,Status\n\(one),Suspended"
         api.core.registers.prepare(.unknown(isWritten: true))
         var row = NumberImportRow(line: 0, number: RegistryFixture.number(one), ocn: nil, changes: .none)
-row.state = .suspended
-        _ = await api.core.registry.orders.importNumbers([row], RegistryFixture.request("again", api.core.verizonCaller))
+        row.state = .suspended
+        _ = await api.core.registry.orders.importNumbers(
+            [row],
+            RegistryFixture.request("again", api.core.verizonCaller)
+        )
         #expect(try await show(one)["state"] == "assigned")
         #expect(try await api.sync(file, key: "again")["changed"] == 1)
         #expect(try await show(one)["state"] == "suspended")
@@ -91,7 +110,10 @@ row.state = .suspended
 
     @Test("A key that may not suspend doesn't put a suspended line in service")
     func scope() async throws {
-        let key = try await api.makeKey(#""ocn": "9104", "role": "carrier", "scopes": ["importNumbers", "allocateNumber"],"#, as: api.core.administratorToken).token
+        let key = try await api.makeKey(
+            #""ocn": "9104", "role": "carrier", "scopes": ["importNumbers", "allocateNumber"],"#,
+            as: api.core.administratorToken
+        ).token
         #expect(try await api.sync("number,Status\n\(one),Suspended", as: key).rejectedLines == [2])
         #expect(try await api.items("/v1/numbers").isEmpty)
     }
@@ -115,7 +137,9 @@ row.state = .suspended
             let reply = try await api.sync(head + "\(one),Bolt,2,", query)
             #expect(reply.rejectedLines == [2] && reply["newCustomers"] == nil, "\(reply.text)")
         }
-        #expect(try await api.sync(head + "\(one),Bolt,2,", "&dryRun=true&keepReachability=true").text.contains("Acme (1)"))
+        #expect(
+            try await api.sync(head + "\(one),Bolt,2,", "&dryRun=true&keepReachability=true").text.contains("Acme (1)")
+        )
         #expect(try await api.sync(head + "\(one),Bolt,2,", "&keepReachability=true")["changed"] == 1)
         #expect(try await show(one)["reachability"] == address)
     }
@@ -126,22 +150,43 @@ row.state = .suspended
         for query in ["&dryRun=true", "", ""] { try await api.sync(head + "\(one),Acme,1,new@acme.example", query) }
         #expect(api.core.outbox.entries.count { $0.event?.name == "customer-contact-changed" } == 1)
         api.core.clock.advance(days: days)
-        let pin = try #require(try await api.must(.post, "/v1/numbers/\(one)/pin", as: api.core.verizonToken)["pin"]?.string)
+        let pin = try #require(
+            try await api.must(.post, "/v1/numbers/\(one)/pin", as: api.core.verizonToken)["pin"]?.string
+        )
         try await api.must(.post, "/v1/numbers/\(one)/port", as: api.core.telnyxToken, #"{"pin": "\#(pin)"}"#)
         #expect(try await show(one)["ocn"] == (days == 0 ? "9104" : "073H"))
+    }
+
+    @Test("A new customer gets its email address from any of its rows")
+    func laterAddress() async throws {
+        try await api.sync(head + "\(one),Acme,1,\n\(two),Acme,1,a@acme.example")
+        #expect(try await api.items("/v1/customers").first?["contact"]?["mail"] == "a@acme.example")
+    }
+
+    @Test("A spare line is counted as a released client expects")
+    func spare() async throws {
+        let reply = try await api.sync("number,state\n\(one),spare")
+        #expect(reply["rows"] == 1 && reply["unchanged"] == 1)
     }
 
     @Test("Rows that disagree about a customer change nothing in it, and say so")
     func disputed() async throws {
         try await api.sync(head + "\(one),Acme,1,old@acme.example")
         let reply = try await api.sync(head + "\(two),Bolt,1,b@bolt.example\n\(one),Acme,1,a@acme.example\n\(three),,,")
-        #expect(reply.rejectedLines == [2] && reply["changedCustomers"] == nil && reply["withoutCustomer"] == 1, "\(reply.text)")
+        #expect(
+            reply.rejectedLines == [2] && reply["changedCustomers"] == nil && reply["withoutCustomer"] == 1,
+            "\(reply.text)"
+        )
         #expect(reply.text.contains("disagree about the customer"))
     }
 
-    @Test("A customer is recognized by its number if it has no account number, or one with more zeros", arguments: [
-        ("Account Name", "Acme", "Acme,815"), ("customer_reference", "000815", ",815"), ("Account Name,Account No", "Acme,000815", "Zenith,815"),
-    ])
+    @Test(
+        "A customer is recognized by its number if it has no account number, or one with more zeros",
+        arguments: [
+            ("Account Name", "Acme", "Acme,815"), ("customer_reference", "000815", ",815"),
+            ("Account Name,Account No", "Acme,000815", "Zenith,815"),
+        ]
+    )
     func recognized(columns: String, first: String, second: String) async throws {
         try await api.sync("number,\(columns)\n\(one),\(first)")
         #expect(try await api.sync(head + "\(two),\(second),\n\(one),\(second),")["rejected"] == 0)

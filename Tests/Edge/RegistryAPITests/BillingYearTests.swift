@@ -12,7 +12,10 @@ private struct Billing {
         var callerName: String
     }
 
-    static let states = ["Active": "assigned", "Suspended": "suspended", "Resold": "intermediate", "Test": "administrative", "Reserved": "reserved", "Disconnected": "aging"]
+    static let states = [
+        "Active": "assigned", "Suspended": "suspended", "Resold": "intermediate", "Test": "administrative",
+        "Reserved": "reserved", "Disconnected": "aging",
+    ]
 
     var random: SplitMix64
     var lines: [Int: Line] = [:]
@@ -36,9 +39,13 @@ private struct Billing {
 
     func file(_ places: [Int]) -> String {
         let rows = places.compactMap { place in
-            lines[place].map { "\(Self.number(place)),\($0.status),\($0.callerName),\(customers[$0.account].name),A\($0.account),\(customers[$0.account].mail)" }
+            lines[place].map {
+                "\(Self.number(place)),\($0.status),\($0.callerName),\(customers[$0.account].name),A\($0.account),\(customers[$0.account].mail)"
+            }
         }
-        return (["Phone Number,Status,Caller Name,Account Name,Account No,Billing Email"] + rows).joined(separator: "\n")
+        return (["Phone Number,Status,Caller Name,Account Name,Account No,Billing Email"] + rows).joined(
+            separator: "\n"
+        )
     }
 
     static func number(_ place: Int) -> String { "\(home)21273600\(10 + place)" }
@@ -48,7 +55,10 @@ private struct Billing {
 struct BillingYearTests {
     private static let billed: [String?] = ["assigned", "suspended", "intermediate"]
 
-    @Test("After each import, the registry equals the file but for the reported rows, as the dry run said", arguments: Budget.seeds(brief: 2, deep: 40))
+    @Test(
+        "After each import, the registry equals the file but for the reported rows, as the dry run said",
+        arguments: Budget.seeds(brief: 2, deep: 40)
+    )
     func twelveMonths(seed: UInt64) async throws {
         let api = try await APIFixture()
         var billing = Billing(random: SplitMix64(seed: seed))
@@ -63,15 +73,24 @@ struct BillingYearTests {
             let (preview, real) = (try await api.sync(file, "&dryRun=true"), try await api.sync(file))
             let context: Comment = "month \(month)\n\(file)\n\(preview.text)\n\(real.text)"
             try #require(real.status == 200, context)
-            for name in ["changed", "unchanged", "problems", "cleared", "released", "newCustomers", "changedCustomers"] {
+            for name in ["changed", "unchanged", "problems", "cleared", "released", "newCustomers", "changedCustomers"]
+            {
                 try #require(preview[name] == real[name], context)
             }
-            let (after, customers) = (try await stored("/v1/numbers", by: "number"), try await stored("/v1/customers", by: "id"))
+            try #require(preview["routes"]?["lost"] == (real["routes"]?["lost"] ?? 0), context)
+            let (after, customers) = (
+                try await stored("/v1/numbers", by: "number"), try await stored("/v1/customers", by: "id")
+            )
             let absent = Set(before.keys).subtracting(places.map(Billing.number))
             try #require(absent.allSatisfy { before[$0] == after[$0] }, context)
-            try #require(preview["absent"]?.text == "\(absent.count { Self.billed.contains(before[$0]?["state"]?.string) })", context)
+            try #require(
+                preview["absent"]?.text == "\(absent.count { Self.billed.contains(before[$0]?["state"]?.string) })",
+                context
+            )
             for (index, place) in places.enumerated() {
-                let (line, old, new) = (try #require(billing.lines[place]), before[Billing.number(place)], after[Billing.number(place)])
+                let (line, old, new) = (
+                    try #require(billing.lines[place]), before[Billing.number(place)], after[Billing.number(place)]
+                )
                 let owner = customers[new?["customer"]?.string]
                 if real.rejectedLines.contains(index + 2) {
                     try #require(old == new && Self.mayReject(line, old, owner), "line \(index + 2) of \(context)")
@@ -80,15 +99,25 @@ struct BillingYearTests {
                 }
             }
             let again = try await api.sync(file)
-            try #require(again["changed"] == 0 && again["changedCustomers"] == nil && again.rejectedLines == real.rejectedLines, context)
+            try #require(
+                again["changed"] == 0 && again["changedCustomers"] == nil && again.rejectedLines == real.rejectedLines,
+                context
+            )
         }
     }
 
-    private static func matches(_ line: Billing.Line, _ billing: Billing, _ number: JSONValue?, _ owner: JSONValue?) -> Bool {
-        let (wanted, state, customer) = (Billing.states[line.status], number?["state"]?.string, billing.customers[line.account])
+    private static func matches(_ line: Billing.Line, _ billing: Billing, _ number: JSONValue?, _ owner: JSONValue?)
+        -> Bool
+    {
+        let (wanted, state, customer) = (
+            Billing.states[line.status], number?["state"]?.string, billing.customers[line.account]
+        )
         if wanted == "aging" { return !billed.contains(state) }
         if wanted == "reserved" { return state == wanted }
-        let found = [state, number?["cnam"]?.string ?? "", owner?["reference"]?.string, owner?["name"]?.string, owner?["contact"]?["mail"]?.string]
+        let found = [
+            state, number?["cnam"]?.string ?? "", owner?["reference"]?.string, owner?["name"]?.string,
+            owner?["contact"]?["mail"]?.string,
+        ]
         return found == [wanted, line.callerName, "A\(line.account)", customer.name, customer.mail]
     }
 

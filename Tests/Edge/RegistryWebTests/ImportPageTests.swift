@@ -127,7 +127,7 @@ struct ImportPageTests {
     @Test("An import stops at a column that may be the status, and offers every state for its values")
     func importStatuses() async throws {
         let web = try await WebFixture()
-        var form = ["csv": "TN,Line Usage\n2122200911,Working\n2122200912,D\n2122200913,Held", "run": "real"]
+        var form = ["csv": "TN,Line Usage\n2122200911,Working\n2122200912,D\n2122200913,Reserved", "run": "real"]
         let stopped = try await web.post("/import", as: .carrier, form)
         #expect(stopped.status == 422 && stopped.text.contains("may be the status"))
         #expect(stopped.text.contains("<option value=\"line usage=state\">"))

@@ -19,6 +19,7 @@ package struct SyncNumber: Sendable {
 
     private var context: CommandContext { allocate.context }
     private var number: TelephoneNumber { allocate.number }
+    private var agingEnd: Timestamp? { disconnectedAt?.adding(days: aging.days(for: nil)) }
 
     /// Returns the versions that lead to the row, which are none if the number matches it. If any command would be
     /// refused, the whole row is.
@@ -50,8 +51,13 @@ package struct SyncNumber: Sendable {
     package func hasChanged(_ record: NumberRecord) -> Bool {
         let ids =
             [context.requestID]
-            + (state == nil ? [] : Self.laterOperations.map { context(for: $0).requestID } + [releaseID])
-        return ids.contains { record.requests.entry(for: $0, of: context.requester) != nil }
+            + (state == nil ? [] : Self.laterOperations.map { context(for: $0).requestID })
+        return hasReleased(record) || ids.contains { record.requests.entry(for: $0, of: context.requester) != nil }
+    }
+
+    /// Whether this request has taken the number out of service.
+    package func hasReleased(_ record: NumberRecord) -> Bool {
+        state == .aging && record.requests.entry(for: releaseID, of: context.requester) != nil
     }
 
     private func take(_ path: inout Path) throws(Refusal) {
@@ -132,18 +138,29 @@ package struct SyncNumber: Sendable {
             // A line that ended before the registry knew it must age too, but only once.
             var bare = allocate
             bare.changes = .none
-            guard path.start == nil, (disconnectedAt ?? context.now).adding(days: aging.days(for: nil)) > context.now,
-                (try? path.follow(bare.decide)) == true
+            guard path.start == nil, agingEnd ?? .latest > context.now
             else { return }
+            do throws(Refusal) { try path.follow(bare.decide) } catch {
+                // Any other refusal means that the number is not this carrier's to age.
+                if case .denied = error { throw error }
+                return
+            }
             try path.follow(release.decide)
             return
         }
-        release.context.requestID = releaseID
+        // An undo must not put a number in service that was allocated only to age.
+        if held.allocatedBy?.id != context.requestID { release.context.requestID = releaseID }
         // A reservation or an administrative use began after the line ended.
         guard held.state.isBilled, try path.follow(release.decide) else { return }
-        if let named = allocate.changes.customer, let owner = held.customer, named != .id(owner) {
+        if let named = allocate.changes.customer, let owner = held.customer {
+            guard named != .id(owner) else { return }
             let rule = "is not the number's present customer, so this disconnected line does not release it"
             throw .field(FieldError(field: NumberField.customer.name, value: "", rule: rule))
+        }
+        if let end = agingEnd, end < held.carrierSince {
+            let rule =
+                "is of a line that ended long before you got the number; remove the row, or release the number by hand"
+            throw .field(FieldError(field: NumberField.state.name, value: "", rule: rule))
         }
     }
 
@@ -156,11 +173,11 @@ package struct SyncNumber: Sendable {
         return derived
     }
 
-    /// All chunks release under parts of the import's ID, so that one order can reclaim what was in service.
+    /// Numbers are released under parts of the import's ID, so that one order can reclaim what was in service.
     private var releaseID: RequestID {
         var digest = RequestDigest()
         digest.combine(context.requestID.text)
-        return context.requestID.wholeImport.part(Int(digest.value % 9_999_999) + 1)
+        return context.requestID.undoableImport.part(Int(digest.value % 9_999_999) + 1)
     }
 
     /// The versions that the commands so far would write.

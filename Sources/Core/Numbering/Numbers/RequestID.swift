@@ -38,6 +38,12 @@ public struct RequestID: Hashable, Sendable, CustomStringConvertible {
         return (isChunk ? RequestID(text.dropLast(index.count + 1)) : nil) ?? self
     }
 
+    /// Our own clients end an import's ID with this, before the number of the chunk.
+    package static let importMark: String = ".import"
+
+    /// The ID by which a chunk's releases are undone. Without the mark, `sync-1` and `sync-2` may be different months.
+    package var undoableImport: RequestID { wholeImport.text.hasSuffix(Self.importMark) ? wholeImport : self }
+
     public var description: String {
         text
     }

@@ -18,7 +18,8 @@ package struct AbsentNumbers: Sendable {
     package func sentence(writing write: (TelephoneNumber) -> String = { "\($0)" }) -> String? {
         guard count > 0 else { return nil }
         let list = first.map(write).joined(separator: ", ") + (count > first.count ? " and more" : "")
-        return "The file lacks \(isFull ? "at least 10,000" : "\(count)") of your numbers in service: \(list). "
+        return
+            "The file lacks or skips \(isFull ? "at least 10,000" : "\(count)") of your numbers in service: \(list). "
             + (count == 1 ? "It stays" : "They stay") + " in service."
     }
 }

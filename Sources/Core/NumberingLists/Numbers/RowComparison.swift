@@ -116,9 +116,10 @@ extension NumberList.Entry {
     /// Returns the state that the row's status and disconnect date ask for, or `nil` if they say nothing.
     package func state(at now: Timestamp) throws(FieldError) -> NumberState? {
         let status = values.first { $0.field == .state }.flatMap { NumberState(rawValue: $0.text) }
-        guard let hasEnded = disconnectedAt.map({ $0 <= now }) else { return status }
-        guard let status else { return hasEnded ? .aging : nil }
-        guard hasEnded == (status == .aging) else {
+        guard let end = disconnectedAt else { return status }
+        // A date has no time zone. By noon in UTC, it has begun everywhere.
+        guard let status else { return end.adding(milliseconds: 12 * 3_600_000) <= now ? .aging : nil }
+        guard status == .aging ? end < now.adding(days: 2) : end > now.adding(days: -2) else {
             throw FieldError(
                 field: NumberField.state.name,
                 value: status.rawValue,

@@ -134,11 +134,14 @@ struct ImportController: Controller {
         for index in report.overwrites.indices {
             report.overwrites[index].line = table.records[report.overwrites[index].line].line
         }
+        // A released client maps statuses itself, and fails unless each row that it sent is accepted or rejected.
+        let skipped = query.statuses == nil ? 0 : parser.skipped
+        report.unchanged += parser.skipped - skipped
         return try Reply(
             report,
             unread,
-            rows: parser.rows.count,
-            noHolder: parser.skipped,
+            rows: parser.rows.count + parser.skipped - skipped,
+            noHolder: skipped,
             unusedColumns: table.list.unusedColumns,
             listsOverwrites: query.dryRun,
             absent: query.dryRun

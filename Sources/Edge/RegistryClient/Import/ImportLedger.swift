@@ -17,7 +17,7 @@ struct ImportLedger {
     /// Resumes saved progress for the same file and kind of import, or starts over.
     init(path: String, kind: String, header: CSVHeader, chunkSize: Int, options: ImportOptions) throws {
         let file = try ImportProgress.FileIdentity(path: path)
-        let id = String(RequestID.random().text.prefix(18))
+        let id = String(RequestID.random().text.prefix(18)) + RequestID.importMark
         let saved = options.restarts ? nil : options.progressPath.flatMap { ImportProgress.load(path: $0) }
         if let saved, saved.file == file, saved.kind == kind {
             progress = saved
@@ -57,9 +57,9 @@ struct ImportLedger {
             }
         }
         var sent = done.sent
-sent.newCustomers.removeAll { !customers.insert($0.key.hashValue).inserted }
-sent.changedCustomers.removeAll { !customers.insert($0.new.key.hashValue).inserted }
-progress.summary.add(effectsOf: sent)
+        sent.newCustomers.removeAll { !customers.insert($0.key.hashValue).inserted }
+        sent.changedCustomers.removeAll { !customers.insert($0.new.key.hashValue).inserted }
+        progress.summary.add(effectsOf: sent)
         try rejects?.flush()
         progress.rejectsLength = rejects?.length ?? 0
         progress.chunks = done.index + 1

@@ -44,10 +44,11 @@ package struct NumberImportParser {
             addsCustomers: options.addsCustomers,
             at: now
         ) { body in
-            for record in table.records { body(record) }
+            for record in table.records where !Reading.isAbandoned { body(record) }
         }
         let conflicts = comparison.conflicts
-        for (index, record) in table.records.enumerated() where options.lines.contains(record.line) {
+        for (index, record) in table.records.enumerated()
+        where options.lines.contains(record.line) && !Reading.isAbandoned {
             switch table.list.read(record) {
             case .entry(let entry):
                 do throws(FieldError) {
@@ -120,7 +121,9 @@ package struct NumberImportParser {
                     throw FieldError(field: "ocn", value: text, rule: "must be 4 digits or capital letters")
                 }
                 row.ocn = code
-            case .version: row.version = UInt64(text).flatMap { $0 > 0 ? $0 : nil }
+            // Another system's column of that name counts something else.
+            case .version where entry.number.hasPrefix("+") || entry.values.contains { $0.field == .updatedAt }:
+                row.version = UInt64(text).flatMap { $0 > 0 ? $0 : nil }
             case let field where field.editors != .registry:
                 let whole =
                     !plan.has(.places) && field == .locationZIP ? nil : SpreadsheetDigits.padded(text, as: field)

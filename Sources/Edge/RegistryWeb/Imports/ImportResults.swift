@@ -51,10 +51,9 @@ struct ImportResults<List: MappableList> {
     }
 
     func model(_ changes: [ImportFigure], skipped: ImportFigure, warnings: [String] = []) -> Model {
-        let stranded = (report.routes?.lost ?? 0) - report.released.count
         let main =
             changes + [
-                ImportFigure(max(stranded, 0), "left without a route"), ImportFigure(rejections.count, "rejected"),
+                ImportFigure(report.stranded, "left without a route"), ImportFigure(rejections.count, "rejected"),
             ]
         let others = [
             ImportFigure(report.unchanged, "unchanged"), skipped,

@@ -69,7 +69,7 @@ const sendInBatches = async (form, run, records, size) => {
     const body = new URLSearchParams(values);
     body.set("firstLine", records[first].line);
     if (records[first + size]) body.set("lastLine", records[first + size].line - 1);
-    body.set("request", values.get("request").slice(0, 50) + "-" + first);
+    body.set("request", values.get("request").slice(0, 40) + ".import-" + first);
     body.set("run", run);
     body.set("remaining", Math.max(0, records.length - first - size));
     const rows = `${count(first - head.length)} of ${count(records.length - head.length)} rows`;
