@@ -23,7 +23,8 @@ struct Reclaims {
         /// The version that the plan rests on. An erasure is a new version, so erased data never comes back.
         var seen: UInt64?
         var holders: [NumberRecord] = []
-        var lacksHistory: Bool = false
+        /// Why the number would come back incomplete.
+        var obstacle: String?
     }
 
     /// - Throws: An error if this node can't tell yet what to restore.
@@ -61,7 +62,12 @@ struct Reclaims {
             order = try await records.read(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)
         }
         (plan.reclaim.former, plan.reclaim.isErased) = (release.restorable(order: order, isErased: isErased), isErased)
-        (plan.seen, plan.holders, plan.lacksHistory) = (current.number, release.holders, !release.isKnown && !isErased)
+        (plan.seen, plan.holders) = (current.number, release.holders)
+        if !release.isKnown, !isErased {
+            plan.obstacle =
+                "can't be restored, because no reachable node has its version from before the release; "
+                + "try again later, or erase the number to reclaim it without its data"
+        }
         return plan
     }
 
@@ -83,13 +89,18 @@ struct Reclaims {
         let restoring = plans.indices.filter { plans[$0].reclaim.former != nil }
         var known: [String?: MergerRecord] = [:]
         var chains: [[MergerRecord]] = []
-        for holders in restoring.map({ plans[$0].holders }) {
+        for index in restoring {
+            let holders = plans[index].holders
             var chain: [MergerRecord] = []
             for (seller, move) in zip(holders.compactMap(\.ocn), holders.dropFirst().map(\.provenance)) {
                 if known[move.source] == nil {
                     known[move.source] = try await mergers.merger(of: seller, thatWrote: move)
                 }
-                guard let merger = known[move.source] else { throw Setback.temporary("a merger could not be read") }
+                guard let merger = known[move.source], merger.state != .running else {
+                    plans[index].obstacle = "can't be restored until its merger has ended"
+                    plans[index].reclaim.former?.customer = nil
+                    break
+                }
                 chain.append(merger)
             }
             chains.append(chain)
@@ -105,10 +116,7 @@ struct Reclaims {
             let decision = plan.reclaim.decide(current: current, version: version)
             guard case .write = decision else { return decision }
             guard version == plan.seen else { return .refuse(.notYet("number", "has just changed; reclaim it again")) }
-            let rule =
-                "can't be restored, because no reachable node has its version from before the release; "
-                + "try again later, or erase the number to reclaim it without its data"
-            return plan.lacksHistory ? .refuse(.notYet("number", rule)) : decision
+            return plan.obstacle.map { .refuse(.notYet("number", $0)) } ?? decision
         }
     }
 }

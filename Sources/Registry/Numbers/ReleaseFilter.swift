@@ -3,7 +3,7 @@ import Numbering
 /// Selects the aging numbers that one request released. Each record remembers that request, so the release needs no job.
 package struct ReleaseFilter: Hashable, Sendable {
     let id: RequestID
-    /// Whose request it was, because each requester chooses its own IDs.
+    /// Whose request it was, because each requester chooses its own IDs. An administrator's release counts too.
     var requesters: Set<Requester> = []
 
     package init(_ id: RequestID) {
@@ -14,7 +14,10 @@ package struct ReleaseFilter: Hashable, Sendable {
         guard record.state == .aging,
             let release = record.requests.entries.last(where: { $0.operation == .releaseNumber })?.request
         else { return false }
-        return requesters.contains(release.requester) && (release.id == id || release.id.isPart(of: id))
+        let isAdministrators =
+            record.provenance.role == .systemAdministrator && record.provenance.requestID == release.id
+        return (isAdministrators || requesters.contains(release.requester))
+            && (release.id == id || release.id.isPart(of: id))
     }
 }
 

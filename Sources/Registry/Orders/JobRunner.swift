@@ -105,6 +105,9 @@ struct JobRunner {
         if case .holdings(let query) = job.selection, job.step == .listing {
             let count = try await orders.listedPart(job.position / OrderJob.partSize, of: job, query).count
             job.position += count
+            if job.position == 0, query.release != nil {
+                throw .refused(.notYet("releasedBy", "names no release whose numbers are still aging"))
+            }
             guard count < OrderJob.partSize || job.position >= job.total else { return }
             job.total = job.position
             return turn(&job, to: OrderJob.firstStep(job.isDryRun || job.isAllOrNothing))

@@ -70,7 +70,7 @@ struct ReclaimTests {
         #expect(job["warnings"]?.elements?.first?["code"] == "partly-restored")
         let record = try await api.must(.get, path, as: verizon)
         #expect(record["customer"] == .null && record["routingNumber"] == "+12127380000")
-        #expect(record.text.contains("sip:a@b.example") != isErased)
+        #expect(!record.text.contains("sip:a@b.example"))
         #expect(try await api.must(.post, path + "/unlock", as: owned.subscriber())["lock"] == [])
     }
 
@@ -116,13 +116,20 @@ struct ReclaimTests {
         }
         let undo = try #require(try await order(#"{"operation": "release", \#(selection)}"#, key: "oops")["undo"])
         let body = String(decoding: undo.bytes, as: UTF8.self)
-        #expect(try await order(body, key: "back", as: owned.telnyx)["total"]?.integer == 0)
+        #expect(try await order(body, key: "back", as: owned.telnyx)["state"] == "cancelled")
         #expect(
             try await order(body, key: "back")["results"]?.elements?.map { $0["number"] } == [
                 "+12127360001", "+12127360003",
             ]
         )
         #expect(try await service() == before)
+    }
+
+    @Test("A carrier can undo an administrator's release of its numbers")
+    func administrators() async throws {
+        try await order(#"{"operation": "release", "where": {"ocn": "9104"}}"#, key: "oops", as: owned.root)
+        try await order(#"{"operation": "reclaim", "where": {"releasedBy": "oops"}}"#, key: "back")
+        #expect(try await service().first == "assigned")
     }
 
     @Test("An order with an empty filter changes nothing")

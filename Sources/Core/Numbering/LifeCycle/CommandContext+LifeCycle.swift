@@ -93,7 +93,7 @@ extension NumberRecord {
             guard let ocn else {
                 return .state(state)
             }
-            return .taken(holder: ocn, since: carrierSince)
+            return .taken(holder: ocn, since: portedFrom == nil ? createdAt : max(createdAt, latestArrival))
         case .available, .administrative, .quarantined:
             return .state(state)
         }

@@ -38,7 +38,7 @@ public struct ReclaimNumber: Sendable {
         if isErased {
             record.provenance.source = "reclaimed without its erased data"
         } else if record.customer != former?.customer {
-            record.provenance.source = "reclaimed without its removed customer"
+            record.provenance.source = "reclaimed without its removed customer and that customer's SIP addresses"
         }
         return .write(record)
     }
@@ -49,6 +49,8 @@ public struct ReclaimNumber: Sendable {
         record.stateUntil = nil
         guard let former else { return record }
         record.restoreService(of: former, hasCustomer: hasCustomer)
+        // The number's next customer would count as its first, and its calls would go to the removed one.
+        if record.customer != former.customer { record.reachability = [] }
         for row in PlainField.all where !row.handling.survives(.release) {
             row.set(&record, former.text(of: row.field))
         }

@@ -106,7 +106,7 @@ public struct MergerConflict: Hashable, Sendable {
                     + "be named by ID until one is changed."
             case .fieldType:
                 "Both carriers have a custom field with this name, but with different types. It becomes a text field, so "
-                    + "that every value stays valid."
+                    + "that every value stays valid, and loses any choices."
             case .blockNotHeld:
                 "Neither carrier holds a chosen block. Only the old carrier's numbers in it are moved."
             case .inheritedLRN:

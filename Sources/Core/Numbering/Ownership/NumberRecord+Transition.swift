@@ -26,14 +26,14 @@ extension NumberRecord {
         guard self.customer == nil else { return undergo(.customerChange, gusi: gusi) }
         // A first customer is the subscriber's account, unless a recent port has brought somebody else's number by mistake.
         let isNewlyPorted = portedFrom != nil && now < latestArrival.adding(days: Self.mistakenPortDays)
-        if !hasSubscriber || isNewlyPorted { undergo(.subscriberChange) }
+        if !hasSubscriber || isNewlyPorted { undergo(.subscriberChange) } else { pin = nil }
     }
 
     /// The default period for reversals.
     private static let mistakenPortDays: Int = 7
 
     /// The latest time at which a port can have brought the number. A later port replaces that one in the record.
-    private var latestArrival: Timestamp { portState == .completed ? carrierSince : port?.requestedAt ?? .epoch }
+    var latestArrival: Timestamp { portState == .completed ? carrierSince : port?.requestedAt ?? .epoch }
 
     private mutating func reset(_ property: NumberProperty, gusi newGUSI: Identifier?) {
         switch property {

@@ -22,7 +22,7 @@ extension Oracle {
             ("state", facts.state == former.state),
             // A merger stores an inherited LRN on the number.
             ("LRN", facts.routingNumber == former.routingNumber || isMerged && former.routingNumber == nil),
-            ("SIP address", facts.addresses == former.addresses || isErased),
+            ("SIP address", facts.addresses == (facts.customer == customer ? former.addresses : []) || isErased),
             ("customer", facts.customer == customer || facts.customer == nil && mayBeGone),
             ("fields", facts.fields == former.fields || isErased),
             ("locks", facts.locks == former.locks),
