@@ -29,10 +29,8 @@ struct Reclaims {
 
     /// - Throws: An error if this node can't tell yet what to restore.
     func commands(for list: [TelephoneNumber]) async throws -> [Command<NumberRecord>] {
-        let reads = list.map { (key: RegisterKeys.key($0), change: Change.identity) }
         var plans: [Plan] = []
-        for (number, outcome) in zip(list, await records.registers.propose(reads, timeout: records.limits.batchTimeout))
-        {
+        for (number, outcome) in zip(list, await read(list.map { RegisterKeys.key($0) })) {
             switch outcome {
             case .chosen(let accepted): plans.append(try await plan(number, accepted.version))
             case .unchanged(let accepted): plans.append(try await plan(number, accepted?.version))
@@ -42,6 +40,11 @@ struct Reclaims {
         }
         do { try await followMergers(&plans) } catch { throw RequestFailure.unavailable(.noQuorum) }
         return plans.map(command)
+    }
+
+    private func read(_ keys: [RegisterKey]) async -> [Outcome] {
+        if keys.count == 1 { return [await records.registers.read(keys[0], timeout: records.limits.commandTimeout)] }
+        return await records.registers.propose(keys.map { ($0, .identity) }, timeout: records.limits.batchTimeout)
     }
 
     private func plan(_ number: TelephoneNumber, _ current: Version?) async throws -> Plan {

@@ -64,7 +64,7 @@ struct ReclaimTests {
         try await api.must(
             isErased ? .post : .delete,
             isErased ? path + "/erase" : "/v1/customers/acme",
-            as: owned.verizon
+            as: isErased ? owned.root : verizon
         )
         let job = try await order(#"{"operation": "reclaim", "where": {"state": "aging"}}"#, key: "back")
         #expect(job["warnings"]?.elements?.first?["code"] == "partly-restored")
