@@ -73,16 +73,20 @@ public struct TableSketch: Sendable {
             )
         }
         let place = { (field: NumberField) in targets?.first { $0.value == field.name }?.key }
-        statuses = place(.state).map { Self.statuses(at: $0, in: records, header) }
+        statuses = place(.state).map {
+            Self.statuses(at: $0, in: records, header, knowsHolds: List.self == InventoryList.self)
+        }
         lineTypes = place(.type).map { place in
             Self.values(at: place, in: records[...]).filter { !$0.isEmpty }
                 .map { Value(value: $0, recognized: LineType(listed: $0)?.rawValue) }
         }
     }
 
-    private static func statuses(at place: Int, in records: [CSVRecord], _ header: CSVHeader) -> [Value] {
+    private static func statuses(at place: Int, in records: [CSVRecord], _ header: CSVHeader, knowsHolds: Bool)
+        -> [Value]
+    {
         var places = ColumnPlaces(header)
-        let column = try? StatusColumn(&places, otherNames: [], mapping: ColumnMapping())
+        let column = try? StatusColumn(&places, otherNames: [], knowsHolds: knowsHolds, mapping: ColumnMapping())
         return values(at: place, in: records[...]).map { value in
             let row = records.first { place < $0.fields.count && $0.fields[place] == value }
             return Value(value: value, recognized: row.flatMap { column?.state(at: place, in: $0, places) }?.name)

@@ -35,13 +35,14 @@ struct BillingRowTests {
         )
         #expect(try Self.read("Status", ["Active", ""], show: state) == ["assigned", ""])
         #expect(try Self.read("State", ["NY", "Ohio"], show: state) == [nil, nil])
-        #expect(try Self.read("Status;TN Status", ["Active;Barred"], show: state) == ["suspended"])
+        #expect(try Self.read("Status;TN Status", ["Suspended;Barred"], show: state) == ["suspended"])
+        #expect(try Self.read("Status", ["On hold", "Reserved"], show: state) == ["!", "reserved"])
         #expect(try Self.read("Suspended", ["Y", "N"], as: "state", show: state) == ["suspended", "assigned"])
         #expect(try Self.read("Active", ["Y", "N"], as: "state", show: state) == ["assigned", "!"])
     }
 
     @Test func disconnectDates() throws {
-        let cells = ["6/30/2023", "soon", "#N/A", "", "NULL", "never", "1/1/1970", "1900-01-01", "9999-12-31"]
+        let cells = ["6/30/2023", "soon", "#N/A", "", "NULL", "never", "1/1/1970", "1980-01-01", "9999-12-31"]
         let days = try Self.read("End", cells, as: "disconnect_date") {
             $0.disconnectedAt.map { String($0.description.prefix(10)) }
         }
@@ -54,6 +55,11 @@ struct BillingRowTests {
         let rows = ["2023-06-30", "2026-12-01", "2027-02-01", ""].map { "\n2385550100," + $0 }
         let table = try ListTable<InventoryList>(Array(("tn,disconnect_date" + rows.joined()).utf8), mapping: mapping)
         #expect(try table.records.map { try table.list.entry($0)?.entry.state } == [nil, .aging, .assigned, .assigned])
+        let active = try ListTable<InventoryList>(
+            Array("tn,status,disconnect_date\n2385550100,Active,2023-06-30".utf8),
+            mapping: mapping
+        )
+        #expect(throws: FieldError.self) { try active.list.entry(active.records[0]) }
     }
 
     @Test func emailAddresses() throws {

@@ -94,6 +94,13 @@ struct ColumnJudgeTests {
         #expect(try Self.verdict(Self.table("Status,Disconnect Date|Active,2023-06-30")) == .asks)
     }
 
+    @Test(arguments: ["Canceled,Active", "Active,Disconnected", "Canceled,Suspended", "Active,Inactive"])
+    func twoStatusesThatDisagree(cells: String) throws {
+        let text = Self.table("Status,Line Status|Active,Active|" + cells)
+        #expect(try Self.verdict(text) == .stops)
+        #expect(try Self.verdict(text, columns: ["Status=state"]) != .stops)
+    }
+
     @Test func contactNumberThatRecurs() throws {
         #expect(try Self.verdict("Phone,Liittymä\n2385550100,2385550777\n2385550100,2385550778") == .stops)
     }
@@ -110,6 +117,7 @@ struct ColumnJudgeTests {
         #expect(try verdict(Self.table("Account Name|Clinic|||Hotel|")) == .stops)
         #expect(try verdict("Account Name,TN\nClinic,\n,2385550100\nSubtotal,1\nHotel,\n,2385550101") == .stops)
         #expect(try verdict(Self.table("Account Name|Clinic|Hotel|")) == .asks)
+        #expect(try Self.verdict(Self.table("Customer|A||B|")) == .asks)
         #expect(try verdict(Self.table("Account Name|Clinic|Clinic||Hotel|")) == .loads)
         #expect(try verdict(Self.table("customer_name|Clinic|||Hotel|", under: "number")) == .loads)
     }

@@ -22,9 +22,9 @@ struct ListReaderTests {
         let text = String(repeating: "2385550100" + ending, count: 30_000)
         // Any parsing would end with another problem.
         Reading.$hasClientLeft.withValue({ true }) {
-            let pins = ListedPINs(text, limit: 10_000)
-            #expect(pins.problem == .tooMany(limit: 10_000) && pins.masked.isEmpty)
-            #expect(throws: NumberTexts.Problem.tooMany(limit: 10_000)) { try RoutedNumbers(text, limit: 10_000) }
+            let pins = ListedPINs(text, limit: 20_000)
+            #expect(pins.problem == .tooMany(limit: 20_000) && pins.masked.isEmpty)
+            #expect(throws: NumberTexts.Problem.tooMany(limit: 20_000)) { try RoutedNumbers(text, limit: 20_000) }
         }
     }
 

@@ -19,7 +19,7 @@ struct ListDoubtTests {
 
     @Test("An overlong list is refused without showing its PINs")
     func overlong() async throws {
-        let list = String(repeating: "2122200123,48203917\n", count: 11_000)
+        let list = String(repeating: "2122200123,48203917\n", count: 21_000)
         let page = try await WebFixture().post("/ports/new", as: .carrier, ["csv": list])
         #expect(page.status == 422 && page.text.contains("can have at most") && !page.text.contains("48203917"))
     }

@@ -90,7 +90,7 @@ struct ColumnHeading: Sendable {
     private static let flags: [Bool: [String]] = [
         true: CellWords.list("active inservice inuse assigned aktiv actif activo ativo attivo actief"),
         false: CellWords.list(
-            "available spare disconnected suspended inactive terminated canceled cancelled gekündigt"
+            "available spare disconnected suspended inactive terminated canceled gekündigt"
         ),
     ]
 

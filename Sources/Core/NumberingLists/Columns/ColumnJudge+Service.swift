@@ -6,6 +6,7 @@ extension ColumnJudge {
 
     /// A column whose heading plainly names a status. No later row can lift the stop that it causes.
     func namedStatus(_ column: Column) -> ColumnDoubt? {
+        if column.disagrees { return status(column, stops: true) }
         guard !use.isList, !(use == .blocks && hasStatus), let (kind, isOfNumber) = column.heading.status else {
             return nil
         }

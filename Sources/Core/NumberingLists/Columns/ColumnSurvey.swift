@@ -15,6 +15,8 @@ public struct ColumnSurvey: Sendable {
         var cells: ColumnCells = ColumnCells()
         /// The cells of the rows that count as in service.
         var live: ColumnCells = ColumnCells()
+        /// Whether a cell has another state than its row's status column.
+        var disagrees: Bool = false
         var blocks: BlockCells = BlockCells()
     }
 
@@ -24,6 +26,7 @@ public struct ColumnSurvey: Sendable {
     private var heldBlock: (@Sendable (CSVRecord) -> BlockCells.Row?)?
     private var judge: ColumnJudge
     private var columns: [Column]
+    private var secondStatuses: (first: StatusColumn, indices: [Int])?
     private var groups: GroupedRows?
     private var previous: (line: Int, digits: ArraySlice<UInt8>) = (-1, [])
 
@@ -69,6 +72,29 @@ public struct ColumnSurvey: Sendable {
         if hasStatus { judge.fields.insert(StatusColumn.ownName) }
     }
 
+    /// Compares the other columns that are headed like the number's status with this one, unless the user chose it.
+    mutating func compare(with status: StatusColumn) {
+        guard let place = status.place, !places.isMapped(place) else { return }
+        let indices = columns.indices.filter { columns[$0].heading.status?.isOfNumber == true }
+        if !indices.isEmpty { secondStatuses = (status, indices) }
+    }
+
+    private mutating func compareStatuses(in record: CSVRecord) {
+        guard let (status, indices) = secondStatuses,
+            let own = status.place.flatMap({ status.state(at: $0, in: record, places) })
+        else { return }
+        for index in indices {
+            let place = columns[index].place
+            let other = status.state(at: place, in: record, places)
+            let cell = places.wordIfPresent(place, record)
+            // A yes or no, or a word such as `Inactive`, says only whether the line works.
+            let isVague = other == nil || CellWords.answer(cell) != nil
+            let isDown =
+                other.map { !$0.isAssigned } ?? (CellWords.answer(cell) == false || CellWords.isOutOfService(cell))
+            if isVague ? own.isAssigned && isDown : other?.name != own.name { columns[index].disagrees = true }
+        }
+    }
+
     /// Throws if this row already shows that a column is the status.
     public mutating func add(_ record: CSVRecord) throws(FieldError) {
         // The numbers of a range share a row.
@@ -83,6 +109,7 @@ public struct ColumnSurvey: Sendable {
         judge.rowCount += 1
         if digits == previous.digits { judge.repeatCount += 1 }
         previous = (record.line, digits)
+        compareStatuses(in: record)
         let isLive = isInService(record)
         for index in columns.indices {
             let cell = places.wordIfPresent(columns[index].place, record)
@@ -113,7 +140,9 @@ public struct ColumnSurvey: Sendable {
     /// The doubts that do.
     package var open: [ColumnDoubt] { doubts.filter(stops) }
 
-    private var doubts: [ColumnDoubt] { columns.compactMap(judge.doubt) + [groups?.doubt(places)].compactMap(\.self) }
+    private var doubts: [ColumnDoubt] {
+        columns.compactMap(judge.doubt) + [groups?.doubt(places, judge.mapping)].compactMap(\.self)
+    }
 
     private func stops(_ doubt: ColumnDoubt) -> Bool {
         doubt.weight == .stop || doubt.weight == .question && judge.mapping.isReviewed

@@ -33,9 +33,9 @@ struct GroupedRows: Sendable {
         }
     }
 
-    func doubt(_ places: ColumnPlaces) -> ColumnDoubt? {
+    func doubt(_ places: ColumnPlaces, _ mapping: ColumnMapping) -> ColumnDoubt? {
         guard !isRuledOut, groups > 0 else { return nil }
-        let isPlain = counts.named == 0 || groups > 1 && 2 * groups > counts.named
+        let isPlain = counts.named == 0 || groups >= (mapping.addsCustomers ? 2 : 10) && 2 * groups > counts.named
         var doubt = ColumnDoubt(
             columns.allSatisfy(places.isMapped) ? .remark : isPlain ? .stop : .question,
             at: columns.first { !places.isMapped($0) } ?? columns[0],

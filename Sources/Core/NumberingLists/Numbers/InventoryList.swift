@@ -264,6 +264,9 @@ public struct InventoryList: MappableList {
         guard case .held(let state, let isPorted) = written, state == .assigned || state == .suspended,
             let end = try disconnect?.time(in: record, places), end <= mapping.now ?? end
         else { return written }
+        if let place = status.place, Self.said(places.word(place, record)) != nil {
+            throw places.problem(place, record, "must agree with the row's disconnect date, which has passed")
+        }
         return end.adding(milliseconds: 365 * 86_400_000) < mapping.now ?? end
             ? .notHeld : .held(.aging, isPorted: isPorted)
     }

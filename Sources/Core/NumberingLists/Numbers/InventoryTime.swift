@@ -36,12 +36,12 @@ struct InventoryTime {
     /// Whether a cell for an end date says that there is none. Databases write their first or last day for that.
     static func isNever(_ text: String) -> Bool {
         guard InventoryList.said(text) != nil else { return true }
-        let day = WrittenDay(text)?.text(.day) ?? text
-        // `#####` and `#N/A` stand for a date that a spreadsheet couldn't show.
-        return !text.hasPrefix("#") && ["", "0", "na", "none", "never", "open"].contains(text.listKey)
-            || [
-                "0000", "0001", "1753-", "1899", "1900", "1969-12-31", "1970-01-01", "19700101", "2099", "2999", "9999",
-            ].contains(where: day.hasPrefix)
+        let written = InventoryTime(order: WrittenDay(text)?.usualOrder ?? .day).standard(text) ?? text
+        guard let year = Int(written.prefix(4)), written.dropFirst(4).first == "-" else {
+            // `#####` and `#N/A` stand for a date that a spreadsheet couldn't show.
+            return !text.hasPrefix("#") && ["", "0", "na", "none", "never", "open"].contains(text.listKey)
+        }
+        return year < 1970 || year >= 2099 || year <= 2001 && written.dropFirst(4).hasPrefix("-01-01")
     }
 
     /// Returns every day that a cell can mean, even with a short year or an unknown order of month and day.

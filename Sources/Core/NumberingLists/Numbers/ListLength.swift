@@ -9,12 +9,15 @@ enum ListLength {
     static func exceeds(_ limit: Int, _ text: String) -> Bool {
         guard text.utf8.count > limit else { return false }
         var (entries, digits, quotedLines, isQuoted) = (-spareLines, 0, 0, false)
+        var cellDigits = 0
         for byte in text.utf8 {
             if byte >= 0x30, byte <= 0x39 {
-                digits += 1
                 // No number has more than 15 digits.
-                if digits == 1 || digits > rowDigits && digits.isMultiple(of: 15) { entries += 1 }
+                (digits, cellDigits) = (digits + 1, cellDigits % 15 + 1)
+                if digits == 1 || digits > rowDigits && cellDigits == 9 { entries += 1 }
                 if entries > limit { return true }
+            } else if byte == 0x2C || byte == 0x3B || byte == 0x09 {
+                cellDigits = 0
             } else if byte == 0x22 {
                 isQuoted.toggle()
             } else if byte == 0x0A || byte == 0x0D {

@@ -75,7 +75,7 @@ public struct NumberList: MappableList {
         customer = try CustomerColumns(places, mapping)
         custom = try CustomColumns(&places, mapping)
         var found: [(field: NumberField, column: Int)] = [(.number, numbers.first)]
-        status = try StatusColumn(&places, otherNames: StatusColumn.otherNames, mapping: mapping)
+        status = try StatusColumn(&places, otherNames: StatusColumn.otherNames, knowsHolds: false, mapping: mapping)
         allowsBlankStatus = status.allowsEmpty(places)
         disconnect = try DisconnectColumn(&places)
         if let place = status.place { found.append((.state, place)) }
@@ -94,6 +94,7 @@ public struct NumberList: MappableList {
             [status, disconnect, places] in
             !status.isOutOfService($0, places) && disconnect?.hasDate(in: $0, places) != true
         }
+        survey?.compare(with: status)
     }
 
     public mutating func learn(from records: [CSVRecord]) {

@@ -292,6 +292,12 @@ public enum NumberTexts {
     }
 
     static func isNumber(_ cell: String) -> Bool {
+        // A long list asks this several times for each cell, and most are short or plain.
+        guard cell.utf8.count >= 8 else { return false }
+        if cell.utf8.count <= 12, let value = UInt64(cell), value >= 2_000_000_000, cell.utf8.first != UInt8(ascii: "0")
+        {
+            return true
+        }
         guard cell.count(where: \.isNumber) >= 8, case .plain(let text) = DialPlanText(cell) else { return false }
         // A UUID can be spelled like a vanity number.
         return text.count(where: \.isNumber) >= 8 && WrittenDay(text) == nil && Identifier(uuid: text) == nil

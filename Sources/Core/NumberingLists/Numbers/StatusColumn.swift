@@ -6,6 +6,8 @@ import Numbering
 struct StatusColumn: Sendable {
     /// The index of the column, or `nil` if the table has none.
     let place: Int?
+    /// Whether `On hold` is a reservation, as in an inventory. In a billing file, it more often is a suspension.
+    private let knowsHolds: Bool
     private let mapping: ColumnMapping
     /// The `ActivationState` column of an export from Microsoft Teams.
     private let activation: Int?
@@ -17,8 +19,10 @@ struct StatusColumn: Sendable {
     ]
     static let ownName = NumberField.state.name
 
-    init(_ places: inout ColumnPlaces, otherNames: Set<String>, mapping: ColumnMapping) throws(FieldError) {
-        self.mapping = mapping
+    init(_ places: inout ColumnPlaces, otherNames: Set<String>, knowsHolds: Bool = true, mapping: ColumnMapping)
+        throws(FieldError)
+    {
+        (self.mapping, self.knowsHolds) = (mapping, knowsHolds)
         let isMapped = mapping.columns.values.contains(Self.ownName)
         let other = isMapped ? nil : try places.take(otherNames)
         place = other == nil ? try places.take([Self.ownName]) : other
@@ -31,6 +35,7 @@ struct StatusColumn: Sendable {
         if let mapped = mapping.state(for: word) { return InventoryState(mapped) }
         if places.isKazoo, ["port_in", "discovery", "deleted"].contains(word) { return .notHeld }
         let state = InventoryState(word) ?? Self.state(answering: word, under: places.name(place))
+        if !knowsHolds, case .held(.reserved, _)? = state, ["held", "onhold"].contains(word.listKey) { return nil }
         guard case .notHeld? = state, ColumnPlaces.plainName(word) == "unassigned" else { return state }
         // In Microsoft Teams, an unassigned number has no user, but it is still the company's.
         if let activation {
