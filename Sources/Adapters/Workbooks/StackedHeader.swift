@@ -65,10 +65,12 @@ struct StackedHeader {
         /// A group's name is often only decoration, so it is added only where the lower text isn't enough.
         func heading(isRepeated: Bool, knows: (String) -> Bool) -> String {
             if isMergedDown || lower.isEmpty { return upper }
-            if upper.isEmpty || knows(lower) && !isRepeated { return lower }
+            // An order's status and a customer's reference are not the number's.
+            let isVague = isRepeated || ["status", "reference"].contains(lower.lowercased())
+            if upper.isEmpty || knows(lower) && !isVague { return lower }
             let both = upper + " " + lower
             if knows(both) { return both }
-            return !isGrouped && knows(upper) ? upper : isRepeated ? both : lower
+            return !isGrouped && knows(upper) && !knows(lower) ? upper : isRepeated ? both : lower
         }
     }
 }

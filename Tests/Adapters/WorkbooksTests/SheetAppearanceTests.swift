@@ -7,7 +7,9 @@ struct SheetAppearanceTests {
     /// `warnings` has the first sentence of each.
     private func expect(_ files: [[UInt8]], _ lines: [String], warnings: [Substring] = []) throws {
         for file in files {
-            let knows = { (heading: String) in ["Number", "Status", "Customer", "Customer Name"].contains(heading) }
+            let knows = { (heading: String) in
+                ["Number", "Status", "Customer", "Customer Name", "Order Status"].contains(heading)
+            }
             let contents = try TableContents(file, sizeLimit: 1 << 20, sheet: nil, knows: knows) { _ in true }
             #expect(String(decoding: try contents.readAll(), as: UTF8.self) == lines.joined(separator: "\n") + "\n")
             #expect(contents.warnings.map { $0.prefix { $0 != "." } } == warnings)
@@ -28,6 +30,7 @@ struct SheetAppearanceTests {
         arguments: [
             (["Number,Customer,<", "^,Name,City"], ["", "Number,Customer Name,City"]),
             (["Line,<,Old,<", "Number,Status,Status,Day"], ["", "Number,Line Status,Old Status,Day"]),
+            (["Number,Order,<", "^,Day,Status"], ["", "Number,Day,Order Status"]),
             (["Number,Status", "^,(A or D)"], ["", "Number,Status"]),
             (["Number,Billing,<", "^,Customer,<", "^,Name,City"], ["", "", "Number,Customer Name,City"]),
             (["Customer,<", "Number,Name"], ["Customer,", "Number,Name"]),

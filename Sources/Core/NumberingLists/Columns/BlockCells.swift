@@ -33,7 +33,7 @@ struct BlockCells: Sendable {
     var repeatsHolder: Bool { sameHolders > 0 && otherHolders == 0 }
 
     /// Whether the column seems to say that some rows are about only a part of their block.
-    var narrowsBlocks: Bool { dividesBlock || smaller > 0 && 2 * bounds > numeric }
+    var narrowsBlocks: Bool { dividesBlock || smaller > 0 && 4 * bounds > 3 * numeric }
 
     mutating func add(_ cell: String, of row: Row) {
         guard !cell.isEmpty else { return }

@@ -61,8 +61,10 @@ package struct CountryBlockList: NumberingList {
         }
     }
 
-    /// Whether the regulator's layout has no status, so that every row counts as held.
-    package var lacksStatus: Bool { layout != nil && layout?.shape.status == nil }
+    /// Whether an unfamiliar list has no status column, so that a status may stand in place of a holder.
+    package var mayHideStatus: Bool {
+        layout != nil && layout?.shape.status == nil && PublishedHeadings.harmless(in: places.header).isEmpty
+    }
 
     package func entry(_ record: CSVRecord) throws(FieldError) -> ListedBlock? {
         guard let layout else { return try ownEntry(record) }

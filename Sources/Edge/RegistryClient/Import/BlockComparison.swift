@@ -97,7 +97,7 @@ package struct BlockComparison: Sendable {
         let advice =
             "If one is a status, such as the regulator's reserve, name the holder's column under status in the plan's layout."
         return (likely.sorted() + others.map(\.name)).listed(as: "Holders that are new to the registry")
-            + (survey.lacksStatus && !others.isEmpty ? [advice] : [])
+            + (survey.mayHideStatus && !others.isEmpty ? [advice] : [])
             + renamed.values.map { "\(labels.label($0.ocn)) as \($0.name)" }.sorted().listed(
                 as: "Carriers with a new name"
             )

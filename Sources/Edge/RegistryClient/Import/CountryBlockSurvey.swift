@@ -8,7 +8,7 @@ package struct CountryBlockSurvey: Sendable {
     let blocks: Set<ListedBlock>
     /// Whether every row could be read, so that a block that is missing was really omitted.
     package private(set) var isComplete = true
-    let lacksStatus: Bool
+    let mayHideStatus: Bool
     let countryCodes: Set<UInt16>
     /// For each block that the file contradicts, a block that it overlaps. Chunks go to several nodes at once, so no
     /// node could notice.
@@ -24,7 +24,7 @@ package struct CountryBlockSurvey: Sendable {
             case .malformed, .wrong: isComplete = false
             }
         }
-        (self.blocks, lacksStatus) = (blocks, table.list.lacksStatus)
+        (self.blocks, mayHideStatus) = (blocks, table.list.mayHideStatus)
         if table.end != .complete || blocks.isEmpty { isComplete = false }
         var furthest: BlockPrefix?
         for block in blocks.map(\.prefix).sorted() {
