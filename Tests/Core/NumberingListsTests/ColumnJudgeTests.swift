@@ -69,7 +69,8 @@ struct ColumnJudgeTests {
     @Test(arguments: [
         "Start Date|2019-01-01|", "Alkoi|1.1.2019|2.3.2020", "Last Payment|2026-12-01|",
         "Next Bill Date|2027-02-01|2027-02-03",
-        "Monthly Charge|12.50|30.00", "Hinta|12.50|30.00", "Plan|Gold|Basic|Gold", "E911|Y|N", "City|Cary|Apex|Cary",
+        "Monthly Charge|12.50|30.00", "Hinta|12.50|30.00", "Plan|Gold|Basic|Gold", "Service|Voice|Fax|Voice",
+        "E911|Y|N", "City|Cary|Apex|Cary",
         "Dial String|+12385550101|+12385550102", "Caller ID|2385550777|2385550778", "Disconnect Date||0000-00-00",
         "Contract End|2028-01-01|2029-01-01", "Email|a@example.com|b@example.com|a@example.com",
     ])

@@ -72,6 +72,7 @@ struct ColumnCells: Sendable {
         let words = words
         return (2...5).contains(words.count) && words.allSatisfy { $0.allSatisfy(\.isLetter) }
             && (filled > words.count || words.allSatisfy { $0.count == 1 }) && !hasRegions && !hasNames
+            && words.isDisjoint(with: ["voice", "fax", "residential", "business", "monthly"])
             && !isMostly { $0.contains("@") || LineType(listed: $0) != nil }
     }
 

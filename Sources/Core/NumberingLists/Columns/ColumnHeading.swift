@@ -17,7 +17,8 @@ struct ColumnHeading: Sendable {
             cost mrc nrc balance total currency quantity qty minutes data type typ tipo class category cycle term city \
             town ort stadt ville ciudad county country region address street zip postal site location floor room \
             building warehouse department dept description label note notes comment remark email mail language zone \
-            device model trunk switch lata ext extension rep agent sales invoice order destination friendly display
+            device model trunk switch lata ext extension rep agent sales invoice order destination friendly display \
+            segment
             """
         case ordinaryDay = """
             start begin activat install creat updated modified changed bill billed billing invoice paid payment last \
