@@ -89,8 +89,8 @@ struct RangeChange {
         let claim = (changing + olds.flatMap { $0.parts.map(\.block) + [$0.old] }).map { ($0, around.version(of: $0)) }
         guard try await blocks.claims.add(claim, around: Array(area), from: place) else { return wanted }
         (claimed, impact) = (Dictionary(claim, uniquingKeysWith: min), impact ?? verdict.findings.impact)
-        routeGuard.report(verdict.findings)
         let open = await write(writes, replacing: olds)
+        await routeGuard.report(verdict.findings)
         return wanted.filter(open.contains)
     }
 

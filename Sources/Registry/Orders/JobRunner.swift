@@ -171,7 +171,10 @@ struct JobRunner {
             let results = await watch.observing {
                 isTrial ? await orders.dryRun(of: items, spent: job.quota) : await orders.decide(items)
             }
-            if isTrial == job.isDryRun { job.routes.add(watch.impact) }
+            if isTrial == job.isDryRun {
+                job.routes.add(watch.impact)
+                for warning in watch.warnings { job.warned[warning.kind, default: 0] += warning.count }
+            }
             if isTrial { job.quota += items.count(where: \.usesQuota) }
             return results
         }

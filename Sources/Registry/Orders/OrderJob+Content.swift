@@ -56,6 +56,7 @@ extension OrderJob {
         if isCancelled { lines.add("cancelled") }
         if let problem { lines.add("problem", problem) }
         if routes != RouteImpact() { lines.add("routes", "\(routes.changed)", "\(routes.lost)") }
+        for warning in routeWarnings { lines.add(warning.kind.rawValue, "\(warning.count)") }
         if partlyRestored > 0 { lines.add("partly-restored", "\(partlyRestored)") }
         if quota > 0 { lines.add("quota", "\(quota)") }
         if let selectedCustomer { lines.add("selected-customer", selectedCustomer.description) }
@@ -107,6 +108,7 @@ extension OrderJob {
         if let found = lines["routes"]?.compactMap({ Int($0) }), found.count >= 2 {
             routes = RouteImpact(changed: found[0], lost: found[1])
         }
+        for kind in RouteWarning.Kind.allCases { warned[kind] = lines[kind.rawValue]?.first.flatMap { Int($0) } }
         partlyRestored = lines["partly-restored"]?.first.flatMap { Int($0) } ?? 0
         quota = lines["quota"]?.first.flatMap { Int($0) } ?? 0
         selectedCustomer = lines["selected-customer"]?.first.flatMap { CustomerID($0) }

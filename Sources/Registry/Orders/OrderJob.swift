@@ -100,6 +100,11 @@ public struct OrderJob: Equatable, Sendable {
     package internal(set) var partlyRestored: Int = 0
     /// What a dry run would do to the calls of the numbers that it has checked.
     package var routes = RouteImpact()
+    /// How many numbers have got each warning.
+    var warned: [RouteWarning.Kind: Int] = [:]
+    package var routeWarnings: [RouteWarning] {
+        RouteWarning.Kind.allCases.compactMap { kind in warned[kind].map { RouteWarning(kind, count: $0) } }
+    }
     /// A real release is meant to end calls, and counting them would only slow it.
     package var countsRoutes: Bool { operation != .allocate && (isDryRun || operation != .release) }
     /// The node that is running the job, and the time of that node's last heartbeat.

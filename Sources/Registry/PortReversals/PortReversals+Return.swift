@@ -20,7 +20,14 @@ extension PortReversals {
             var skipped: [String: [TelephoneNumber]] = [:]
             var receivers: Set<OCN> = []
             for part in entry.record.numbers.parts(of: OrderBook.partSize) {
-                guard let refusals = try? await giveBack(Array(part), entry.record, to: &receivers) else {
+                guard
+                    let refusals = try? await giveBack(
+                        Array(part),
+                        entry.record.port,
+                        approvedAt: entry.record.updatedAt,
+                        to: &receivers
+                    )
+                else {
                     return answer
                 }
                 for number in part {
@@ -38,11 +45,27 @@ extension PortReversals {
         }
     }
 
+    /// Tries the return if the policy requires routes, so that a request stays open until the losing carrier has one.
+    func routeRefusal(ofReturning numbers: [TelephoneNumber], _ port: CompletedPort) async -> Refusal? {
+        guard RouteGuard(records).isRouteRequired else { return nil }
+        let trial = PortReversals(records: Records(forDryRunsOf: records), ports: ports)
+        var receivers: Set<OCN> = []
+        // The trial is no part of the request's own effects.
+        let refusals = try? await RouteWatch.$current.withValue(nil) {
+            try await ChangePreview.$current.withValue(nil) {
+                try await trial.giveBack(numbers, port, approvedAt: records.now, to: &receivers)
+            }
+        }
+        let stranded = numbers.filter { refusals?[$0] == RouteGuard.refusal(stranding: [$0]) }
+        return RouteGuard.refusal(stranding: stranded, advice: "Carrier \(port.losing) must set a default LRN first")
+    }
+
     /// Returns the refusals of the numbers that stay, or throws if the work must be tried again later. `receivers` gains
     /// the carriers that the numbers go to.
     private func giveBack(
         _ numbers: [TelephoneNumber],
-        _ reversal: PortReversalRecord,
+        _ port: CompletedPort,
+        approvedAt: Timestamp,
         to receivers: inout Set<OCN>
     ) async throws -> [TelephoneNumber: Refusal] {
         var refusals: [TelephoneNumber: Refusal] = [:]
@@ -54,20 +77,20 @@ extension PortReversals {
                 let current = records.registers.local(key)?.version
                 let tenures = await Tenures.read(key, in: records, through: current)
                 // An interrupted run may have returned the number, which may have changed again since.
-                guard tenures.reversal(of: reversal.port) == nil else { continue }
+                guard tenures.reversal(of: port) == nil else { continue }
                 // If the port is due but not stored yet, the current record is the one before the port. If the number has
                 // moved on, `ReverseNumber` refuses.
-                let isStored = tenures.reversiblePort?.id == reversal.port
+                let isStored = tenures.reversiblePort?.id == port
                 if let current, let former = isStored ? restorable(tenures) : NumberRecord(content: current.content) {
                     found.append((former, current.number, tenures.lastPort))
-                } else if reversal.updatedAt.adding(milliseconds: Self.historyTimeout) < records.now {
+                } else if approvedAt.adding(milliseconds: Self.historyTimeout) < records.now {
                     refusals[number] = .notFound
                 } else {
                     throw Setback.temporary("no node has a number's version from before the port")
                 }
             }
             open = []
-            let returns = try await commands(for: found, reversal.port)
+            let returns = try await commands(for: found, port)
             receivers.formUnion(returns.map(\.port.losing))
             let commands = returns.map { Command(key: RegisterKeys.key($0.former.number), decide: $0.decide) }
             for (number, answer) in zip(returns.map(\.former.number), await records.runInBulk(commands)) {

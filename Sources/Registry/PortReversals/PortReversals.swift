@@ -213,6 +213,7 @@ public final class PortReversals: Sendable {
                 skipped[obstacle.code, default: []].append(number)
                 first = first ?? obstacle
             }
+            if let refusal = await routeRefusal(ofReturning: returnable, port) { return .rejected(refusal) }
             return returnable.isEmpty
                 ? .rejected(first ?? .notFound) : .done((returnable, skipped), isReplay: false)
         }

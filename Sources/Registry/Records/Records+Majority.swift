@@ -42,9 +42,10 @@ extension Records {
     }
 
     /// Fetches table records and blocks by quorum read, and applies any that are newer than the local copies.
-    func ask(for keys: Set<RegisterKey>) async -> Inquiry {
+    /// Unless `isUrgent`, a recent read stands in for a new one.
+    func ask(for keys: Set<RegisterKey>, isUrgent: Bool = false) async -> Inquiry {
         let now = ContinuousClock.now
-        var open = keys.filter { !majority.isFresh($0, at: now) }.sorted()[...]
+        var open = keys.filter { isUrgent || !majority.isFresh($0, at: now) }.sorted()[...]
         var inquiry = Inquiry.nothingNew
         while !open.isEmpty {
             let part = open.prefix(Self.questions)

@@ -20,7 +20,6 @@ extension Records {
         // No reachable node has the original version now, so the client has to retry once more.
         guard let version else { return .unknown }
         guard let record = Record(content: version.content) else { return .unreadable }
-        if let number = record as? NumberRecord { await RouteGuard(self).reportAgain(number, version: first) }
         return .done(Versioned(record, version: first), isReplay: true)
     }
 }

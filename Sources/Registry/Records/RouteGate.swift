@@ -11,6 +11,8 @@ final class RouteGate: Sendable {
     private struct Slot {
         var latest: (write: RouteWrite, stage: Stage)?
         var verdict: (write: RouteWrite, refusal: Refusal?)?
+        /// The version that an earlier attempt of the request wrote.
+        var retried: UInt64?
     }
 
     private let isRouteRequired: Bool
@@ -29,7 +31,9 @@ final class RouteGate: Sendable {
             var write: RouteWrite?
             switch decision {
             // An earlier attempt of this very proposal may have made the write that is noted.
-            case .repeated(_, .some): return decision
+            case .repeated(_, let first?):
+                if isWatched { slots.withLock { $0[position, default: Slot()].retried = first } }
+                return decision
             case .repeated, .refuse: break
             // A merger is judged as a whole before it starts.
             case .write(let next):
@@ -47,6 +51,8 @@ final class RouteGate: Sendable {
         }
         return found.sorted { $0.cause < $1.cause }
     }
+
+    var retries: [Int: UInt64] { slots.withLock { $0.compactMapValues { $0.latest == nil ? $0.retried : nil } } }
 
     func settle(_ held: [RouteSurvey.Entry], refusing refusals: [Int: Refusal]) {
         slots.withLock { slots in
@@ -74,7 +80,7 @@ final class RouteGate: Sendable {
     private func stage(of write: RouteWrite, _ rule: RouteRule) -> Stage? {
         guard write.isDoubtful else { return isCounting ? .passed : nil }
         if isRouteRequired || rule != .standard && write.changesCustomer { return .held }
-        guard isWatched else { return nil }
+        guard isCounting || isWatched && !write.isPort else { return nil }
         return write.isInherited ? .held : .passed
     }
 }

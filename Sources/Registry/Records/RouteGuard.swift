@@ -12,22 +12,24 @@ enum RouteRule: Equatable, Sendable {
     indirect case keptForNewCustomer(Refusal)
 }
 
-/// Sees to it that a number in service loses its last route only with a warning, and never under `porting.requireRoute`.
+/// Sees to it that a number in service loses its last route only with a warning, and applies `porting.requireRoute`.
 ///
-/// Every command and dry run passes through here. A route depends on several records, and only the written one is read
-/// from a quorum, so two changes to different records at the same moment can each pass.
+/// Every command and dry run passes through here. A route depends on several records, so the guard reads the others
+/// from a quorum after a write too. Two simultaneous changes can both pass the policy, but one of them then warns.
 struct RouteGuard {
     /// A write is judged again whenever its record has changed since the last verdict.
     private static let attempts = 8
 
     private let records: Records
     private let watch: RouteWatch?
+    private let isReal: Bool
     let isRouteRequired: Bool
     private var isCounting: Bool { watch?.isCounting == true }
 
     /// A trial may be only a step of a real request, so its findings are reported only to code that counts them.
     init(_ records: Records, isTrial: Bool = false) {
         self.records = records
+        isReal = !isTrial && !records.isDryRun
         watch = RouteWatch.current.flatMap { isTrial && !$0.isCounting ? nil : $0 }
         isRouteRequired = records.tables.policy.porting.requiresRoute
     }
@@ -50,7 +52,7 @@ struct RouteGuard {
             }
             gate.settle(held, refusing: verdict.refusals)
             let causes = Set(held.map(\.cause))
-            findings = findings.filter { !causes.contains($0.cause) }
+            findings = findings.filter { !causes.contains($0) }
             findings.add(verdict.findings)
         }
         // Nearly every row of a list of blocks would be held, and a second round would double the time of an import.
@@ -67,9 +69,7 @@ struct RouteGuard {
                 results[entry.cause] = result
             }
         }
-        let written = Set(gate.writes(.judged).map(\.cause).filter { results[$0].mayBeWritten })
-        if !written.isEmpty { report(findings.filter { written.contains($0.cause) }) }
-        await report(gate.writes(.passed).filter { results[$0.cause].mayBeWritten })
+        await report(gate, findings, of: commands) { results[$0].mayBeWritten }
         return results
     }
 
@@ -83,14 +83,10 @@ struct RouteGuard {
         var refusals: [Int: Refusal] = [:]
         while true {
             let entries = writes(refusals)
-            // A carrier may just have changed its default at another node.
-            _ = await records.ask(for: Set(entries.compactMap(\.write.receiver).map { RegisterKeys.key($0) }))
-            let findings = await RouteSurvey(
-                of: entries,
-                in: records,
-                isCounting: isCounting,
-                isExhaustive: isRouteRequired
-            ).findings
+            var survey = RouteSurvey(records, isCounting: isCounting, isExhaustive: isRouteRequired)
+            await survey.compare(entries)
+            if isRouteRequired { await survey.recheck(survey.findings.exposed) }
+            let findings = survey.findings
             let forbidden = Dictionary(grouping: findings.effects.filter(\.value.isForbidden), by: \.value.cause)
             let count = refusals.count
             for (cause, write) in entries where refusals[cause] == nil {
@@ -104,68 +100,51 @@ struct RouteGuard {
     func refusal(ofMergerStranding numbers: [TelephoneNumber]) -> Refusal? {
         if isRouteRequired { return Self.refusal(stranding: numbers) }
         let effect = RouteFindings.Effect(cause: 0, tally: .lost, warning: .noRoute)
-        report(RouteFindings(effects: Dictionary(numbers.map { ($0, effect) }) { $1 }))
+        watch?.note(RouteFindings(effects: Dictionary(numbers.map { ($0, effect) }) { $1 }))
         return nil
     }
 
-    func report(_ findings: RouteFindings) { watch?.note(findings) }
+    // MARK: - After the writes
 
-    /// Gives a retry the warnings of its first attempt, whose answer may have been lost.
-    func reportAgain(_ record: NumberRecord, version: UInt64) async {
-        guard watch != nil, !isCounting, version > 1,
-            [.updateNumber, .reclaimNumber].contains(record.provenance.operation),
-            let base = await records.registers.history(RegisterKeys.key(record.number), version - 1...version - 1)
-                .first,
-            let write = record.routeWrite(replacing: NumberRecord(content: base.content))
-        else { return }
-        await report([(0, write)])
+    /// Reports the findings of a verdict, and the routes that a simultaneous change has taken together with this one.
+    func report(_ findings: RouteFindings) async {
+        guard let watch else { return }
+        watch.note(findings)
+        guard isReal, !findings.exposed.isEmpty else { return }
+        var survey = RouteSurvey(records)
+        await survey.recheck(findings.exposed)
+        watch.note(survey.findings)
     }
 
-    private func report(_ made: [RouteSurvey.Entry]) async {
+    private func report<Record>(
+        _ gate: RouteGate,
+        _ findings: RouteFindings,
+        of commands: [Command<Record>],
+        isMade: (Int) -> Bool
+    ) async {
+        guard let watch else { return }
+        let judged = gate.writes(.judged).filter { isMade($0.cause) }
+        let causes = Set(judged.map(\.cause))
+        if !judged.isEmpty { await report(findings.filter(causes.contains)) }
+        var made = gate.writes(.passed).filter { isMade($0.cause) }
+        if isReal {
+            made += judged.filter { !$0.write.isInherited }
+            // A retry gets the warnings of its first attempt, whose answer may have been lost.
+            for (cause, version) in gate.retries where isMade(cause) {
+                if let write = await write(of: commands[cause], in: version) { made.append((cause, write)) }
+            }
+        }
         guard !made.isEmpty else { return }
-        report(await RouteSurvey(of: made, in: records, isCounting: isCounting, isExhaustive: false).findings)
+        var survey = RouteSurvey(records, isAfterward: true)
+        await survey.compare(made)
+        watch.note(survey.findings)
     }
 
-    // MARK: - Refusals
-
-    private func refusal(of write: RouteWrite, stranding numbers: [TelephoneNumber], _ rule: RouteRule) -> Refusal? {
-        if case .keptForNewCustomer(let refusal) = rule, write.changesCustomer { return refusal }
-        guard isRouteRequired else { return nil }
-        switch write {
-        case .number(_, let new) where new.plansOwnPort:
-            return write.receiver.flatMap { Self.refusal(porting: numbers, to: $0) }
-        case .order(_, let new): return Self.refusal(porting: numbers, to: new.gaining)
-        case .number(let old, let new) where write.changesCustomer && old?.ocn == new.ocn:
-            return Self.refusal(
-                stranding: numbers,
-                advice: "Keep the SIP address for the new customer, or give another or an LRN"
-            )
-        case .number, .carrier, .plan: return Self.refusal(stranding: numbers)
-        case .block:
-            let rule =
-                "has \(RouteImpact.numbers(numbers.count)) that would be left without a route; give the block or the carrier an LRN first"
-            return .notYet("block", rule)
+    private func write<Record>(of command: Command<Record>, in version: UInt64) async -> RouteWrite? {
+        guard version > 1 else { return nil }
+        let pair = await records.registers.history(command.key, version - 1...version).compactMap {
+            Record(content: $0.content)
         }
-    }
-
-    private static func refusal(
-        stranding numbers: [TelephoneNumber],
-        advice: String = "Set another LRN or a SIP address first"
-    ) -> Refusal? {
-        numbers.min().map { first in
-            let more = numbers.count > 1 ? " and \(numbers.count - 1) more" : ""
-            return .notYet(
-                "routing",
-                "is required in this registry, and this change would leave \(first)\(more) without a route. \(advice)"
-            )
-        }
-    }
-
-    static func refusal(porting numbers: [TelephoneNumber], to gaining: OCN) -> Refusal? {
-        numbers.min().map { number in
-            let rule =
-                "is required in this registry, and carrier \(gaining) has no default LRN for \(number). That carrier must set one, or request the port with an LRN or a SIP address"
-            return .notYet("routing", rule)
-        }
+        return pair.count == 2 ? pair[1].routeWrite(replacing: pair[0]) : nil
     }
 }

@@ -14,6 +14,8 @@ struct RouteFindings: Sendable {
     }
 
     var effects: [TelephoneNumber: Effect] = [:]
+    /// The numbers that inherit a risky change, and keep a route only through another record. The values are causes.
+    var exposed: [TelephoneNumber: Int] = [:]
     /// Whether every number was examined.
     var isExact = true
     /// Whether a number that was not examined could lose its route.
@@ -21,11 +23,14 @@ struct RouteFindings: Sendable {
 
     mutating func add(_ other: RouteFindings) {
         effects.merge(other.effects) { $1 }
+        exposed.merge(other.exposed) { $1 }
         (isExact, mayHideLosses) = (isExact && other.isExact, mayHideLosses || other.mayHideLosses)
     }
 
-    func filter(_ isKept: (Effect) -> Bool) -> RouteFindings {
-        RouteFindings(effects: effects.filter { isKept($1) }, isExact: isExact, mayHideLosses: mayHideLosses)
+    func filter(_ isCause: (Int) -> Bool) -> RouteFindings {
+        var kept = self
+        (kept.effects, kept.exposed) = (effects.filter { isCause($1.cause) }, exposed.filter { isCause($1) })
+        return kept
     }
 
     var impact: RouteImpact {

@@ -3,7 +3,7 @@ import Paxos
 import Replication
 import Wire
 
-/// Compares the routes before and after some writes, in the local replica. It must run before an inherited route changes.
+/// Compares the routes before and after some writes, in the local replica and, where a last route is at stake, a quorum.
 struct RouteSurvey {
     /// A write, and the position of the command that causes it.
     typealias Entry = (cause: Int, write: RouteWrite)
@@ -18,32 +18,75 @@ struct RouteSurvey {
     private var budget = 100_000
     /// Whether to go past the budget in search of a first forbidden effect.
     private var isExhaustive: Bool
+    private let isCounting: Bool
+    /// Whether the writes were made already. What a number inherited before them is then unknown.
+    private let isAfterward: Bool
 
-    init(of entries: [Entry], in records: Records, isCounting: Bool, isExhaustive: Bool) async {
+    init(_ records: Records, isCounting: Bool = false, isExhaustive: Bool = false, isAfterward: Bool = false) {
         // A new order book has no outdated copies of orders.
         routes = Routes(records: records, orderBook: OrderBook(records: records))
-        self.isExhaustive = isExhaustive
+        (self.isCounting, self.isExhaustive, self.isAfterward) = (isCounting, isExhaustive, isAfterward)
+    }
+
+    mutating func compare(_ entries: [Entry]) async {
+        await refresh(entries.flatMap { sources(for: $0.write) })
+        // Only the local replica can list the numbers that inherit a route.
+        if records.isBehind, entries.contains(where: \.write.isInherited) { try? await records.catchUp() }
         var changedBlocks: [(cause: Int, block: BlockPrefix)] = []
         for (cause, write) in entries {
             switch write {
             case .number(let old, let new): compare(old, with: new, cause)
             case .order(let old, let new): compare(old, with: new, cause)
             case .block(let new):
-                blocks.note(new.prefix, new, version: 1, occupies: true)
+                if !isAfterward { blocks.note(new.prefix, new, version: 1, occupies: true) }
                 changedBlocks.append((cause, new.prefix))
             case .carrier(let ocn, let old, let new):
-                carriers[ocn] = new
+                if !isAfterward { carriers[ocn] = new }
                 let isRisky = !isCovered(old, by: new)
                 if isRisky || isCounting { await scan(ocn, isRisky: isRisky, cause) }
             case .plan(let new):
-                // Most changes to a plan affect no route, and can't wait for a whole country to be read.
-                (plan, self.isExhaustive) = (new.plan, false)
+                if !isAfterward { plan = new.plan }
                 for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix("\(new.plan.code)")) {
                     guard compare(inheriting: page.compactMap { RegisterKeys.number($0.key) }, cause) else { break }
                 }
             }
         }
         if !changedBlocks.isEmpty { await scan(changedBlocks) }
+    }
+
+    // MARK: - Quorum reads
+
+    /// Reads exposed numbers and what they inherit from a quorum, and notes those that have no route after all.
+    mutating func recheck(_ exposed: [TelephoneNumber: Int]) async {
+        guard let found = try? await routes.orderBook.latest(exposed.keys.sorted()) else {
+            findings.mayHideLosses = true
+            return
+        }
+        let latest = found.compactMap { $0.map(routes.settled) }
+        await refresh(latest.flatMap(sources))
+        for record in latest where target(after: record)?.isReachable == false {
+            findings.effects[record.number] = exposed[record.number].map {
+                .init(cause: $0, tally: .lost, warning: .noRoute, isForbidden: true)
+            }
+        }
+    }
+
+    private mutating func refresh(_ keys: [RegisterKey]) async {
+        if case .impossible = await records.ask(for: Set(keys), isUrgent: true) { findings.mayHideLosses = true }
+    }
+
+    /// The records from which a number would have to get its route.
+    private func sources(of record: NumberRecord) -> [RegisterKey] {
+        guard let own = OwnRoute(record), own.routingNumber == nil,
+            SIPAddresses.pack(record.reachability, of: record.number).isEmpty
+        else { return [] }
+        return [RegisterKeys.key(own.ocn)] + records.tables.blocks.enclosing(record.number).map { RegisterKeys.key($0) }
+    }
+
+    private func sources(for write: RouteWrite) -> [RegisterKey] {
+        guard write.isDoubtful else { return [] }
+        if case .number(_, let new) = write, !write.isPort { return sources(of: new) }
+        return isAfterward ? [] : write.receiver.map { [RegisterKeys.key($0)] } ?? []
     }
 
     // MARK: - Numbers and ports
@@ -104,6 +147,11 @@ struct RouteSurvey {
         for await rows in registers.indexPages(prefix: RegistryIndex.ports(.gaining, isEnded: false, of: ocn)) {
             guard compare(inheriting: rows.compactMap { RegistryIndex.portNumber(of: $0) }, cause) else { return }
         }
+        for await rows in registers.indexPages(prefix: RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn)) {
+            for order in rows.compactMap(RegistryIndex.portOrder).compactMap(routes.orderBook.localPortOrder) {
+                guard compare(inheriting: order.numbers, cause) else { return }
+            }
+        }
     }
 
     private mutating func scan(_ changed: [(cause: Int, block: BlockPrefix)]) async {
@@ -139,6 +187,10 @@ struct RouteSurvey {
             if let ported = routes.ported(record), self.effect(from: ported, to: ported, cause).isForbidden {
                 (effect.warning, effect.isForbidden) = (.noRoute, true)
             }
+            if isRisky, budget >= 0, let after = target(after: record) {
+                if after.isReachable, after.needsRouting { findings.exposed[record.number] = cause }
+                if isAfterward, !after.isReachable { effect.warning = .noRoute }
+            }
             if budget >= 0 || effect.isForbidden { note(effect, on: record.number) }
         }
         return true
@@ -167,7 +219,9 @@ struct RouteSurvey {
             // A number that leaves service is meant to lose its calls.
             return .init(cause: cause, tally: .lost, warning: after == nil ? nil : .noRoute, isForbidden: after != nil)
         }
-        guard after != before else { return effect }
+        guard (after.lrn, after.addresses, true) != (before.lrn, before.addresses, before.isReachable) else {
+            return effect
+        }
         effect.tally = .changed
         guard old.ocn == new.ocn else { return effect }
         if after.addresses.isEmpty, !before.addresses.isEmpty, old.customer != new.customer {
@@ -186,7 +240,9 @@ struct RouteSurvey {
         let number = record.number
         let around =
             blocks.values(in: number...number).map(BlockListing.init)
-            + routes.blocks(around: number).filter { blocks.entries[$0.prefix] == nil }
+            + records.tables.blocks.routing(number) { records.block(RegisterKeys.key($0))?.record }.filter {
+                blocks.entries[$0.prefix] == nil
+            }
         let heldFirst = around.filter { $0.holder != nil } + around.filter { $0.holder == nil }
         let plan = plan ?? records.tables.policy.planWithKinds(of: number)
         let route = NumberRoute(of: number, own: own, blocks: heldFirst, plan: plan, routesByBlock: true) { ocn in

@@ -28,7 +28,7 @@ package struct RouteWarning: Sendable {
             "After this change, calls to \(numbers) go to the carrier's switch, because the former customer's SIP address is removed."
         case .formerLRN:
             "After this change, calls to \(numbers) go to the default LRN from the time of the port-in. Set another LRN if that switch is retired."
-        case .unchecked: "There are too many numbers to check them all. List the numbers without a route afterward."
+        case .unchecked: "Not every route could be checked. List the numbers without a route afterward."
         }
     }
 }

@@ -29,6 +29,11 @@ indirect enum RouteWrite: Equatable, Sendable {
         }
     }
 
+    /// Whether it plans a port, whose status has a warning of its own.
+    var isPort: Bool {
+        if case .number(_, let new) = self { new.plansOwnPort } else { !isInherited }
+    }
+
     var changesCustomer: Bool {
         if case .number(let old?, let new) = self { old.customer != new.customer } else { false }
     }
@@ -104,6 +109,6 @@ extension CountryRecord {
 
     /// A plan only decides which kinds of number a default LRN suits.
     func routeWrite(replacing old: Self?) -> RouteWrite? {
-        plan.hasRulesByKind || old?.plan.hasRulesByKind == true ? .plan(self) : nil
+        plan.suitsSameLRNs(as: old?.plan) ? nil : .plan(self)
     }
 }

@@ -2,15 +2,18 @@ import Numbering
 import Wire
 
 /// Where the calls of a number in service go.
-struct CallTarget: Equatable {
+struct CallTarget {
     let lrn: TelephoneNumber?
     let addresses: [UInt8]
     let isReachable: Bool
+    /// Whether the dialed digits lead to another carrier.
+    let needsRouting: Bool
 
     init?(_ route: NumberRoute, _ record: NumberRecord) {
         guard route.ocn != nil else { return nil }
         (lrn, addresses) = (route.lrn, SIPAddresses.pack(record.reachability, of: record.number))
         isReachable = route.leadsToCarrier || !addresses.isEmpty
+        needsRouting = route.isPorted || route.isPooled
     }
 }
 

@@ -67,13 +67,53 @@ struct LastRouteTests {
         #expect(try await !hasAddress())
     }
 
-    @Test("A retry gets the warning again")
-    func retry() async throws {
-        for _ in 0..<2 {
-            #expect(
-                warnings(try await api.ask(.patch, path, as: telnyx, #"{"customer": "two"}"#, key: "k")) == ["no-route"]
-            )
+    @Test("A retry gets the warning again", arguments: 0..<3)
+    func retry(kind: Int) async throws {
+        let requests: [(HTTPRequest.Method, String, String)] = [
+            (.patch, path, #"{"customer": "two"}"#),
+            (
+                .post, "/v1/orders",
+                #"{"operation": "update", "numbers": ["+12127360001"], "fields": {"customer": "two"}}"#
+            ),
+            (.patch, "/v1/ocns/073H", noLRN),
+        ]
+        let (method, target, body) = requests[kind]
+        if body == noLRN {
+            try await api.must(.patch, target, as: telnyx, lrn)
+            try await api.must(.patch, path, as: telnyx, #"{"reachability": null}"#)
         }
+        for _ in 0..<2 {
+            #expect(warnings(try await api.ask(method, target, as: telnyx, body, key: "k")) == ["no-route"])
+        }
+    }
+
+    @Test("A node that has missed the loss of the other route", arguments: [false, true], [false, true])
+    func lagging(isNumberFirst: Bool, isRequired: Bool) async throws {
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
+        try await require(isRequired)
+        let stale = await api.lagging()
+        var steps = [("/v1/ocns/073H", noLRN), (path, #"{"reachability": null}"#)]
+        if isNumberFirst { steps.reverse() }
+        #expect(warnings(try await api.must(.patch, steps[0].0, as: telnyx, steps[0].1)).isEmpty)
+        let reply = try await stale.ask(.patch, steps[1].0, as: telnyx, steps[1].1)
+        #expect(isRequired ? reply.status == 422 : warnings(reply) == ["no-route"], "\(reply.text)")
+    }
+
+    @Test("A job says when an LRN takes over, and no address is kept for a number without a customer")
+    func noCustomer() async throws {
+        try await api.must(.patch, path, as: telnyx, lrn)
+        #expect(
+            warnings(try await update(inJob: true, #""customer": "", "keepReachability": true"#)) == ["address-removed"]
+        )
+    }
+
+    @Test("Clearing the default LRN that a pending order relies on")
+    func pendingOrder() async throws {
+        try await api.must(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
+        let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
+        try await api.must(.post, "/v1/port-orders", as: telnyx, order)
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
+        try await expectGuarded(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
     }
 
     @Test("A bulk update or a job, unless it keeps the address", arguments: [false, true])
@@ -144,13 +184,10 @@ struct LastRouteTests {
         )
     }
 
-    @Test("A reversal to a carrier that has lost the block", arguments: [false, true])
-    func reversal(isRequired: Bool) async throws {
+    @Test("A reversal to a carrier that has lost the block")
+    func reversal() async throws {
         try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736-0", "ocn": "073H"}"#)
-        try await require(isRequired)
-        let reply = try await api.must(.post, path + "/port/reverse", as: root, "{}")
-        #expect(warnings(reply) == (isRequired ? [] : ["no-route"]), "\(reply.text)")
-        #expect(try await hasAddress() == isRequired)
+        try await expectGuarded(.post, path + "/port/reverse", as: root, "{}")
     }
 
     @Test("A number that is reclaimed without a route gets a warning, even under the policy")

@@ -1,4 +1,6 @@
 import HTTPTypes
+import Numbering
+import Registry
 import RegistryTestSupport
 import Testing
 
@@ -16,8 +18,8 @@ struct KeptAddressTests {
         try #require(try await web.post("/customers", as: .carrier, ["name": "Bolt", "reference": "B"]).status == 303)
     }
 
-    private func hasAddress() async throws -> Bool {
-        try await web.ask(.get, path, as: .carrier).text.contains("sip:pbx")
+    private func hasAddress() throws -> Bool {
+        !web.core.registry.routes.entry(of: try #require(TelephoneNumber(e164: number))).reachability.isEmpty
     }
 
     @Test(arguments: [false, true]) func oneNumber(isKept: Bool) async throws {
@@ -28,7 +30,7 @@ struct KeptAddressTests {
             ["customer": "B", "keepReachability": isKept ? "yes" : ""]
         )
         #expect(reply.headers[values: .setCookie].contains { $0.contains("e164_warning=After") } != isKept)
-        #expect(try await hasAddress() == isKept)
+        #expect(try hasAddress() == isKept)
     }
 
     @Test(arguments: [false, true]) func inBulk(isKept: Bool) async throws {
@@ -41,6 +43,6 @@ struct KeptAddressTests {
             ]
         )
         #expect(reply.text.contains("SIP address is removed") != isKept)
-        #expect(try await hasAddress() == isKept)
+        #expect(try hasAddress() == isKept)
     }
 }

@@ -125,6 +125,13 @@ public final class NumberingPlan: Sendable {
     /// Whether any rule differs by the kind of number.
     package var hasRulesByKind: Bool { !portingByKind.isEmpty }
 
+    /// Whether every LRN suits the same numbers under another plan, or without one.
+    package func suitsSameLRNs(as other: NumberingPlan?) -> Bool {
+        guard let other, other.hasRulesByKind else { return !hasRulesByKind }
+        return hasRulesByKind && document["numbers"] == other.document["numbers"]
+            && routing.entries.elementsEqual(other.routing.entries) { $0.kind == $1.kind && $0.form == $1.form }
+    }
+
     func digits(of number: TelephoneNumber) -> NationalDigits { NationalDigits(number, countryCode: code) }
 
     // MARK: - Reading

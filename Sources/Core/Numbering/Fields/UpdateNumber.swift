@@ -30,7 +30,8 @@ public struct UpdateNumber: Sendable {
             if let refusal = changes.refusalForSwitches(replacing: current) { throw refusal }
             var record = current
             try record.changeOwner(to: changes.customer(replacing: current.customer), gusi: gusi, at: context.now)
-            if changes.keepsReachability { record.reachability = current.reachability }
+            // Without a customer, the address would stay for the next one, whom nobody has asked about.
+            if changes.keepsReachability, changes.customer != nil { record.reachability = current.reachability }
             changes.apply(to: &record)
             if let refusal = record.refusalOfTags ?? record.refusalOfCustomValues(after: current) { throw refusal }
             return record

@@ -29,7 +29,7 @@ extension API {
         public let addTags = Member("addTags", optional: .tags, "Tags to add to the number's other tags.")
         public let removeTags = Member("removeTags", optional: .tags, "Tags to remove. The number keeps its others.")
         public let keepReachability = Member(
-            "keepReachability", optional: .boolean, "Keep `reachability` even if the number leaves its customer.")
+            "keepReachability", optional: .boolean, "Keep `reachability` if the number moves to another customer.")
         public let custom = Member(
             "custom", optional: .customValues, "Custom fields by name. An empty value clears its field.")
     }

@@ -58,9 +58,7 @@ extension Model<API.OrderJob> {
             $0.undo = job.isForeign ? nil : .init(job.operation, job.requestID, done: counts.done)
             $0.warnings = ReclaimWarning(partlyRestored: job.partlyRestored).map { [$0.model] }
             $0.routes = job.isDryRun || job.countsRoutes ? .init(job.routes) : nil
-            if job.routes.lost > 0, job.operation != .release {
-                $0.warnings = ($0.warnings ?? []) + [.init(RouteWarning(.noRoute, count: job.routes.lost))]
-            }
+            for warning in job.routeWarnings { $0.warnings = ($0.warnings ?? []) + [.init(warning)] }
             $0.total = job.total
             $0.position = job.position
             $0.counts = counts.model

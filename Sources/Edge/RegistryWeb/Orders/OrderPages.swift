@@ -106,7 +106,8 @@ struct OrderPages: Sendable {
             model["undo"] = Self.undoPath(job.requestID)
         }
         model["shortfall"] = ReclaimWarning(partlyRestored: job.partlyRestored)?.text
-        model["routes"] = job.routes.sentences.map { ["text": $0] as Model }
+        let routes = job.isDryRun ? job.routes.sentences : job.routeWarnings.map { PageCountry.terms($0.detail()) }
+        model["routes"] = routes.map { ["text": $0] as Model }
         if first + results.count < job.position, !results.isEmpty {
             model["more"] = "/orders/" + job.requestID.text.percentEncoded + "?from=\(first + results.count)"
         }

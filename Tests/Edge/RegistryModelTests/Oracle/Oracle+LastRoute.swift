@@ -50,7 +50,11 @@ extension Oracle {
         }
         guard effects.wrote else { return }
         let pending = Set(numbers.filter(\.value.facts.hasOpenPort).keys)
-        service.lastRoutes.warnedPorts = isAnnounced ? pending : pending.intersection(service.lastRoutes.warnedPorts)
+        service.lastRoutes.warnedPorts.formIntersection(pending)
+        guard let text = exchange?.reply.text, text.contains("have no route") else { return }
+        service.lastRoutes.warnedPorts.formUnion(
+            pending.filter { text.contains($0) || text.contains("more have no route") }
+        )
     }
 }
 
