@@ -112,7 +112,11 @@ extension NumberingList {
     package static func knownHeadings(_ mapping: ColumnMapping) -> (String) -> Bool {
         let knows = vocabulary(mapping).knows
         return { heading in
-            knows(heading)
+            // An import acts on `Status`, so `Order` above it must stay, unless the user has mapped the column.
+            if Self.self == NumberList.self, heading.lowercased().hasSuffix(" status") {
+                return mapping.columns["status"] == nil
+            }
+            return knows(heading)
                 || isAboutNumbers
                     && (CustomerColumns.isHeading(heading) || StatusColumn.otherNames.contains(heading.listKey)
                         || ColumnHeading(heading).isAbout(.disconnection, .portDay))
