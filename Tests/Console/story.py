@@ -79,6 +79,8 @@ def follow_checklist(page: Page, look: Callable[[str], None], cast: Cast = CASTS
     page.click(page.find("button[name=cut][value='0']")).shows("has learned who won").shows("Every node knows who got")
     assert "assigned" in page.all(".node-card")[-1].text and "Reconnect node" not in page.text, page.text
     look("recovery")
+    page.click(page.find("#recovery button")).shows("made-up billing file").press("Preview changes")
+    page.shows("7 new, 1 already disconnected, 3 customers").press("Import numbers").shows("Customers added: 3")
     page.open("/")
     look("end")
     assert len(page.all("#checklist .demo-done")) == 6, page.text

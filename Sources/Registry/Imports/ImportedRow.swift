@@ -138,7 +138,9 @@ final class ImportedRow: Sendable {
     func note(_ answer: BulkAnswer<NumberRecord>, in report: inout ImportReport) {
         var progress = progress.withLock { $0 }
         switch answer {
-        case .written: report.note(changed: progress.overwrite)
+        case .written:
+report.note(changed: progress.overwrite)
+if row.state == .aging, progress.overwrite == nil { report.aged += 1 }
         case .other(.done(let entry, _)):
             progress.lacksCustomer = sync.held(entry.record)?.lacksCustomer == true
             if sync.hasChanged(entry.record) { report.note(changed: progress.overwrite) } else { report.unchanged += 1 }

@@ -130,7 +130,7 @@ struct BillingSyncTests {
     @Test("A new customer doesn't get the former one's SIP address unasked, and the last route is never dropped")
     func address() async throws {
         try await api.must(.post, "/v1/numbers/\(one)/allocate", as: api.core.telnyxToken)
-        try await api.must(.post, "/v1/numbers/\(one)/hand-over", as: api.core.telnyxToken, #"{"ocn": "9104"}"#)
+        try await api.must(.post, "/v1/numbers/\(one)/port/hand-over", as: api.core.telnyxToken, #"{"ocn": "9104"}"#)
         try await api.sync("number,Account Name,Account No,reachability\n\(one),Acme,1,sip:desk@acme.example")
         let address = try await show(one)["reachability"]
         for query in ["&dryRun=true", "", "&blankCells=keep"] {

@@ -199,7 +199,7 @@ struct ResourceTests {
             +12122200101,B,
             letters,C,
             +12122200102,THIS NAME IS TOO LONG,
-            +12122200103,D,aging
+            +12122200103,D,quarantined
             +12122200104
             +19112200104,E,assigned
             """

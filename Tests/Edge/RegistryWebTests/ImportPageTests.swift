@@ -45,7 +45,7 @@ struct ImportPageTests {
         let clearing = Self.words(try await web.post("/import", as: .carrier, ["csv": csv]).text)
         #expect(clearing.contains("1 changed 1 value cleared"))
         let doubted = try await web.post("/import", as: .carrier, ["csv": "number,Status\n2122200905,OK"])
-        #expect(doubted.status == 422 && doubted.text.contains("in every row"))
+        #expect(doubted.status == 422 && doubted.text.contains("may be the status"))
         let keeping = try await web.post("/import", as: .carrier, ["csv": csv, "keepBlank": "1"]).text
         let form = try #require(PageForm.all(in: keeping, at: "/import").first { $0.action == "/import" })
         _ = try await web.post("/import", as: .carrier, form.values.merging(["run": "real"]) { $1 })

@@ -11,7 +11,7 @@ package struct AbsentNumbers: Sendable {
     package mutating func add(_ number: TelephoneNumber) {
         guard !isFull else { return }
         count += 1
-        if first.count < 10 { first.append(number) }
+        if first.count < 5 { first.append(number) }
     }
 
     /// What to tell the user, or `nil` if the file lacks nothing.
