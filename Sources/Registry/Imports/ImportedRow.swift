@@ -117,17 +117,6 @@ final class ImportedRow: Sendable {
         if case .written = answer { progress.withLock(\.hasNextStep) } else { false }
     }
 
-    private static func advice(on refusal: Refusal) -> String? {
-        switch refusal {
-        case .blockHeldBy:
-            "If you ported this line in before it was in this registry, send the rejected rows to a system administrator, who migrates them as ported. Then import the file again."
-        case .taken: "If the line has ported out, remove its row. To port it in, request a port."
-        case .aging:
-            "If you released the number by mistake, reclaim it, which restores its former customer. A new customer must wait until it has aged."
-        default: nil
-        }
-    }
-
     func isAccepted(_ answer: BulkAnswer<NumberRecord>) -> Bool {
         switch answer {
         case .written, .other(.done): true
@@ -139,18 +128,14 @@ final class ImportedRow: Sendable {
         var progress = progress.withLock { $0 }
         switch answer {
         case .written:
-report.note(changed: progress.overwrite)
-if row.state == .aging, progress.overwrite == nil { report.aged += 1 }
+            report.note(changed: progress.overwrite)
+            if row.state == .aging, progress.overwrite == nil { report.aged += 1 }
         case .other(.done(let entry, _)):
             progress.lacksCustomer = sync.held(entry.record)?.lacksCustomer == true
             if sync.hasChanged(entry.record) { report.note(changed: progress.overwrite) } else { report.unchanged += 1 }
             // The answer to the first attempt may have been lost.
             if progress.overwrite == nil, sync.hasReleased(entry.record) { report.released.append(row.number) }
         case .other(.rejected(.notAssigned)) where row.state == .aging: report.unchanged += 1
-        case .other(.rejected(let refusal)):
-            var failure = ImportReport.RowFailure(line: line, reason: .rejected(refusal))
-            failure.advice = Self.advice(on: refusal)
-            report.problems.append(failure)
         case .other(let failure): report.note(failure: failure, line: line)
         }
         // Only the number's carrier may know about its customers.

@@ -55,8 +55,22 @@ extension Orders {
         }
         report.overwrites = listsOverwrites ? report.overwrites.map(customers.naming) : []
         if !records.isDryRun, !report.released.isEmpty { report.releasedBy = request.id.undoableImport }
+        for (index, problem) in report.problems.enumerated() {
+            if case .rejected(let refusal) = problem.reason { report.problems[index].advice = Self.advice(on: refusal) }
+        }
         report.problems.sort { $0.line < $1.line }
         return .done(report, isReplay: false)
+    }
+
+    private static func advice(on refusal: Refusal) -> String? {
+        switch refusal {
+        case .blockHeldBy:
+            "If you ported this line in before it was in this registry, ask a system administrator to migrate this row as ported. Then import the file again."
+        case .taken: "If the line has ported out, remove its row. To port it in, request a port."
+        case .aging:
+            "If you released the number by mistake, reclaim it, which restores its former customer. A new customer must wait until it has aged."
+        default: nil
+        }
     }
 
     /// Returns the rows that need a consensus round, and reports the others.

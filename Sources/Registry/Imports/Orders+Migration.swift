@@ -38,6 +38,8 @@ public struct InventoryMigrationReport: Sendable {
     public var rows = ImportReport()
     /// Counts of the processed numbers by their current state or, in a dry run, by the state that they would have.
     public var standing = NumberCounts()
+    /// A ported number that arrives without a route loses none, but its calls fail all the same.
+    fileprivate var unrouted = RouteFindings()
 }
 
 extension Orders {
@@ -80,6 +82,7 @@ extension Orders {
                     }
                 }
             }
+            await watch.observing { watch.note(report.unrouted) }
             report.rows.note(watch, isDryRun: isDryRun)
             report.rows.problems.sort { $0.line < $1.line }
             return .done(report, isReplay: false)
@@ -154,6 +157,9 @@ extension Orders {
 
     /// Counts a number in its current state. An available number is counted only if its row deletes it.
     private func count(_ record: NumberRecord, of item: MigrationItem, in report: inout InventoryMigrationReport) {
+        if record.originalOCN != record.ocn, numbers.routes.lacksRoute(record) {
+            report.unrouted.effects[record.number] = .init(cause: item.line, warning: .noRoute)
+        }
         if item.isDeletion, record.isAvailable(at: records.now) {
             report.standing.add(.init(ocn: nil, state: .available))
         } else {

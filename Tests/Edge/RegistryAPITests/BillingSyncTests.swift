@@ -163,6 +163,27 @@ struct BillingSyncTests {
         #expect(try await api.items("/v1/customers").first?["contact"]?["mail"] == "a@acme.example")
     }
 
+    @Test("An earlier port-in is sent to a migration, which says if it has no route, and then gets its customer")
+    func portedIn() async throws {
+        let (administrator, file) = (api.core.administratorToken, head + "\(one),Acme,1,")
+        try await api.must(
+            .post,
+            "/v1/blocks",
+            as: administrator,
+            #"{"block": "\#(home.block("212736"))", "ocn": "073H"}"#
+        )
+        #expect(try await api.sync(file).text.contains("migrate this row as ported"))
+        let migration = try await api.ask(
+            .post,
+            "/v1/numbers/take-over?ocn=9104&ported=true",
+            as: administrator,
+            file,
+            headers: [.contentType: "text/csv"]
+        )
+        #expect(migration["changed"] == 1 && migration.text.contains("have no route"), "\(migration.text)")
+        #expect(try await api.sync(file)["newCustomers"]?.elements?.count == 1)
+    }
+
     @Test("A spare line is counted as a released client expects")
     func spare() async throws {
         let reply = try await api.sync("number,state\n\(one),spare")

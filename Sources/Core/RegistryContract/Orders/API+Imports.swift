@@ -116,6 +116,9 @@ extension API {
             "The numbers that a number import releases, because their rows say so.")
         public let releasedBy = Member(
             "releasedBy", optional: .text, "To undo those releases, place a reclaim order with this filter.")
+        public let alreadyDisconnected = Member(
+            "alreadyDisconnected", optional: .count,
+            "How many of the new numbers start aging, because their lines have ended.")
         public let withoutCustomer = Member(
             "withoutCustomer", optional: .count,
             "In a file with customers, how many of its numbers in service end up without one.")

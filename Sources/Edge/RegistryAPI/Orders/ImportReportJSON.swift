@@ -51,6 +51,7 @@ extension Reply<API.ImportReport> {
             $0.released = report.released.isEmpty ? nil : report.released
             $0.withoutCustomer = report.withoutCustomer > 0 ? report.withoutCustomer : nil
             $0.releasedBy = report.releasedBy?.text
+            $0.alreadyDisconnected = report.aged > 0 ? report.aged : nil
             $0.absent = absent?.count
             $0.routes = report.routes.map { Model($0) }
             $0.warnings = warnings.isEmpty ? nil : warnings

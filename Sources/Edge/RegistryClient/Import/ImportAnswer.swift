@@ -59,6 +59,7 @@ enum ImportAnswer {
         sent.released = report.released?.count ?? 0
         sent.withoutCustomer = report.withoutCustomer ?? 0
         sent.warnings = report.warnings ?? []
+        sent.aged = report.alreadyDisconnected ?? 0
         sent.cleared = report.cleared ?? 0
         if let counts = report.routes { sent.routes = counts.impact }
         return sent

@@ -57,6 +57,8 @@ package struct ImportSummary: Hashable, Codable, Sendable {
     package private(set) var changedCustomerCount: Int?
     package private(set) var changedCustomers: [CustomerChange]?
     package private(set) var released: Int?
+    /// How many of the new numbers are already disconnected.
+    package private(set) var aged: Int?
     /// The first different warnings of the nodes.
     package private(set) var warnings: [String]?
     package private(set) var withoutCustomer: Int?
@@ -95,6 +97,7 @@ package struct ImportSummary: Hashable, Codable, Sendable {
         for warning in sent.warnings where warnings?.count ?? 0 < 20 && warnings?.contains(warning) != true {
             warnings = (warnings ?? []) + [warning]
         }
+        raise(&aged, by: sent.aged)
         raise(&cleared, by: sent.cleared)
         raise(&released, by: sent.released)
         raise(&withoutCustomer, by: sent.withoutCustomer)

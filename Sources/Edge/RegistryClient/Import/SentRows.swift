@@ -13,6 +13,7 @@ package struct SentRows: Sendable {
     package var newCustomers: [ListedCustomer] = []
     package var changedCustomers: [CustomerChange] = []
     package var released = 0
+    package var aged = 0
     package var warnings: [String] = []
     package var withoutCustomer = 0
     package var routes = RouteImpact()
@@ -34,6 +35,7 @@ package struct SentRows: Sendable {
         newCustomers += part.newCustomers
         changedCustomers += part.changedCustomers
         released += part.released
+        aged += part.aged
         warnings += part.warnings
         withoutCustomer += part.withoutCustomer
         routes.add(part.routes)

@@ -3,22 +3,36 @@ import RegistryClient
 
 /// Prints what an import did or would do.
 extension ImportRun {
+    private static let keepingAddresses =
+        "To keep the SIP addresses of numbers that change their customer, pass --keep-reachability."
+
     /// What the rows do to customers and calls.
-static func effects(_ summary: ImportSummary) -> [String] {
-let unowned = summary.withoutCustomer.map { "\(ProgressText.grouped($0)) of the file's numbers in service \($0 == 1 ? "has" : "have") no customer." }
-return newCustomers(summary) + changedCustomers(summary) + [unowned].compactMap(\.self) + (summary.routes?.sentences ?? [])
-}
+    static func effects(_ summary: ImportSummary) -> [String] {
+        let unowned = summary.withoutCustomer.map {
+            "\(ProgressText.grouped($0)) of the file's numbers in service \($0 == 1 ? "has" : "have") no customer."
+        }
+        let aged = summary.aged.map {
+            "\(ProgressText.grouped($0)) of the new numbers \($0 == 1 ? "is" : "are") already disconnected, and will age."
+        }
+        // A released number is meant to lose its calls.
+        var routes = summary.routes ?? RouteImpact()
+        routes.lost = max(routes.lost - (summary.released ?? 0), 0)
+        return newCustomers(summary) + changedCustomers(summary) + [aged, unowned].compactMap(\.self) + routes.sentences
+    }
 
-private static func changedCustomers(_ summary: ImportSummary) -> [String] {
-guard let count = summary.changedCustomerCount, let first = summary.changedCustomers else { return [] }
-var table = TextTable(["customer", "field", "change"])
-for change in first {
-for field in change.fields { table.add([change.old.label, field.label, "\(field.old ?? "nothing") -> \(field.new ?? "nothing")"]) }
-}
-return ["\(ProgressText.grouped(count)) changed customer\(count == 1 ? "" : "s"):"] + (table.lines(withHeader: false) + (count > first.count ? ["..."] : [])).map { "  " + $0 }
-}
+    private static func changedCustomers(_ summary: ImportSummary) -> [String] {
+        guard let count = summary.changedCustomerCount, let first = summary.changedCustomers else { return [] }
+        var table = TextTable(["customer", "field", "change"])
+        for change in first {
+            for field in change.fields {
+                table.add([change.old.label, field.label, "\(field.old ?? "nothing") -> \(field.new ?? "nothing")"])
+            }
+        }
+        return ["\(ProgressText.grouped(count)) changed customer\(count == 1 ? "" : "s"):"]
+            + (table.lines(withHeader: false) + (count > first.count ? ["..."] : [])).map { "  " + $0 }
+    }
 
-private static func newCustomers(_ summary: ImportSummary) -> [String] {
+    private static func newCustomers(_ summary: ImportSummary) -> [String] {
         guard let count = summary.customerCount, let first = summary.customers else { return [] }
         let names = first.map(\.label).joined(separator: ", ") + (count > first.count ? ", ..." : "")
         return [TextTable.printable("\(ProgressText.grouped(count)) new customer\(count == 1 ? "" : "s"): \(names)")]
@@ -44,8 +58,10 @@ private static func newCustomers(_ summary: ImportSummary) -> [String] {
         if let cleared = summary.cleared {
             table.add([isDryRun ? "would be cleared" : "cleared", Self.values(cleared)])
         }
-        if let count = summary.released { table.add([isDryRun ? "would be released" : "released", ProgressText.grouped(count)]) }
-for line in table.lines(withHeader: false) + Self.effects(summary) {
+        if let count = summary.released {
+            table.add([isDryRun ? "would be released" : "released", ProgressText.grouped(count)])
+        }
+        for line in table.lines(withHeader: false) + Self.effects(summary) {
             StandardOutput.write(line: line)
         }
         for rejection in summary.rejections.sorted(by: { ($1.count, $0.code) < ($0.count, $1.code) }) {
@@ -56,11 +72,14 @@ for line in table.lines(withHeader: false) + Self.effects(summary) {
             BalancePrinter(balance: balance, rejected: summary.rejected, isDryRun: isDryRun).show()
         }
         if summary.rejected > 0 {
-Terminal.say(options.rejects.map { "The rejected rows are in \($0)." } ?? "To save each rejected row with its reason, pass --rejects FILE.")
-}
-if summary.rejections.contains(where: { $0.kind.hasSuffix("keep the addresses") }) {
-Terminal.say("To keep the SIP addresses of numbers that change their customer, pass --keep-reachability.")
-}
+            Terminal.say(
+                options.rejects.map { "The rejected rows are in \($0)." }
+                    ?? "To save each rejected row with its reason, pass --rejects FILE."
+            )
+        }
+        if summary.rejections.contains(where: { $0.kind.hasSuffix("keep the addresses") }) {
+            Terminal.say(Self.keepingAddresses)
+        }
     }
 
     func printOverwrites(_ summary: ImportSummary, of format: some ImportFormat, with write: (String) -> Void) {
@@ -73,7 +92,14 @@ Terminal.say("To keep the SIP addresses of numbers that change their customer, p
             let more = (summary.overwritten ?? 0) - overwrites.count
             if more > 0 { Terminal.say("... and \(ProgressText.grouped(more)) more \(format.noun).") }
         }
-        if summary.cleared != nil, (format as? NumberImport)?.keepsBlank == false {
+        let moved =
+            summary.overwrites?.filter {
+                $0.changes.contains { $0.field == NumberField.customer.name && $0.new != nil }
+            } ?? []
+        if moved.contains(where: { $0.changes.contains { $0.field == NumberField.reachability.name && $0.new == nil } })
+        {
+            Terminal.say(Self.keepingAddresses)
+        } else if summary.cleared != nil, (format as? NumberImport)?.keepsBlank == false {
             Terminal.say("A blank cell clears the stored value unless you pass --keep-blank.")
         }
     }

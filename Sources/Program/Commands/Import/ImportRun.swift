@@ -101,6 +101,11 @@ struct ImportRun: Sendable {
         }
     }
 
+    /// The nodes' warnings, without those that reading the file has already given.
+    private func warnings(in summary: ImportSummary) -> [String] {
+        (summary.warnings ?? []).filter { examination?.warnings.contains($0) != true }.map(TextTable.printable)
+    }
+
     /// Says which of the carrier's numbers in service the file lacks.
     private func absent(_ format: some ImportFormat) async throws -> String? {
         guard let comparison = examination?.comparison else { return nil }
@@ -137,7 +142,9 @@ struct ImportRun: Sendable {
             return try confirmation.ask("The changes can't be previewed: \(error.cause)\nImport without a preview?")
         }
         if let line = try await absent(format) { Terminal.say(line) }
-        let effects = Self.effects(summary) + summary.rejections.map { TextTable.printable("Rejected: " + $0.text) }
+        let effects =
+            Self.effects(summary) + warnings(in: summary)
+            + summary.rejections.map { TextTable.printable("Rejected: " + $0.text) }
         guard let overwritten = summary.overwritten else {
             return try await confirmation.review(question ?? doubt) { effects }
         }
@@ -196,9 +203,7 @@ struct ImportRun: Sendable {
 
     private func finish(_ report: ImportReport, of format: some ImportFormat, absent: String?, elapsed: Duration) throws
     {
-        for warning in report.summary.warnings ?? [] where !report.warnings.contains(warning) {
-            Terminal.complain(TextTable.printable(warning))
-        }
+        for warning in warnings(in: report.summary) { Terminal.complain(warning) }
         let hasLosses =
             report.summary.rejected > 0 || report.summary.released != nil || report.summary.routes?.lost ?? 0 > 0
         if !options.quiet || report.end != .complete || hasLosses {

@@ -284,7 +284,12 @@ extension Oracle {
             }
             let lost = (versions.first ?? []).subtracting(versions.last ?? [])
             others.formUnion(Mark.candidates(in: row.setting("changes", .null).bytes))
-            for change in row["changes"]?.elements ?? [] {
+            for var change in row["changes"]?.elements ?? [] {
+                // A user decides on a move between customers by their names.
+                for side in ["oldName", "newName"] where change["field"] == "customer" {
+                    removed.formUnion(Mark.candidates(in: change[side]?.string ?? ""))
+                    change = change.setting(side, .null)
+                }
                 let old = Mark.candidates(in: change["old"]?.string ?? "")
                 removed.formUnion(old.intersection(lost))
                 others.formUnion(old.subtracting(lost).union(Mark.candidates(in: change.setting("old", .null).bytes)))
