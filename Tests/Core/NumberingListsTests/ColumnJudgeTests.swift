@@ -106,11 +106,22 @@ struct ColumnJudgeTests {
         #expect(try Self.verdict("Phone,Liittymä\n2385550100,2385550777\n2385550100,2385550778") == .stops)
     }
 
-    @Test(arguments: ["Company Name|Florist", "Account|91", "Asiakas|Sample Florist"])
+    @Test(arguments: ["Subscriber|Florist", "Account|91", "Asiakas|Sample Florist"])
     func unreadCustomer(column: String) throws {
         #expect(try Self.verdict(Self.table(column), addsCustomers: true) == .stops)
         let pair = column.prefix { $0 != "|" } + "=customer_name"
         #expect(try Self.verdict(Self.table(column), columns: [String(pair)], addsCustomers: true) == .loads)
+    }
+
+    @Test func companyAndAccount() throws {
+        var mapping = ColumnMapping()
+        mapping.addsCustomers = true
+        let text = Self.table("Account Number,Company Name,Email|91,Florist,a@florist.example")
+        let table = try ListTable<NumberList>(Array(text.utf8), mapping: mapping)
+        #expect(try table.list.entry(table.records[0])?.customer == [.name: "Florist", .reference: "91"])
+        #expect(table.list.survey?.warnings.map(\.column) == ["email"])
+        #expect(try Self.verdict(Self.table("Account No|91"), addsCustomers: true) == .loads)
+        #expect(try Self.verdict(Self.table("Account No,Asiakas|91,Sample Florist"), addsCustomers: true) == .stops)
     }
 
     @Test func groupedReports() throws {

@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 
 /// Decides whether an unused column could change which number is meant, whose it is, whether it is in service, or when
@@ -24,7 +25,7 @@ struct ColumnJudge: Sendable {
         let tests: [(Column) -> ColumnDoubt?] =
             switch use {
             case .numberImport:
-                [otherNumbers, namedStatus, states, publicField, endDate, carrier, customer, hiddenStatus]
+                [otherNumbers, namedStatus, states, publicField, endDate, carrier, mail, customer, hiddenStatus]
             case .migration: [otherNumbers, states, namedStatus, publicField, endDate, carrier, hiddenStatus]
             case .blocks: [namedStatus, states, endDate, partOfBlock, secondHolder, hiddenStatus]
             case .lookUp: [otherNumbers]
@@ -118,7 +119,12 @@ struct ColumnJudge: Sendable {
         }
         let isAccount = cells.isMostly { $0.contains(where: \.isNumber) && !$0.contains(" ") }
         let field = (isAccount ? CustomerColumns.Column.reference : .name).rawValue
-        let isMissed = mapping.addsCustomers && read.isEmpty
+        // New customers would be named after their account numbers, unless that is what the user asked for.
+        let reference = CustomerColumns.Column.reference.rawValue
+        let lacksNames =
+            read == [reference] && !mapping.columns.values.contains(reference.listKey)
+            && !places.header.columns.contains { $0.listKey == reference.listKey }
+        let isMissed = mapping.addsCustomers && (read.isEmpty || lacksNames)
         let isPossible = isMissed && !heading.isAbout(.attribute, .feature, .carrier, .contact) && heading.status == nil
         let isLikely = heading.namesCustomer || isPossible && cells.hasNames
         guard !read.contains(field), isLikely || isPossible && cells.hasLabels && !cells.isCoded else { return nil }
@@ -126,6 +132,23 @@ struct ColumnJudge: Sendable {
             mapping.addsCustomers
             ? remedy(mappingTo: field) : "let the import add customers, or " + remedy(mappingTo: "customer")
         return doubt(column, stops: isMissed && isLikely, "may say who the customers are", remedy: remedy)
+    }
+
+    /// Warnings about ports go to a customer's address, so an unread one is worth a word. It stops nobody.
+    private func mail(_ column: Column) -> ColumnDoubt? {
+        let field = CustomerColumns.Column.mail.rawValue
+        guard mapping.addsCustomers, !fields.isDisjoint(with: Self.customerFields), !fields.contains(field),
+            column.cells.isMostly({ !$0.contains(":") && MailAddress($0) != nil })
+        else { return nil }
+        var doubt = ColumnDoubt(
+            .remark,
+            at: column.place,
+            column: column.label,
+            "may have the customers' email addresses",
+            remedy: remedy(mappingTo: field)
+        )
+        doubt.text += " To read them, map it to \(field)."
+        return doubt
     }
 
     private func carrier(_ column: Column) -> ColumnDoubt? {

@@ -130,7 +130,7 @@ public struct ColumnSurvey: Sendable {
     public func finish() throws(FieldError) {
         let open = open
         guard let first = open.first?.error else { return }
-        let others = open.dropFirst().prefix(10).map { ". Also, \(excerpt($0.column)) \($0.finding)" }
+        let others = open.dropFirst().prefix(10).map { ". Also, \(excerpt($0.error.field)) \($0.error.rule)" }
         throw FieldError(field: first.field, value: "", rule: first.rule + others.joined())
     }
 

@@ -36,11 +36,19 @@ package struct CustomerColumns: Hashable, Sendable {
         guard mapping.addsCustomers else { return }
         var places = places
         let hasCustomer = !places.find(NumberList.names(.customer)).isEmpty
+        let hasCarrier = !places.find(NumberList.names(.ocn)).isEmpty
         for column in Column.allCases {
-            // Where nothing names a customer, an account can as well be a trunk's.
-            let isExpected = column == .name || hasCustomer || !columns.isEmpty
-            for heading in column.headings.prefix(isExpected ? .max : column == .mail ? 0 : 1)
-            where columns[column] == nil {
+            let isExpected = hasCustomer || !columns.isEmpty
+            let headings: [String] =
+                switch column {
+                // Next to an OCN, the company is the carrier.
+                case .name: column.headings + (hasCustomer || hasCarrier ? [] : ["companyname", "businessname"])
+                // Where nothing names a customer, these can as well be a trunk's.
+                case .reference:
+                    column.headings.filter { isExpected || !["account", "acct", "accountid"].contains($0) }
+                case .mail: isExpected ? column.headings : []
+                }
+            for heading in headings where columns[column] == nil {
                 columns[column] = try places.take([heading])
             }
         }
