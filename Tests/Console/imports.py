@@ -38,6 +38,8 @@ def import_tests(demo, pages):
         page.shows("This workbook has several lists")
         Select(page.find(".drop select")).select_by_visible_text("New York")
         page.wait(lambda: "ACME CORP" in page.find("#csv").get_attribute("value"), "the sheet is not loaded")
+        page.press("Preview changes").shows("Check the columns below")
+        Select(page.all("#columns select")[2]).select_by_value("shown as=ignore")
         page.press("Preview changes").shows("will not be imported: shown as")
         Select(page.all("#columns select")[2]).select_by_value("shown as=cnam")
         assert not page.all("#import-confirm"), "an outdated preview can be confirmed"
@@ -46,8 +48,8 @@ def import_tests(demo, pages):
         assert wide <= screen
         page.press("Import numbers").shows("Results")
         page.open("/numbers/+12125568009").shows("ACME CORP")
-        # The node answers 409 to ask which sheet is meant.
-        assert not (found := complaints(page.driver, ["status of 409"])), found
+        # The node answers 409 to ask which sheet is meant, and 422 to ask about a column.
+        assert not (found := complaints(page.driver, ["status of 409", "status of 422"])), found
 
     @test("A billing file in batches: its columns are guessed once, rejections are grouped, and progress is truthful")
     def _():

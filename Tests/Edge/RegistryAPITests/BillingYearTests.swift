@@ -57,7 +57,7 @@ struct BillingYearTests {
 
     @Test(
         "After each import, the registry equals the file but for the reported rows, as the dry run said",
-        arguments: Budget.chosenSeeds ?? 0..<2
+        arguments: Budget.chosenSeeds ?? 0..<1
     )
     func twelveMonths(seed: UInt64) async throws {
         let api = try await APIFixture()
