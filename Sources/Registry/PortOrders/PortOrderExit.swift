@@ -13,8 +13,11 @@ final class PortOrderExit: Sendable {
     private let orderBook: OrderBook
     private var records: Records { orderBook.records }
     private let caller: Caller
+    /// The ID under which orders remember the removal, if the numbers themselves don't remember the request.
+    private let requestID: RequestID?
 
-    init(_ orderBook: OrderBook, caller: Caller) {
+    init(_ orderBook: OrderBook, caller: Caller, rememberedAs requestID: RequestID? = nil) {
+        self.requestID = requestID
         self.orderBook = orderBook
         self.caller = caller
     }
@@ -103,7 +106,9 @@ final class PortOrderExit: Sendable {
     private func removal(of numbers: [TelephoneNumber], from id: Identifier) -> Command<PortOrderRecord> {
         // A cancellation depends on neither the porting policy nor the business calendar.
         let template = ChangePortOrder(
-            context: records.context(records.ownRequest(of: caller)),
+            context: records.context(
+                requestID.map { RegistryRequest(id: $0, caller: caller) } ?? records.ownRequest(of: caller)
+            ),
             step: .cancel,
             numbers: numbers,
             policy: PortingPolicy(),

@@ -57,6 +57,14 @@ extension Ports {
     ) async -> Answer<[OrderReport.Result]> {
         await allNumbers(of: id, for: .cancelPort, request.caller).flatMap { numbers in
             let context = context(forMany: request)
+            // A number that the first attempt took out of an order can be in a newer port by the time of a retry.
+            let removal = RegistryRequest(id: request.id.part(1), caller: request.caller)
+            var stopped: Set<TelephoneNumber> = []
+            for number in numbers where portID == nil {
+                if await orders(of: number, remembering: removal).contains(where: { $1.record.port?.isOpen == false }) {
+                    stopped.insert(number)
+                }
+            }
             // A calendar is expensive to build, so the numbers in one time zone share one.
             var calendars: [[String?]: BusinessCalendar] = [:]
             let commands = numbers.map { number in
@@ -73,7 +81,9 @@ extension Ports {
                     policy: policy,
                     calendar: calendar
                 )
-                return Command<NumberRecord>(key: RegisterKeys.key(number)) { current, version in
+                return Command<NumberRecord>(key: RegisterKeys.key(number)) {
+                    [isStopped = stopped.contains(number)] current, version in
+                    if isStopped, let current { return .repeated(current) }
                     guard let port = current?.port, portID == nil || portID == PendingPort.id(of: port, id) else {
                         return .refuse(.portState(.idle))
                     }
@@ -85,7 +95,7 @@ extension Ports {
             }
             guard portID == nil || !attempts.isEmpty else { return .rejected(.notFound) }
             let pending = attempts.filter { if case .rejected(.portState) = $0.outcome { false } else { true } }
-            let exit = PortOrderExit(orderBook, caller: request.caller)
+            let exit = PortOrderExit(orderBook, caller: request.caller, rememberedAs: removal.id)
             return .done(await exit.cancel(blockedIn: pending), isReplay: false)
         }
     }

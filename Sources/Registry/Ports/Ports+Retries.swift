@@ -29,7 +29,7 @@ extension Ports {
     /// Returns the orders that remember a request, each with the number's last version in it.
     ///
     /// Reads the local replica, so a node that has missed the first attempt still treats the retry as a new request.
-    private func orders(of number: TelephoneNumber, remembering request: RegistryRequest) async -> [Identifier:
+    func orders(of number: TelephoneNumber, remembering request: RegistryRequest) async -> [Identifier:
         Versioned<NumberRecord>]
     {
         let key = RegisterKeys.key(number)
