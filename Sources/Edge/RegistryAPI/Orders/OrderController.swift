@@ -127,6 +127,8 @@ struct OrderController: Controller {
         for filter in filters where filter.value == .null || filter.value.string?.allSatisfy(\.isWhitespace) == true {
             throw .field("where.\(filter.name)", "must have a value")
         }
+        // Released programs write "none" and "all" in these ways, which only a release can't afford.
+        guard body.operation == .release || body.operation == .reclaim else { return }
         if let rest = held.custom?.drop(while: { $0 != "=" }), !rest.isEmpty,
             rest.dropFirst().allSatisfy(\.isWhitespace)
         {

@@ -179,7 +179,8 @@ struct OrderPlace: AsyncParsableCommand {
             filters[text: \.ocn] = ocn
             filters[text: \.areaCode] = search.areaCode
             filters[text: \.block] = search.block
-            if filters == Model() { filters.all = held.all }
+            // An earlier release doesn't know `all`, so it is sent only where it is required.
+            if filters == Model(), order.operation == .release || order.operation == .reclaim { filters.all = held.all }
             order.held = filters
         case (nil, nil):
             order[text: \.block] = search.block
