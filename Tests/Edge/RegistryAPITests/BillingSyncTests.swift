@@ -184,6 +184,12 @@ struct BillingSyncTests {
         #expect(try await api.sync(file)["newCustomers"]?.elements?.count == 1)
     }
 
+    @Test("Lines under a banner that calls them disconnected don't go into service")
+    func banner() async throws {
+        #expect(try await api.sync(head + "\(one),Acme,1,\nDisconnected lines,,,\n\(two),Bolt,2,").status == 422)
+        #expect(try await api.sync(head + "\(one),Acme,1,\nWithout disconnected lines,,,")["changed"] == 1)
+    }
+
     @Test("A spare line is counted as a released client expects")
     func spare() async throws {
         let reply = try await api.sync("number,state\n\(one),spare")

@@ -27,6 +27,8 @@ public struct ColumnSurvey: Sendable {
     private var judge: ColumnJudge
     private var columns: [Column]
     private var secondStatuses: (first: StatusColumn, indices: [Int])?
+    /// A row such as `Disconnected lines`, which speaks for the rows below it.
+    private var banner: String?
     private var groups: GroupedRows?
     private var previous: (line: Int, digits: ArraySlice<UInt8>) = (-1, [])
 
@@ -102,6 +104,9 @@ public struct ColumnSurvey: Sendable {
         let digits = numbers.map { Self.lastDigits($0.writtenText(in: record, places) ?? "") } ?? []
         let hasNumber = numbers == nil || digits.count >= 4
         groups?.add(record, hasNumber: hasNumber, places)
+        if numbers != nil, !judge.use.isList, !judge.fields.contains(StatusColumn.ownName) {
+            try checkBanner(record, hasNumber: digits.count >= 7)
+        }
         // A row without a number, such as a total, says nothing about the columns.
         guard hasNumber, !columns.isEmpty else { return }
         let block = heldBlock?(record)
@@ -123,6 +128,16 @@ public struct ColumnSurvey: Sendable {
                 let doubt = judge.namedStatus(columns[index]), doubt.weight == .stop
             else { continue }
             throw doubt.error
+        }
+    }
+
+    private mutating func checkBanner(_ record: CSVRecord, hasNumber: Bool) throws(FieldError) {
+        if !hasNumber, case let cells = Set(record.fields.filter { !$0.isEmpty }), cells.count == 1 {
+            banner = cells.first(where: CellWords.isOutOfService)
+        } else if hasNumber, let banner, isInService(record) {
+            let rule =
+                "is missing, and the row '\(excerpt(banner))' seems to say that the lines below it are not in service: give each row its status, or delete that row"
+            throw FieldError(field: "status", value: "", rule: rule)
         }
     }
 
