@@ -129,6 +129,7 @@ public final class Blocks: Sendable {
                 }
                 return [put(within: others.count == 1 ? whole : nil)]
             }
+            if isRetry == true { await RouteGuard(records).reportAgain([prefix]) }
             return ranges.answers[prefix] ?? .unknown
         }
         let answer = await deactivations.closed(decided, key)

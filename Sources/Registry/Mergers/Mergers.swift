@@ -29,7 +29,12 @@ public final class Mergers: Sendable {
             let id = Identifier("merger", of: request)
             let key = RegisterKeys.key(merger: id)
             var start = StartMerger(context: records.context(request), id: id, scope: scope)
-            guard try await records.read(key, as: MergerRecord.self) == nil else {
+            let (inventory, routeGuard) = (MergerInventory(records: records, id: id, scope: scope), RouteGuard(records))
+            if let earlier = try await records.read(key, as: MergerRecord.self) {
+                if earlier.state == .running, !scope.isWhole {
+                    routeGuard.report(stranded: (try? await inventory.survey())?.stranded ?? [])
+                }
+                await routeGuard.reportAgain(scope.blocks)
                 return await records.run(key, start.decide)
             }
             _ = await records.ask(for: [RegisterKeys.key(scope.source), RegisterKeys.key(scope.target)])
@@ -60,9 +65,9 @@ public final class Mergers: Sendable {
             } catch {
                 return .unavailable(.noQuorum)
             }
-            let inventory = MergerInventory(records: records, id: id, scope: scope)
+            if (try? await records.catchUp()) == nil { routeGuard.reportUnchecked() }
             guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
-            if let refusal = RouteGuard(records).refusal(ofMergerStranding: survey.stranded) {
+            if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
                 return .rejected(refusal)
             }
             (start.planned, start.conflicts) = (survey.counts, survey.conflicts)

@@ -13,6 +13,17 @@ extension PortReversals {
 
     /// Carries out the reversal in `answer` if it is approved, and returns its latest state.
     func carriedOut(_ answer: Answer<Versioned<PortReversalRecord>>) async -> Answer<Versioned<PortReversalRecord>> {
+        // The answer that had the warnings may have been lost.
+        if case .done(let entry, isReplay: true) = answer, !records.isDryRun {
+            let returned = entry.record.numbers.compactMap {
+                records.local(RegisterKeys.key($0), as: NumberRecord.self)?.record
+            }
+            RouteGuard(records).report(
+                stranded: returned.filter { $0.isBack(from: entry.record.port) && ports.routes.lacksRoute($0) }.map(
+                    \.number
+                )
+            )
+        }
         guard case .done(let entry, let isReplay) = answer, entry.record.state == .approved,
             !records.isDryRun || RouteWatch.current != nil
         else { return answer }
@@ -28,6 +39,8 @@ extension PortReversals {
                         to: &receivers
                     )
                 else {
+                    // Background work returns the rest, and has nobody to warn.
+                    RouteGuard(records).reportUnchecked()
                     return answer
                 }
                 for number in part {

@@ -99,9 +99,24 @@ struct RouteGuard {
     /// Judges a merger, whose own survey finds the numbers that it leaves without a route.
     func refusal(ofMergerStranding numbers: [TelephoneNumber]) -> Refusal? {
         if isRouteRequired { return Self.refusal(stranding: numbers) }
+        report(stranded: numbers)
+        return nil
+    }
+
+    func report(stranded numbers: [TelephoneNumber]) {
         let effect = RouteFindings.Effect(cause: 0, tally: .lost, warning: .noRoute)
         watch?.note(RouteFindings(effects: Dictionary(numbers.map { ($0, effect) }) { $1 }))
-        return nil
+    }
+
+    /// Says that the request may take routes that nobody has checked.
+    func reportUnchecked() { watch?.note(RouteFindings(mayHideLosses: true)) }
+
+    /// Gives the retry of a change of several records the warnings about the blocks that it moved.
+    func reportAgain(_ blocks: [BlockPrefix]) async {
+        guard isReal, let watch else { return }
+        var survey = RouteSurvey(records, isAfterward: true)
+        await survey.scan(blocks.map { (0, $0) })
+        watch.note(survey.findings)
     }
 
     // MARK: - After the writes
@@ -141,10 +156,10 @@ struct RouteGuard {
     }
 
     private func write<Record>(of command: Command<Record>, in version: UInt64) async -> RouteWrite? {
-        guard version > 1 else { return nil }
-        let pair = await records.registers.history(command.key, version - 1...version).compactMap {
+        let pair = await records.registers.history(command.key, max(version - 1, 1)...version).compactMap {
             Record(content: $0.content)
         }
-        return pair.count == 2 ? pair[1].routeWrite(replacing: pair[0]) : nil
+        guard pair.count == min(version, 2) else { return nil }
+        return pair.last?.routeWrite(replacing: pair.dropLast().first)
     }
 }

@@ -31,7 +31,9 @@ struct RouteSurvey {
     mutating func compare(_ entries: [Entry]) async {
         await refresh(entries.flatMap { sources(for: $0.write) })
         // Only the local replica can list the numbers that inherit a route.
-        if records.isBehind, entries.contains(where: \.write.isInherited) { try? await records.catchUp() }
+        if entries.contains(where: \.write.isInherited), (try? await records.catchUp()) == nil {
+            findings.mayHideLosses = true
+        }
         var changedBlocks: [(cause: Int, block: BlockPrefix)] = []
         for (cause, write) in entries {
             switch write {
@@ -104,7 +106,20 @@ struct RouteSurvey {
         if next.isBackInService(after: old), target(after: new)?.isReachable == false {
             (effect.tally, effect.warning) = (.lost, .noRoute)
         }
+        if effect.tally == .changed, target(after: new)?.lrn == nil, new.reachability.isEmpty, isMerging(new) {
+            findings.mayHideLosses = true
+        }
         note(effect, on: new.number)
+    }
+
+    /// Whether a merger is about to move a number's block. It was judged with the route that the number had at its start.
+    private func isMerging(_ record: NumberRecord) -> Bool {
+        (record.ocn.flatMap(records.tables.ocn)?.record.mergers ?? []).contains { id in
+            guard let merger = records.local(RegisterKeys.key(merger: id), as: MergerRecord.self)?.record else {
+                return true
+            }
+            return merger.state == .running && merger.scope.blocks.contains { $0.contains(record.number) }
+        }
     }
 
     private mutating func compare(_ old: PortOrderRecord, with new: PortOrderRecord, _ cause: Int) {
@@ -154,7 +169,7 @@ struct RouteSurvey {
         }
     }
 
-    private mutating func scan(_ changed: [(cause: Int, block: BlockPrefix)]) async {
+    mutating func scan(_ changed: [(cause: Int, block: BlockPrefix)]) async {
         // Most blocks of a long list have no numbers, and one step on a reader thread finds that out for them all.
         let occupied = await records.registers.reading { view in
             changed.filter { _, block in

@@ -38,14 +38,14 @@ struct LastRouteTests {
         try await api.must(.get, path, as: telnyx).text.contains("sip:pbx")
     }
 
-    /// The policy refuses the request and its dry run. Without the policy, both warn.
+    /// The policy refuses the request and its dry run. Without the policy, both warn, and so does a retry.
     private func expectGuarded(_ method: HTTPRequest.Method, _ path: String, as token: String, _ body: String)
         async throws
     {
         for isRequired in [true, false] {
             try await require(isRequired)
-            for query in ["?dryRun=true", ""] {
-                let reply = try await api.ask(method, path + query, as: token, body)
+            for query in ["?dryRun=true", "", ""] {
+                let reply = try await api.ask(method, path + query, as: token, body, key: "guarded")
                 let isRefused = reply.status == 422 && reply.text.contains("without a route")
                 #expect(isRequired ? isRefused : warnings(reply) == ["no-route"], "\(reply.text)")
             }
