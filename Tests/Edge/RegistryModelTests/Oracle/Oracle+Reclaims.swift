@@ -2,6 +2,18 @@ import Numbering
 
 /// Reclaiming undoes a release: the state, route, customer, fields and locks return, and contacts and erased data don't.
 extension Oracle {
+    /// The dry run of a reclaim shows a carrier that has bought an aging number what the real one gives it.
+    func observeTrialReclaim(_ exchange: Exchange) {
+        guard exchange.request.route == "POST /v1/numbers/{number}/reclaim", exchange.request.isDryRun,
+            exchange.reply.isSuccess,
+            let model = numbers[exchange.subject], model.facts.state == "aging",
+            let former = model.versions.last(where: { $0.facts.state != "aging" })
+        else { return }
+        for (text, _) in marks(in: Mark.candidates(in: former.facts.values.joined(separator: " "))) {
+            marks[text]?.places.append(.number(exchange.subject, period: model.past.count))
+        }
+    }
+
     /// Runs after `observeChange`, which ends the credentials.
     func observeReclaim(of facts: NumberFacts, _ model: NumberModel) {
         let (number, versions) = (facts.number, model.versions.map(\.facts))

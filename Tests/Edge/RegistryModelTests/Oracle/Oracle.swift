@@ -100,6 +100,7 @@ final class Oracle {
         checkService(effects, exchange, before: before)
         learnErasure(exchange)
         checkSearch(exchange)
+        observeTrialReclaim(exchange)
         checkAnswer(exchange)
         checkMessages(effects, exchange, before: before)
         if reply.isSuccess { learnSecrets(exchange) }
