@@ -51,7 +51,9 @@ struct RangeChange {
         let puts = refusingClashes(await plan(wanted, around), around)
         let byKey = Dictionary(uniqueKeysWithValues: puts.map { (RegisterKeys.key($0.prefix), $0) })
         func decision(_ command: Command<BlockRecord>, _ block: BlockPrefix) -> Decision<BlockRecord> {
-            command.decide(around[block], around.version(of: block))
+            // A part that a split leaves over can have a free record, which keeps LRNs.
+            let current = around[block] ?? records.local(command.key, as: BlockRecord.self)?.record
+            return command.decide(current, around.version(of: block))
         }
         func replacements(after commands: [Command<BlockRecord>]) -> [BlockSurroundings.Replacement] {
             around.replacements(
