@@ -76,29 +76,17 @@ struct ImportRun: Sendable {
 
     /// Runs the import. `prepare` writes what the rows depend on, once the user has confirmed.
     func run<Format: ImportFormat>(_ format: Format, nodes: Int, prepare: () async throws -> Void = {}) async throws {
+        let steps = InterruptibleSteps()
         var run = self
         run.mapping.isReviewed = confirmation?.hasAudience ?? false
-        run.examination = try await Self.interruptibly { [run] in
+        run.examination = try await steps.run { [run] in
             try FileExamination(path: path, as: Format.List.self, run.mapping)
         }
         for warning in run.examination?.warnings ?? [] { Terminal.complain(TextTable.printable(warning)) }
         try await run.confirm(format, nodes: nodes)
         if !isDryRun { try await prepare() }
         let sender = isDryRun ? format.preview ?? format : format
-        try await Self.interruptibly { [run] in try await run.transfer(sender, nodes: nodes) }
-    }
-
-    private static func interruptibly<Value: Sendable>(_ body: @escaping @Sendable () async throws -> Value)
-        async throws -> Value
-    {
-        let work = Task { try await body() }
-        let interruption = Interruption(notice: "stopping; interrupt again to stop immediately") { work.cancel() }
-        defer { withExtendedLifetime(interruption) {} }
-        do { return try await work.value } catch {
-            guard work.isCancelled, !(error is ExitCode) else { throw error }
-            Terminal.say("Stopped.")
-            throw ExitCode(Interruption.status)
-        }
+        try await steps.run { [run] in try await run.transfer(sender, nodes: nodes) }
     }
 
     /// The nodes' warnings, without those that reading the file has already given.

@@ -1,0 +1,33 @@
+import ArgumentParser
+import Foundation
+import Synchronization
+
+/// Lets Ctrl-C cancel a command's long steps. Between them, as at a prompt, it ends the command at once.
+///
+/// The steps share one `Interruption`, because a second one in the same process gets no signals.
+struct InterruptibleSteps {
+    private final class Current: Sendable {
+        let cancel = Mutex<(@Sendable () -> Void)?>(nil)
+    }
+
+    private let current: Current = Current()
+    private let interruption: Interruption
+
+    init() {
+        interruption = Interruption(notice: "stopping; interrupt again to stop immediately") { [current] in
+            guard let cancel = current.cancel.withLock({ $0 }) else { exit(Interruption.status) }
+            cancel()
+        }
+    }
+
+    func run<Value: Sendable>(_ body: @escaping @Sendable () async throws -> Value) async throws -> Value {
+        let work = Task { try await body() }
+        current.cancel.withLock { $0 = { work.cancel() } }
+        let result = await work.result
+        current.cancel.withLock { $0 = nil }
+        if case .failure(let status as ExitCode) = result { throw status }
+        guard interruption.hasCome else { return try result.get() }
+        Terminal.say("Stopped.")
+        throw ExitCode(Interruption.status)
+    }
+}
