@@ -23,10 +23,9 @@ struct InterruptibleSteps {
     func run<Value: Sendable>(_ body: @escaping @Sendable () async throws -> Value) async throws -> Value {
         let work = Task { try await body() }
         current.cancel.withLock { $0 = { work.cancel() } }
-        let result = await work.result
-        current.cancel.withLock { $0 = nil }
-        if case .failure(let status as ExitCode) = result { throw status }
-        guard interruption.hasCome else { return try result.get() }
+        defer { current.cancel.withLock { $0 = nil } }
+        let value = try await work.value
+        guard interruption.hasCome else { return value }
         Terminal.say("Stopped.")
         throw ExitCode(Interruption.status)
     }
