@@ -35,7 +35,7 @@ def move_in(demo, page, country):
         page.find("input[type=file]").send_keys(str(path))
         page.wait(lambda: page.find("#csv").get_attribute("value"), "the file is not read")
     page.press("Preview changes").shows("Customers to add: 2").press("Import numbers").shows("Customers added: 2")
-    page.press("Preview changes").shows("0 new, 0 overwritten")
+    page.press("Preview changes").shows("No changes")
     assert "Customers to add" not in page.text
 
     check_page(act_as(page, gaining), "/ports/new")
