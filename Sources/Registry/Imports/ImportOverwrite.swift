@@ -17,7 +17,8 @@ public struct ImportOverwrite: Sendable {
         }
         // Reclaiming brings back what a release removes.
         let shown = isRelease ? visible.filter { $0.field == .state || $0.field == .customer } : visible
-        changes = shown.map { TableChange(field: $0.field.name, old: $0.old, new: $0.new) }
+        changes =
+            shown.map { TableChange(field: $0.field.name, old: $0.old, new: $0.new) }
             + (isRelease ? [] : TableChange.custom(from: old, to: new, for: caller))
     }
 

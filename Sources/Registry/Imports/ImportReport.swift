@@ -22,8 +22,8 @@ public struct ImportReport: Sendable {
     package var changedCustomers: [CustomerChange] = []
     /// How many of the changed rows are about numbers that the carrier held and keeps.
     package var updated = 0
-/// How many of the changed rows are about disconnected numbers that are new to the registry, and start aging.
-package var aged = 0
+    /// How many of the changed rows are about disconnected numbers that are new to the registry, and start aging.
+    package var aged = 0
     package var released: [TelephoneNumber] = []
     /// The ID by which an order can reclaim those numbers.
     package var releasedBy: RequestID?

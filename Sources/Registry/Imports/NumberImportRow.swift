@@ -17,13 +17,13 @@ public struct NumberImportRow: Sendable {
     package var customer: ListedCustomer?
     /// Whether the row names a customer, but its cell for the account number is blank.
     package var lacksAccount = false
-package var hasCustomerColumn = false
-/// Whether a stored customer keeps its name and contact, whatever the row says.
-package var keepsCustomer = false
-package var state: NumberState?
-package var disconnectedAt: Timestamp?
-/// The version of the number that the row was exported from.
-package var version: UInt64?
+    package var hasCustomerColumn = false
+    /// Whether a stored customer keeps its name and contact, whatever the row says.
+    package var keepsCustomer = false
+    package var state: NumberState?
+    package var disconnectedAt: Timestamp?
+    /// The version of the number that the row was exported from.
+    package var version: UInt64?
 
     public init(line: Int, number: TelephoneNumber, ocn: OCN?, changes: NumberChanges) {
         self.line = line
@@ -32,4 +32,3 @@ package var version: UInt64?
         self.changes = changes
     }
 }
-

@@ -9,7 +9,13 @@ extension APIFixture {
     func sync(_ csv: String, _ query: String = "", as token: String? = nil, key: String? = nil) async throws -> Reply {
         var headers: HTTPFields = [.contentType: "text/csv"]
         if let name = HTTPField.Name("Idempotency-Key") { headers[name] = key }
-        return try await ask(.post, "/v1/numbers/import?addCustomers=true" + query, as: token ?? core.verizonToken, csv, headers: headers)
+        return try await ask(
+            .post,
+            "/v1/numbers/import?addCustomers=true" + query,
+            as: token ?? core.verizonToken,
+            csv,
+            headers: headers
+        )
     }
 
     func items(_ path: String) async throws -> [JSONValue] {

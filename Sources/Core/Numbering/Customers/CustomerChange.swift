@@ -10,18 +10,26 @@ package struct CustomerChange: Hashable, Codable, Sendable {
     /// Returns `nil` if a row says nothing new about a customer. What the row leaves blank stays.
     package init?(_ stored: CustomerRecord, toMatch row: ListedCustomer) {
         let mail = MailAddress(stored.contact?.mail ?? "")
-        old = ListedCustomer(name: stored.name, reference: stored.reference, mail: mail == nil ? nil : stored.contact?.mail)
+        old = ListedCustomer(
+            name: stored.name,
+            reference: stored.reference,
+            mail: mail == nil ? nil : stored.contact?.mail
+        )
         // A download names its customers by ID, and its copy of their names can be old.
         let account = row.reference.flatMap { CustomerID($0) == nil ? $0 : nil }
         new = ListedCustomer(
             name: account == nil || row.name == account ? old.name : row.name,
             reference: old.reference ?? account,
-            mail: row.mail.flatMap { MailAddress($0) } ?? mail == mail ? old.mail : row.mail)
+            mail: row.mail.flatMap { MailAddress($0) } ?? mail == mail ? old.mail : row.mail
+        )
         guard old != new else { return nil }
     }
 
     package var fields: [(label: String, old: String?, new: String?)] {
-        let all: [(String, String?, String?)] = [("name", old.name, new.name), ("account number", old.reference, new.reference), ("email", old.mail, new.mail)]
+        let all: [(String, String?, String?)] = [
+            ("name", old.name, new.name), ("account number", old.reference, new.reference),
+            ("email", old.mail, new.mail),
+        ]
         return all.filter { $0.1 != $0.2 }
     }
 

@@ -17,23 +17,27 @@ package struct ListedCustomer: Hashable, Codable, Sendable {
     package var looseKey: String { reference.map { "reference " + PortVerdict.account($0) } ?? key }
 
     /// Like `key`, without the leading zeros that a spreadsheet drops.
-package var accountKey: String {
-guard let reference, reference.utf8.allSatisfy(FieldText.isDigit) else { return key }
-return "reference " + reference.drop { $0 == "0" }
-}
+    package var accountKey: String {
+        guard let reference, reference.utf8.allSatisfy(FieldText.isDigit) else { return key }
+        return "reference " + reference.drop { $0 == "0" }
+    }
 
-package var label: String { name + (reference.map { " (\($0))" } ?? "") }
+    package var label: String { name + (reference.map { " (\($0))" } ?? "") }
 
     package var draft: CustomerDraft {
         CustomerDraft(name: name, reference: reference, contact: mail.map { .init(name: name, mail: $0) })
     }
 
     /// Fills in the name and email address from another row of the same account.
-package func completed(by other: ListedCustomer) -> ListedCustomer {
-ListedCustomer(name: name == reference && other.name != other.reference ? other.name : name, reference: reference, mail: mail ?? other.mail)
-}
+    package func completed(by other: ListedCustomer) -> ListedCustomer {
+        ListedCustomer(
+            name: name == reference && other.name != other.reference ? other.name : name,
+            reference: reference,
+            mail: mail ?? other.mail
+        )
+    }
 
-/// Whether this describes another customer: by its account number and a similar name, or else by the same name.
+    /// Whether this describes another customer: by its account number and a similar name, or else by the same name.
     package func describes(_ other: ListedCustomer) -> Bool {
         if reference != nil, accountKey == other.accountKey { return isNamed(like: other) }
         let isNamesake = name.uppercased() == other.name.uppercased()

@@ -17,7 +17,7 @@ package struct FileExamination: Sendable {
 
     var reader: NumberReader { NumberReader(plans: mapping.otherPlans, home: mapping.plan) }
 
-package init<List: NumberingList>(path: String, as _: List.Type, _ mapping: ColumnMapping) throws {
+    package init<List: NumberingList>(path: String, as _: List.Type, _ mapping: ColumnMapping) throws {
         self.mapping = mapping
         let table = try TableFile<List>(path: path, mapping: mapping)
         var survey = table.list.survey

@@ -24,12 +24,12 @@ package protocol ImportFormat: Sendable {
     func stretch(_ entry: List.Entry) -> UInt16?
 
     /// Returns the format for a file whose rows have been compared.
-func following(_ examination: FileExamination) -> Self
+    func following(_ examination: FileExamination) -> Self
 
-/// Returns the outcome of a row that is not sent because of another row in its file.
-func conflict(of entry: List.Entry, line: Int) -> RowOutcome?
+    /// Returns the outcome of a row that is not sent because of another row in its file.
+    func conflict(of entry: List.Entry, line: Int) -> RowOutcome?
 
-/// Imports a file with `TableImport`, calling `watch` as it progresses. This is a protocol requirement so that each
+    /// Imports a file with `TableImport`, calling `watch` as it progresses. This is a protocol requirement so that each
     /// format gets specialized code for its rows.
     func importTable(
         path: String,
@@ -48,9 +48,9 @@ extension ImportFormat {
     package var chunkLimit: Int { 20_000 }
     package var preview: Self? { nil }
 
-package func following(_ examination: FileExamination) -> Self { self }
+    package func following(_ examination: FileExamination) -> Self { self }
 
-package func conflict(of entry: List.Entry, line: Int) -> RowOutcome? { nil }
+    package func conflict(of entry: List.Entry, line: Int) -> RowOutcome? { nil }
 
     package func importTable(
         path: String,

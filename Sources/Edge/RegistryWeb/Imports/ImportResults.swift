@@ -71,7 +71,9 @@ struct ImportResults<List: MappableList> {
             "warnings": (table.warnings + warnings).map { ["text": $0] as Model },
             "problems": rejections.map(\.row), "reasons": RejectionModel.groups(rejections),
             "hasProblems": !rejections.isEmpty,
-            "head": head, "guessed": (upload.sketch?.columns ?? []).filter(\.isGuess).map(\.name).joined(separator: ", "), "unused": table.list.unusedColumns.joined(separator: ", "),
+            "head": head,
+            "guessed": (upload.sketch?.columns ?? []).filter(\.isGuess).map(\.name).joined(separator: ", "),
+            "unused": table.list.unusedColumns.joined(separator: ", "),
             "previewed": previewed.map { ["name": $0.name, "value": $0.value] as Model },
         ]
     }

@@ -11,7 +11,7 @@ struct ImportedChanges {
     var figures: [ImportFigure] {
         [
             ImportFigure(report.changed - report.updated - report.released.count - report.aged, "new"),
-ImportFigure(report.aged, "already disconnected"),
+            ImportFigure(report.aged, "already disconnected"),
             ImportFigure(report.updated, "changed"),
             ImportFigure(report.released.count, "released"),
             ImportFigure(report.newCustomers.count, "customers", one: "customer", list: "new-customers"),

@@ -18,7 +18,13 @@ enum MappingModel {
             ]
         let menus = sketch.columns.map { column -> (model: Model, isUsed: Bool) in
             let automatic = column.recognized.map { label($0) + (column.isGuess ? " (guessed)" : "") }
-            var (model, isChosen) = menu("column", column.name, automatic ?? (column.doubt == nil ? "Not imported" : "Choose what this is"), fields, form)
+            var (model, isChosen) = menu(
+                "column",
+                column.name,
+                automatic ?? (column.doubt == nil ? "Not imported" : "Choose what this is"),
+                fields,
+                form
+            )
             model["examples"] = column.examples.joined(separator: ", ")
             (model["doubt"], model["isUnknown"]) = (column.doubt ?? "", column.doubt != nil)
             return (model, isChosen || automatic != nil || column.doubt != nil)

@@ -42,10 +42,10 @@ struct NumberImportCommand: AsyncParsableCommand {
     var keepBlank = false
 
     @Flag(help: "Add the customers that the file names, and update those that you have.")
-var addCustomers = false
+    var addCustomers = false
 
-@Flag(help: "Keep the SIP addresses of a number that moves to another customer.")
-var keepReachability = false
+    @Flag(help: "Keep the SIP addresses of a number that moves to another customer.")
+    var keepReachability = false
 
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
@@ -62,9 +62,14 @@ var keepReachability = false
         try await client.run(change: change) { client in
             var mapping = try await origin.mapping(mapping.mapping(), for: path, client)
             mapping.addsCustomers = addCustomers
-            var format = NumberImport(client: client, keepsBlank: keepBlank, addsCustomers: addCustomers, country: origin.country)
-format.keepsReachability = keepReachability
-try await ImportRun(
+            var format = NumberImport(
+                client: client,
+                keepsBlank: keepBlank,
+                addsCustomers: addCustomers,
+                country: origin.country
+            )
+            format.keepsReachability = keepReachability
+            try await ImportRun(
                 path: path,
                 options: options,
                 mapping: mapping,

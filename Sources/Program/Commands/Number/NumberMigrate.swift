@@ -52,7 +52,7 @@ struct NumberMigrate: AsyncParsableCommand {
 
     @OptionGroup var origin: ImportCountryOptions
     @OptionGroup var dryRun: DryRunOptions
-@OptionGroup var confirmation: Confirmation
+    @OptionGroup var confirmation: Confirmation
     @OptionGroup(title: "Mapping") var mapping: MappingOptions
     @OptionGroup(title: "Import") var options: ImportRunOptions
     @OptionGroup(title: "Cluster") var client: ClientOptions
@@ -81,7 +81,7 @@ struct NumberMigrate: AsyncParsableCommand {
                 options: options,
                 mapping: mapping,
                 isDryRun: dryRun.isOn,
-confirmation: confirmation
+                confirmation: confirmation
             )
             .run(format, nodes: client.configuration.nodes.count)
         }

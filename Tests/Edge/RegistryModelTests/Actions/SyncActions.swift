@@ -17,12 +17,19 @@ extension World {
     private func importExport() async throws {
         let carrier = pick(carriers)
         let client = staff(of: carrier)
-        let export = try await send(Request("GET /v1/numbers/export", query: ["ocn=" + carrier]), as: chance(30) ? administrator : client)
+        let export = try await send(
+            Request("GET /v1/numbers/export", query: ["ocn=" + carrier]),
+            as: chance(30) ? administrator : client
+        )
         guard export.isSuccess, client.party == .carrier(carrier) else { return }
         // The oracle would take the file's marked values for new ones.
-        let reply = try await node.server.respond(to: Request("POST /v1/numbers/import", csv: export.text), token: client.token)
+        let reply = try await node.server.respond(
+            to: Request("POST /v1/numbers/import", csv: export.text),
+            token: client.token
+        )
         try await wait(0)
-        guard ![401, 403].contains(reply.status), !reply.isSuccess || reply.json?["unchanged"] != reply.json?["rows"] else { return }
+        guard ![401, 403].contains(reply.status), !reply.isSuccess || reply.json?["unchanged"] != reply.json?["rows"]
+        else { return }
         oracle.report(.roundTrip, reply.text + "\n" + export.text)
         collectViolations()
     }
