@@ -16,7 +16,8 @@ struct ModelTests {
 
     @Test("The worlds that once failed pass, and every route is exercised", .deep)
     func pastFailures() async throws {
-        let coverage = try await runWorlds([9, 1014, 2020, 2040], spares: Array(0..<32))
+        // Seed 23 reaches a route that the others rarely do.
+        let coverage = try await runWorlds([7, 9, 21, 1014, 2020, 2040], spares: [23] + Array(0..<32))
         for gap in coverage.gaps { Issue.record("\(gap)") }
     }
 
