@@ -38,13 +38,20 @@ struct LastRouteTests {
         try await api.must(.get, path, as: telnyx).text.contains("sip:pbx")
     }
 
-    /// The policy refuses the request and its dry run. Without the policy, both warn, and so does a retry.
-    private func expectGuarded(_ method: HTTPRequest.Method, _ path: String, as token: String, _ body: String)
+    /// The policy refuses the request and its dry run. Without the policy, both warn, and so does a retry,
+    /// except about a pending port.
+    private func expectGuarded(
+        _ method: HTTPRequest.Method,
+        _ path: String,
+        as token: String,
+        _ body: String,
+        isRetried: Bool = true
+    )
         async throws
     {
         for isRequired in [true, false] {
             try await require(isRequired)
-            for query in ["?dryRun=true", "", ""] {
+            for query in ["?dryRun=true", ""] + (isRetried ? [""] : []) {
                 let reply = try await api.ask(method, path + query, as: token, body, key: "guarded")
                 let isRefused = reply.status == 422 && reply.text.contains("without a route")
                 #expect(isRequired ? isRefused : warnings(reply) == ["no-route"], "\(reply.text)")
@@ -113,7 +120,7 @@ struct LastRouteTests {
         let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
         try await api.must(.post, "/v1/port-orders", as: telnyx, order)
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
-        try await expectGuarded(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
+        try await expectGuarded(.patch, "/v1/ocns/073H", as: telnyx, noLRN, isRetried: false)
     }
 
     @Test("A bulk update or a job, unless it keeps the address", arguments: [false, true])
@@ -169,7 +176,13 @@ struct LastRouteTests {
     @Test("Moving the block that a pending port relies on")
     func pendingPort() async throws {
         try await api.must(.post, path + "/port", as: verizon, "{}")
-        try await expectGuarded(.post, "/v1/blocks", as: root, #"{"block": "1212736-0", "ocn": "073H"}"#)
+        try await expectGuarded(
+            .post,
+            "/v1/blocks",
+            as: root,
+            #"{"block": "1212736-0", "ocn": "073H"}"#,
+            isRetried: false
+        )
     }
 
     @Test("A merger that takes a thousands-block out of its CO code")

@@ -138,7 +138,7 @@ struct ReclaimTests {
             "ocn", "areaCode", "block", "state", "type", "q", "reference", "customer", "tag", "custom", "route",
             "releasedBy",
         ]
-        #expect(try await order(#"{"operation": "lock", "where": {}}"#, key: "all").status == 202)
+        #expect(try await order(#"{"operation": "lock", "where": {}}"#, key: "all")["state"] == "done")
         let blanks = names.flatMap { name in ["null", #""""#, #"" ""#].map { #""\#(name)": \#($0)"# } }
         for filter in blanks + ["", #""all": false"#, #""custom": "contract=""#, #""custom": "contract= ""#] {
             #expect(
