@@ -25,6 +25,9 @@ public struct Peer: Hashable, Sendable {
     public internal(set) var roundTripMicroseconds: UInt64?
     /// The time at which the peer sent its latest heartbeat, on the peer's monotonic clock.
     var lastSentAt: Moment?
+    /// The end of the peer's log on its disk, settled or not, and a time on this node's clock at or after which the peer said so.
+    var acceptedThrough: UInt64 = 0
+    var acceptedAsOf: Moment?
     /// The ID of the peer's current process (its run ID), from its latest heartbeat.
     var run: UInt64?
     /// When this node sent its outstanding request for the peer's replication log, or `nil` if no request is

@@ -103,6 +103,7 @@ extension Replica {
         if isNewRun { nextHeartbeat = nil }
         // A timestamp echoed from before this node restarted refers to a different monotonic clock, so ignore it.
         let alive = heartbeat.answeredRun == run ? heartbeat.echo : nil
+        (peer.acceptedThrough, peer.acceptedAsOf) = (heartbeat.witness?.feedSequence ?? 0, alive)
         if let echo = heartbeat.echo, echo <= now {
             peer.roundTripMicroseconds = now.microseconds - echo.microseconds
         }

@@ -65,7 +65,10 @@ public final class Mergers: Sendable {
             } catch {
                 return .unavailable(.noQuorum)
             }
-            if (try? await records.catchUp()) == nil { routeGuard.reportUnchecked() }
+            // Only a block that leaves its CO code can take routes with it.
+            let isCurrent = scope.isWhole ? (try? await records.catchUp()) != nil : await records.catchUpWithMajority()
+            guard isCurrent || !routeGuard.isRouteRequired else { return .unavailable(.overloaded) }
+            if !isCurrent { routeGuard.reportUnchecked() }
             guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
             if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
                 return .rejected(refusal)

@@ -59,7 +59,7 @@ extension Orders {
         guard job?.step.isEnd != false else {
             throw .refused(.notYet("releasedBy", "names a job that is still running; cancel it or wait until it ends"))
         }
-        guard (try? await records.catchUp()) != nil else { throw .unavailable }
+        guard await records.catchUpWithMajority() else { throw .unavailable }
     }
 
     /// Reads a record from a quorum, or else from the local replica.

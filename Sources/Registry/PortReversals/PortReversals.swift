@@ -114,6 +114,11 @@ public final class PortReversals: Sendable {
         await sorted(numbers, of: ask.port).flatMap { returnable, skipped in
             var ask = ask
             (ask.numbers, ask.skipped) = (returnable, skipped)
+            if case .write(let reversal) = ask.decide(current: nil, version: 0), reversal.state == .approved,
+                let refusal = await routeRefusal(ofReturning: returnable, ask.port)
+            {
+                return .rejected(refusal)
+            }
             return await carriedOut(await records.run(RegisterKeys.key(portReversal: ask.id), ask.decide))
         }
     }
@@ -132,7 +137,12 @@ public final class PortReversals: Sendable {
         if step == .approve, case .done(let entry?, _) = await records.latest(key, as: PortReversalRecord.self),
             case .write = answer.decide(current: entry.record, version: entry.version)
         {
-            do { try await sorted(entry.record.numbers, of: entry.record.port).value() } catch {
+            do {
+                let returnable = try await sorted(entry.record.numbers, of: entry.record.port).value().returnable
+                if let refusal = await routeRefusal(ofReturning: returnable, entry.record.port) {
+                    return .rejected(refusal)
+                }
+            } catch {
                 await closeObsoleteRequests(about: entry.record.port)
                 return Answer(error)
             }
@@ -213,7 +223,7 @@ public final class PortReversals: Sendable {
                 skipped[obstacle.code, default: []].append(number)
                 first = first ?? obstacle
             }
-            if let refusal = await routeRefusal(ofReturning: returnable, port) { return .rejected(refusal) }
+
             return returnable.isEmpty
                 ? .rejected(first ?? .notFound) : .done((returnable, skipped), isReplay: false)
         }

@@ -75,6 +75,8 @@ struct DryRunRegisters: Registers {
         await registers.read(key, timeout: timeout)
     }
 
+    func catchUpWithMajority(timeout: Duration) async -> Bool { await registers.catchUpWithMajority(timeout: timeout) }
+
     func local(_ key: RegisterKey) -> Accepted? { registers.local(key) }
 
     func scan(prefix: String, after: RegisterKey?, limit: Int) async -> [ScannedRegister] {

@@ -35,6 +35,9 @@ extension Records {
         }
     }
 
+    /// Returns whether the local replica has come to have every change that was acknowledged before this call.
+    func catchUpWithMajority() async -> Bool { await registers.catchUpWithMajority(timeout: limits.commandTimeout) }
+
     /// Waits until the local replica has every change that the reachable peers have announced so far.
     func catchUp() async throws(Setback) {
         let heads = status.memberPeers.mapValues(\.head)

@@ -2,6 +2,11 @@ import Numbering
 
 /// Words the refusals of writes that would leave numbers without a route.
 extension RouteGuard {
+    static let unlisted: Refusal = .notYet(
+        "routing",
+        "is required in this registry, and this node can't check it while it is catching up. Try again, or use another node"
+    )
+
     func refusal(of write: RouteWrite, stranding numbers: [TelephoneNumber], _ rule: RouteRule) -> Refusal? {
         if case .keptForNewCustomer(let refusal) = rule, write.changesCustomer { return refusal }
         guard isRouteRequired else { return nil }

@@ -91,6 +91,9 @@ struct RouteGuard {
             let count = refusals.count
             for (cause, write) in entries where refusals[cause] == nil {
                 refusals[cause] = forbidden[cause].flatMap { refusal(of: write, stranding: $0.map(\.key), rule(cause)) }
+                if isRouteRequired, survey.unlisted.contains(cause) {
+                    refusals[cause] = refusals[cause] ?? Self.unlisted
+                }
             }
             if refusals.count == count { return (refusals, findings) }
         }

@@ -9,6 +9,8 @@ struct RouteSurvey {
     typealias Entry = (cause: Int, write: RouteWrite)
 
     private(set) var findings = RouteFindings()
+    /// The writes whose numbers this node could not list in full.
+    private(set) var unlisted: Set<Int> = []
     private let routes: Routes
     private var records: Records { routes.records }
     private var blocks = BlockMap<BlockRecord>()
@@ -30,10 +32,7 @@ struct RouteSurvey {
 
     mutating func compare(_ entries: [Entry]) async {
         await refresh(entries.flatMap { sources(for: $0.write) })
-        // Only the local replica can list the numbers that inherit a route.
-        if entries.contains(where: \.write.isInherited), (try? await records.catchUp()) == nil {
-            findings.mayHideLosses = true
-        }
+        await catchUp(for: entries.filter(\.write.isInherited))
         var changedBlocks: [(cause: Int, block: BlockPrefix)] = []
         for (cause, write) in entries {
             switch write {
@@ -57,6 +56,32 @@ struct RouteSurvey {
     }
 
     // MARK: - Quorum reads
+
+    /// Only the local replica can list the numbers that inherit a route.
+    private mutating func catchUp(for entries: [Entry]) async {
+        guard !entries.isEmpty else { return }
+        let risky = entries.filter { withdrawsRoute($0.write) }
+        let isCurrent = risky.isEmpty ? (try? await records.catchUp()) != nil : await records.catchUpWithMajority()
+        if !isCurrent { (findings.mayHideLosses, unlisted) = (true, Set(risky.map(\.cause))) }
+    }
+
+    /// Whether a write takes away an LRN or a block that a carrier may rely on. Other writes are too frequent to wait for a majority's logs.
+    private func withdrawsRoute(_ write: RouteWrite) -> Bool {
+        switch write {
+        case .number, .order: return false
+        case .plan: return true
+        case .carrier(_, let old, let new): return !isCovered(old, by: new)
+        case .block(let new):
+            let around = records.tables.blocks.routing(new.prefix.numbers.lowerBound) {
+                records.block(RegisterKeys.key($0))?.record
+            }
+            return around.contains { old in
+                old.holder != nil && old.holder != new.holder
+                    || old.prefix == new.prefix
+                        && (old.routingNumber != nil && new.routingNumber == nil || old.keptLRNs != new.keptLRNs)
+            }
+        }
+    }
 
     /// Reads exposed numbers and what they inherit from a quorum, and notes those that have no route after all.
     mutating func recheck(_ exposed: [TelephoneNumber: Int]) async {
@@ -98,7 +123,7 @@ struct RouteSurvey {
         // The dry run of an approval hides the port's routing from the losing carrier.
         let planned = operation == .approvePort ? stored : next.plansOwnPort || next.port != old?.port ? next : nil
         let new = planned.flatMap(routes.ported) ?? routes.settled(next)
-        if new.ocn != old?.ocn, operation != .reversePort {
+        if new.ocn != old?.ocn, operation != .reversePort, operation != .resolveFork {
             return notePort(from: old, to: new, isPlanned: next.plansOwnPort, cause)
         }
         var effect = effect(from: old, to: new, cause)
@@ -107,7 +132,7 @@ struct RouteSurvey {
             (effect.tally, effect.warning) = (.lost, .noRoute)
         }
         if effect.tally == .changed, target(after: new)?.lrn == nil, new.reachability.isEmpty, isMerging(new) {
-            findings.mayHideLosses = true
+            (findings.mayHideLosses, effect.isForbidden) = (true, true)
         }
         note(effect, on: new.number)
     }
@@ -199,13 +224,15 @@ struct RouteSurvey {
         }
         for record in numbers.compactMap(local) {
             var effect = effect(from: record, to: record, cause)
-            if let ported = routes.ported(record), self.effect(from: ported, to: ported, cause).isForbidden {
+            let ported = routes.ported(record)
+            if let ported, self.effect(from: ported, to: ported, cause).isForbidden {
                 (effect.warning, effect.isForbidden) = (.noRoute, true)
             }
             if isRisky, budget >= 0, let after = target(after: record) {
                 if after.isReachable, after.needsRouting { findings.exposed[record.number] = cause }
                 if isAfterward, !after.isReachable { effect.warning = .noRoute }
             }
+            if isAfterward, isRisky, ported.flatMap(target(after:))?.isReachable == false { effect.warning = .noRoute }
             if budget >= 0 || effect.isForbidden { note(effect, on: record.number) }
         }
         return true

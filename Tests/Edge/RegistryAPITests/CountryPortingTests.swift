@@ -59,6 +59,19 @@ struct CountryPortingTests: CountryFixture {
         }
     }
 
+    @Test("A plan that keeps a carrier's prefix for mobiles says that its landlines lose their route")
+    func planTakesRoute() async throws {
+        try await add(TestPlans.britain())
+        try await api.must(.patch, "/v1/ocns/073H", as: root, #"{"routingNumber": "+44 7612"}"#)
+        try await take(100)
+        try await handOver(london(100))
+        let plan = TestPlans.britain().replacing(
+            #""routing""#,
+            with: #""kinds": {"mobile": {"routing": "76XX"}}, "routing""#
+        )
+        #expect(try await api.must(.post, "/v1/countries", as: root, plan).text.contains("have no route"))
+    }
+
     private func release() async throws {
         try #require(try await allocate(mobile, #"{"cnam": "FORMER"}"#).verdict == "ok")
         try await api.must(.post, "/v1/numbers/\(mobile)/release", as: verizon)

@@ -1,9 +1,11 @@
 import Formats
 import HTTPTypes
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
 import Testing
+import Wire
 
 @Suite("A write that takes a number's last route says so, or is refused")
 struct LastRouteTests {
@@ -38,20 +40,13 @@ struct LastRouteTests {
         try await api.must(.get, path, as: telnyx).text.contains("sip:pbx")
     }
 
-    /// The policy refuses the request and its dry run. Without the policy, both warn, and so does a retry,
-    /// except about a pending port.
-    private func expectGuarded(
-        _ method: HTTPRequest.Method,
-        _ path: String,
-        as token: String,
-        _ body: String,
-        isRetried: Bool = true
-    )
+    /// The policy refuses the request and its dry run. Without the policy, both warn, and so does a retry.
+    private func expectGuarded(_ method: HTTPRequest.Method, _ path: String, as token: String, _ body: String)
         async throws
     {
         for isRequired in [true, false] {
             try await require(isRequired)
-            for query in ["?dryRun=true", ""] + (isRetried ? [""] : []) {
+            for query in ["?dryRun=true", "", ""] {
                 let reply = try await api.ask(method, path + query, as: token, body, key: "guarded")
                 let isRefused = reply.status == 422 && reply.text.contains("without a route")
                 #expect(isRequired ? isRefused : warnings(reply) == ["no-route"], "\(reply.text)")
@@ -103,7 +98,8 @@ struct LastRouteTests {
         if isNumberFirst { steps.reverse() }
         #expect(warnings(try await api.must(.patch, steps[0].0, as: telnyx, steps[0].1)).isEmpty)
         let reply = try await stale.ask(.patch, steps[1].0, as: telnyx, steps[1].1)
-        #expect(isRequired ? reply.status == 422 : warnings(reply) == ["no-route"], "\(reply.text)")
+        let expected = ["no-route"] + (isNumberFirst ? ["routes-unchecked"] : [])
+        #expect(isRequired ? reply.status == 422 : warnings(reply) == expected, "\(reply.text)")
     }
 
     @Test("A job says when an LRN takes over, and no address is kept for a number without a customer")
@@ -120,7 +116,7 @@ struct LastRouteTests {
         let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
         try await api.must(.post, "/v1/port-orders", as: telnyx, order)
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
-        try await expectGuarded(.patch, "/v1/ocns/073H", as: telnyx, noLRN, isRetried: false)
+        try await expectGuarded(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
     }
 
     @Test("A bulk update or a job, unless it keeps the address", arguments: [false, true])
@@ -180,8 +176,7 @@ struct LastRouteTests {
             .post,
             "/v1/blocks",
             as: root,
-            #"{"block": "1212736-0", "ocn": "073H"}"#,
-            isRetried: false
+            #"{"block": "1212736-0", "ocn": "073H"}"#
         )
     }
 
@@ -221,5 +216,53 @@ struct LastRouteTests {
             warnings(try await api.must(.patch, carrier, as: telnyx, #"{"routingNumber": "+13129990001"}"#)).isEmpty
         )
         #expect(warnings(try await api.must(.patch, carrier, as: telnyx, noLRN)) == ["former-lrn"])
+    }
+
+    @Test(
+        "A node that has never heard of a number doesn't take its route in silence",
+        arguments: [false, true],
+        [false, true]
+    )
+    func unheardOf(isBlock: Bool, isRequired: Bool) async throws {
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212737", "ocn": "9104"}"#)
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212737-0", "ocn": "073H"}"#)
+        let source = isBlock ? "/v1/blocks/1212737-0" : "/v1/ocns/073H"
+        try await api.must(.patch, source, as: telnyx, lrn)
+        try await require(isRequired)
+        let stale = await api.lagging()
+        try await api.must(.post, "/v1/numbers/+12127370001/allocate", as: telnyx)
+        let reply = try await stale.ask(.patch, source, as: telnyx, noLRN)
+        #expect(isRequired ? reply.status == 422 : warnings(reply) == ["routes-unchecked"], "\(reply.text)")
+    }
+
+    @Test("Under the policy, a reversal without a route can be requested, and approved once it has one")
+    func requestedReversal() async throws {
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736-0", "ocn": "073H"}"#)
+        try await require(true)
+        try await api.must(.post, path + "/port/reverse", as: telnyx, "{}")
+        #expect(try await api.ask(.post, path + "/port/reverse", as: verizon, "{}").text.contains("without a route"))
+        try await api.must(.patch, "/v1/ocns/9104", as: verizon, lrn)
+        #expect(try await api.must(.post, path + "/port/reverse", as: verizon, "{}")["state"] == "completed")
+    }
+
+    @Test("A reversal that is left to the background says that its routes are unchecked")
+    func backgroundReversal() async throws {
+        api.core.registers.leaveUnannounced {
+            (try? RecordCodec.decodeNumber($0.content))?.provenance.operation == .reversePort
+        }
+        #expect(warnings(try await api.must(.post, path + "/port/reverse", as: root, "{}")) == ["routes-unchecked"])
+    }
+
+    @Test("Keeping the value of a fork that has no route gets a warning, even under the policy")
+    func fork() async throws {
+        let (registers, key) = (api.core.registers, RegisterKeys.key(RegistryFixture.number("+12127360001")))
+        let routed = try #require(registers.store.registers[key])
+        try await api.must(.patch, path, as: telnyx, #"{"reachability": null}"#)
+        registers.fork(key, to: routed)
+        await api.core.registry.runDueWork()
+        try await require(true)
+        let values = try await api.must(.get, "/v1/cluster/forks", as: root)["items"]?.elements?.first?["values"]
+        let body = #"{"keep": "\#(values?.elements?.last?["id"]?.string ?? "")"}"#
+        #expect(warnings(try await api.must(.post, "/v1/cluster/forks/resolve", as: root, body)) == ["no-route"])
     }
 }

@@ -401,6 +401,11 @@ public final class MemoryRegisters: Registers {
         state.withLock { $0.isQuorumReachable }
     }
 
+    /// A node that is behind stays so.
+    public func catchUpWithMajority(timeout: Duration) async -> Bool {
+        state.withLock { $0.isQuorumReachable && !$0.isBehind && $0.behind[node] == nil }
+    }
+
     public func local(_ key: RegisterKey) -> Accepted? {
         state.withLock { state in
             state.lookUps += 1

@@ -36,5 +36,6 @@ extension API {
     public struct ForkResolution: ResponseBody {
         public static let shape = Shape(Self())
         public let version = Member("version", .version, "The record's new version, which has the value that was kept.")
+        public let warnings = Member.warnings
     }
 }

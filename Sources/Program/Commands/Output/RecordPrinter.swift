@@ -23,7 +23,7 @@ package struct RecordPrinter: Sendable {
 
     /// Reports a response's warnings on standard error, and returns the response without them.
     @discardableResult
-    static func warn(_ response: JSONValue) -> JSONValue {
+    package static func warn(_ response: JSONValue) -> JSONValue {
         let details = response["warnings"]?.elements?.compactMap { $0["detail"]?.string } ?? []
         for detail in details { Terminal.say("Warning: " + detail) }
         return details.isEmpty ? response : .object((response.members ?? []).filter { $0.name != "warnings" })

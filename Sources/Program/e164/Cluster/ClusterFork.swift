@@ -85,6 +85,7 @@ struct ClusterForkKeep: AsyncParsableCommand {
                 do throws(ClientError) {
                     let resolution = try await client.v1.cluster.resolveFork { $0.keep = id }
                     Terminal.say("Kept \(id) as version \(resolution.version) of \(fork.record).")
+                    RecordPrinter.warn(resolution.json)
                     discarded.append(fork)
                 } catch {
                     if case .unknownOutcome = error {
