@@ -68,8 +68,8 @@ public struct HoldingsQuery: Hashable, Sendable {
     func admits(_ record: NumberRecord, at now: Timestamp) -> Bool {
         guard block?.contains(record.number) != false, range?.contains(record.number) != false else { return false }
         let effective = record.effectiveState(at: now)
-        guard effective != .available, state.map({ $0 == effective }) ?? true else { return false }
-        guard type.map({ $0 == record.type }) ?? true, ocn.map({ $0 == record.ocn }) ?? true else { return false }
+        let isHeld = effective != .available && state ?? effective == effective && ocn ?? record.ocn == record.ocn
+        guard isHeld || release != nil && record.isJustFreed, type ?? record.type == record.type else { return false }
         guard reference.map({ $0 == record.reference }) ?? true else { return false }
         if let customer, record.customer.map({ .id($0) }) != customer { return false }
         if let tag, !record.tags.contains(tag) { return false }

@@ -158,7 +158,12 @@ struct HoldingsSearch: Sendable {
         // If either the current or the past numbers reached the limit, that list may be incomplete. The merged list is
         // then complete only up to the last number read from the incomplete list.
         var bound: String?
-        for rows in [RegistryIndex.holdings, RegistryIndex.pastHoldings] {
+        let present = { (ocn: OCN, digits: String) -> [UInt8] in
+            query.release?.findsFreed == true
+                ? RegistryIndex.holdings(of: ocn, in: .aging, digits: digits)
+                : RegistryIndex.holdings(of: ocn, digits: digits)
+        }
+        for rows in [present, RegistryIndex.pastHoldings] {
             let prefix = rows(ocn, digits)
             let walk = view.index(prefix: prefix, from: cursor.map { rows(ocn, $0.number.digits + "/") } ?? prefix)
             var count = 0

@@ -52,6 +52,7 @@ struct Reclaims {
         var plan = Plan(
             reclaim: ReclaimNumber(context: context, claim: numbers.claim(of: ocn ?? record?.ocn, to: number))
         )
+        if let current, record?.isJustFreed == true { return try await self.plan(freed: number, current) }
         // Only the order knows whether its port is still pending.
         if record?.boundOrder != nil { record?.port = nil }
         guard let current, case .write = plan.reclaim.decide(current: record, version: current.number) else {
@@ -72,6 +73,25 @@ struct Reclaims {
                 + "try again later, or erase the number to reclaim it without its data"
         }
         return plan
+    }
+
+    private func plan(freed number: TelephoneNumber, _ current: Version) async throws -> Plan {
+        var former: NumberRecord?
+        await records.forEachVersion(
+            of: RegisterKeys.key(number),
+            current,
+            from: max(current.number - 1, 1),
+            through: current.number
+        ) {
+            (record: NumberRecord, version: UInt64) in
+            if version < current.number { former = record }
+        }
+        guard former != nil || records.has(RegisterKeys.key(number), version: current.number) else {
+            throw RequestFailure.unavailable(.noQuorum)
+        }
+        var reclaim = ReclaimNumber(context: context, claim: numbers.claim(of: ocn ?? former?.ocn, to: number))
+        reclaim.former = former?.ocn == reclaim.claim.ocn ? former : nil
+        return Plan(reclaim: reclaim, seen: current.number)
     }
 
     private func lastRelease(_ key: RegisterKey, _ current: Version) async throws -> LastRelease {

@@ -1,17 +1,19 @@
 import Numbering
 
-/// Selects the aging numbers that one request released. Each record remembers that request, so the release needs no job.
+/// Selects the numbers that one request released. Each record remembers that request, so the release needs no job.
 package struct ReleaseFilter: Hashable, Sendable {
     let id: RequestID
     /// Whose request it was, because each requester chooses its own IDs. An administrator's release counts too.
     var requesters: Set<Requester> = []
+    /// Whether to select reserved and administrative numbers too, which were available at once.
+    var findsFreed: Bool = false
 
     package init(_ id: RequestID) {
         self.id = id
     }
 
     func admits(_ record: NumberRecord) -> Bool {
-        guard record.state == .aging,
+        guard record.state == .aging || findsFreed && record.isJustFreed,
             let release = record.requests.entries.last(where: { $0.operation == .releaseNumber })?.request
         else { return false }
         let isAdministrators =

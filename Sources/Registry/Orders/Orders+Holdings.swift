@@ -18,6 +18,8 @@ extension Orders {
     ) async throws(OrderError) -> [TelephoneNumber] {
         if let written = try await writtenPart(part, of: job) { return written }
         var query = job.resolved(query)
+        let findsFreed = job.operation == .reclaim && query.state == nil
+        query.release?.findsFreed = findsFreed
         if query.custom != nil || query.release != nil,
             let refusal = await numbers.refusalOfSearch(&query, caller: job.caller)
         {

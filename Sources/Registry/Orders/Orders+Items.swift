@@ -27,7 +27,9 @@ extension Orders {
         /// Leaves the number alone unless it has the carrier and customer that the order is for.
         mutating func require(_ ocn: OCN?, _ customer: CustomerName? = nil, at now: Timestamp) {
             command = Command(key: command.key) { [decide = command.decide] current, version in
-                let (decision, record) = (decide(current, version), current?.settled(at: now))
+                let decision = decide(current, version)
+                var record = current?.settled(at: now)
+                if record?.isJustFreed == true, case .write(let reclaimed) = decision { record = reclaimed }
                 let isSame =
                     ocn ?? record?.ocn == record?.ocn
                     && (customer == nil || customer == record?.customer.map(CustomerName.id))

@@ -140,11 +140,51 @@ struct ReclaimTests {
         ]
         #expect(try await order(#"{"operation": "lock", "where": {}}"#, key: "all")["state"] == "done")
         let blanks = names.flatMap { name in ["null", #""""#, #"" ""#].map { #""\#(name)": \#($0)"# } }
-        for filter in blanks + ["", #""all": false"#, #""custom": "contract=""#, #""custom": "contract= ""#] {
+        let codes = ["+1", "1", "+44 ", "+1 () -"].map { #""q": "\#($0)""# }
+        for filter in blanks + codes + ["", #""all": false"#, #""custom": "contract=""#, #""custom": "contract= ""#] {
             #expect(
                 try await order(#"{"operation": "release", "where": {\#(filter)}}"#, key: "k").status == 422,
                 "\(filter)"
             )
+        }
+    }
+
+    @Test("An undo takes reserved and administrative numbers back, unless somebody else has them by now")
+    func freed() async throws {
+        let paths = (2...4).map { "/v1/numbers/+1212736000\($0)" }
+        try await api.must(.post, paths[0] + "/reserve", as: verizon, #"{"days": 9}"#)
+        for path in paths[1...] { try await api.must(.post, path + "/administrative", as: verizon) }
+        try await api.must(
+            .patch,
+            paths[1],
+            as: verizon,
+            #"{"reachability": "sip:vm@b.example", "cnam": "VOICEMAIL", "contract": "V"}"#
+        )
+        func held() async throws -> [[JSONValue?]] {
+            try await api.items("/v1/numbers").map { item in
+                ["number", "state", "state_until", "reachability", "cnam", "custom"].map { item[$0] }
+            }
+        }
+        let before = try await held()
+        try await order(#"{"operation": "release", "where": {"all": true}}"#, key: "oops")
+        #expect(try await api.items("/v1/numbers").count == 1)
+        #expect(try await api.ask(.post, paths[1] + "/reclaim", as: owned.telnyx).code == "not-assigned")
+        #expect(try await api.ask(.post, paths[1] + "/reclaim", as: owned.telnyx, #"{"ocn": "9104"}"#).status == 403)
+        try await api.must(.post, paths[2] + "/allocate", as: owned.telnyx)
+        api.core.clock.advance(days: 1)
+        api.core.registers.retryEveryWrite()
+        let job = try await order(#"{"operation": "reclaim", "where": {"releasedBy": "oops"}}"#, key: "back")
+        #expect(job["counts"]?["done"] == 3, "\(job.text)")
+        #expect(try await held() == Array(before.dropLast()))
+    }
+
+    @Test("Long request IDs that differ only at their ends are undone separately")
+    func longIDs() async throws {
+        let start = String(repeating: "k", count: 60)
+        try await api.sync("number,Status\n\(OwnedNumber.number),Disconnected", key: start + "jan")
+        for (month, state) in [("feb", "aging"), ("jan", "assigned")] {
+            try await order(#"{"operation": "reclaim", "where": {"releasedBy": "\#(start + month)"}}"#, key: month)
+            #expect(try await service().first == .string(state))
         }
     }
 }

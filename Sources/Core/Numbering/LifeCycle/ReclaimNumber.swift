@@ -6,7 +6,7 @@ public struct ReclaimNumber: Sendable {
     public var context: CommandContext
     /// The number and the carrier that is reclaiming it. The current holder of the number's block does not matter.
     public var claim: NumberClaim
-    /// The number before its release (`LastRelease.restorable`), if it was in service here.
+    /// The number before its release (`LastRelease.restorable`), if a carrier had it here.
     package var former: NumberRecord?
     /// Whether the customer that `former` names still exists.
     package var hasCustomer: Bool = false
@@ -19,6 +19,7 @@ public struct ReclaimNumber: Sendable {
 
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
+        if let decision = current.flatMap({ decide(freed: $0, version: version) }) { return decision }
         var digest = context.digest(of: .reclaimNumber)
         digest.combine(claim.ocn?.description)
         let decision = context.decide(.reclaimNumber, digest: digest, current: current, version: version) {
@@ -44,7 +45,7 @@ public struct ReclaimNumber: Sendable {
     }
 
     /// The aging record still has the fields that a release keeps.
-    private func restored(_ current: NumberRecord) -> NumberRecord {
+    func restored(_ current: NumberRecord) -> NumberRecord {
         var record = current
         record.stateUntil = nil
         guard let former else { return record }

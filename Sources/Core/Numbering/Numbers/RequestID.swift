@@ -24,7 +24,12 @@ public struct RequestID: Hashable, Sendable, CustomStringConvertible {
 
     /// The ID for one of the orders that a long list is split into. The first has the list's own.
     package func part(_ index: Int) -> RequestID {
-        index == 0 ? self : RequestID(text.prefix(Self.maximumLength - 8) + ".\(index)") ?? self
+        guard index != 0 else { return self }
+        var digest = RequestDigest()
+        digest.combine(text)
+        // Long IDs can differ only at their ends.
+        let stem = text.utf8.count <= Self.maximumLength - 8 ? text : text.prefix(40) + String(digest.value, radix: 16)
+        return RequestID(stem + ".\(index)") ?? self
     }
 
     package func isPart(of whole: RequestID) -> Bool {

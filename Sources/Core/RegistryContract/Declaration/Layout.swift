@@ -77,7 +77,7 @@ package final class Layout: Sendable {
                     throw Violation("must be given only once")
                 }
                 // An empty value is ambiguous: it could match everything or nothing.
-                guard !text.isEmpty else { throw Violation("must not be empty; omit it instead") }
+                guard !text.isEmpty else { throw Violation("must not be empty") }
                 members.append(.init(slot.name, try slot.syntax.parse(text)))
             } catch {
                 throw error.inside(name)

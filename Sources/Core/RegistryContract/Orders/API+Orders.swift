@@ -101,7 +101,7 @@ extension API {
         public let routes = Member(
             "routes", optional: .object(RouteCounts.self), "In a dry run or a job that could change routes.")
         public let undo = Member(
-            "undo", optional: .object(OrderUndo.self), "After a release, the order that reclaims its aging numbers.")
+            "undo", optional: .object(OrderUndo.self), "After a release, the order that reclaims its numbers.")
         public let warnings = Member.warnings
         public let node = Member("node", .count)
         public let createdAt = Member("createdAt", .time)

@@ -25,7 +25,7 @@ struct HeldNumbersOptions: ParsableArguments {
     @Option(help: ArgumentHelp("Select numbers that have exactly this tag.", valueName: "tag"))
     var tag: String?
 
-    @Option(help: ArgumentHelp("Select the aging numbers that the order with this ID released.", valueName: "id"))
+    @Option(help: ArgumentHelp("Select the numbers that the order with this ID released.", valueName: "id"))
     var releasedBy: String?
 
     @OptionGroup var custom: CustomFilterOption

@@ -58,6 +58,8 @@ struct OrderFollower {
         var job = job
         job[json: \.items] = nil
         job[json: \.next] = nil
+        // A person gets the command instead.
+        if output.format == .table { job.undo = nil }
         let columns = ["id", "state", "position", "total", "counts", "node", "createdAt", "updatedAt"]
         RecordPrinter("id", columns: columns, output).show(job)
         if output.quiet, let problem = job.problem { Terminal.say(problem) }

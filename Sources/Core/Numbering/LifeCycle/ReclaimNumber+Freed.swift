@@ -1,0 +1,39 @@
+/// A reserved or administrative number doesn't age. Its release is undone by taking it again, under the rules for any
+/// available number.
+extension ReclaimNumber {
+    /// Returns `nil` unless the carrier had the number in one of those states.
+    func decide(freed current: NumberRecord, version: UInt64) -> Decision<NumberRecord>? {
+        // Only a reclaim gives such a version a source.
+        if current.provenance.source == Self.mark, current.provenance.requestID == context.requestID,
+            current.requests.entry(for: context.requestID, of: context.requester) != nil
+        {
+            return .repeated(current)
+        }
+        guard current.isJustFreed, let former, former.ocn == claim.ocn, !former.isAvailable(at: context.now) else {
+            return nil
+        }
+        if let denial = context.denial(of: .reclaimNumber, resource: former.resource) { return .refuse(denial) }
+        let take: (NumberRecord?, UInt64) -> Decision<NumberRecord>
+        switch former.state {
+        case .reserved: take = ReserveNumber(context: context, claim: claim, id: current.id, gusi: current.gusi).decide
+        case .administrative:
+            take = SetAdministrative(context: context, claim: claim, id: current.id, gusi: current.gusi).decide
+        default: return nil
+        }
+        let decision = take(current, version)
+        guard case .write(let taken) = decision else { return decision }
+        var released = former
+        released.undergo(.release, gusi: taken.gusi)
+        var record = restored(released)
+        (record.provenance, record.requests, record.tenure) = (taken.provenance, taken.requests, taken.tenure)
+        (record.stateUntil, record.provenance.source) = (former.stateUntil, Self.mark)
+        return .write(record)
+    }
+
+    private static let mark: String = "reclaimed"
+}
+
+extension NumberRecord {
+    /// Whether this version released the number without an aging period.
+    package var isJustFreed: Bool { state == .available && provenance.operation == .releaseNumber }
+}
