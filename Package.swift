@@ -491,6 +491,7 @@ let program: [Target?] = [
         "Program/NodeTests",
         in: [.system],
         [
+            "Formats",
             "Node", "Numbering", "Paxos", "Registry", "Replication", httpTypes, hummingbirdCore, logging, nioCore,
             nioPosix, serviceLifecycle,
         ]

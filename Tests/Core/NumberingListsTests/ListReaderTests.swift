@@ -21,7 +21,7 @@ struct ListReaderTests {
     func overlongListIsNotParsed(ending: String) {
         let text = String(repeating: "2385550100" + ending, count: 30_000)
         // Any parsing would end with another problem.
-        Reading.$hasClientLeft.withValue({ true }) {
+        Reading.$client.withValue(Reading.Client { true }) {
             let pins = ListedPINs(text, limit: 20_000)
             #expect(pins.problem == .tooMany(limit: 20_000) && pins.masked.isEmpty)
             #expect(throws: NumberTexts.Problem.tooMany(limit: 20_000)) { try RoutedNumbers(text, limit: 20_000) }
@@ -29,7 +29,7 @@ struct ListReaderTests {
     }
 
     @Test func stopsWhenItsClientLeaves() {
-        Reading.$hasClientLeft.withValue({ true }) {
+        Reading.$client.withValue(Reading.Client { true }) {
             #expect(throws: ListProblem.table(.abandoned)) { try ListTable<NumberList>(Array("tn\n2385550100".utf8)) }
             #expect(throws: NumberTexts.Problem.abandoned) { try NumberTexts.read("2385550100", limit: 9) }
             #expect(ListedPINs("2385550100,48203917").problem == .abandoned)

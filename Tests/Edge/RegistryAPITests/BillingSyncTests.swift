@@ -3,6 +3,7 @@ import HTTPTypes
 import Numbering
 import Registry
 import RegistryTestSupport
+import Synchronization
 import Testing
 
 @Suite("An import is a sync", .inEachCountry)
@@ -218,5 +219,16 @@ struct BillingSyncTests {
         try await api.sync("number,\(columns)\n\(one),\(first)")
         #expect(try await api.sync(head + "\(two),\(second),\n\(one),\(second),")["rejected"] == 0)
         #expect(try await api.items("/v1/customers").map { $0["reference"]?.string?.suffix(3) } == ["815"])
+    }
+
+    @Test("Whenever its client leaves, a file is imported whole or not at all")
+    func abandoned() async throws {
+        for patience in 0... {
+            let checks = Atomic(0)
+            let client = Reading.Client { checks.add(1, ordering: .relaxed).newValue > patience }
+            let reply = try await Reading.$client.withValue(client) { try await api.sync("number\n\(one)\n\(two)") }
+            if reply.status == 200 { return #expect(reply["changed"] == 2) }
+            try #require(patience < 100)
+        }
     }
 }

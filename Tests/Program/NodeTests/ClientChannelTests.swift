@@ -1,3 +1,4 @@
+import Formats
 import HTTPTypes
 import HummingbirdCore
 import NIOCore
@@ -112,6 +113,23 @@ struct ClientChannelTests {
             try await client.outbound.write(ByteBuffer(string: Self.get("/")))
         }
         #expect(await failures.first { _ in true } == true)
+    }
+
+    @Test("A table's reader learns that its client has left", .timeLimit(.minutes(1)), arguments: [1, 200_000])
+    func departure(size: Int) async throws {
+        let answer: ClientChannel.RequestHandler = { [echo] request, channel in
+            #expect(!Reading.isAbandoned)
+            let response = await echo(request, channel)
+            // A reader polls too.
+            while !Reading.isAbandoned { try? await Task.sleep(for: .milliseconds(20)) }
+            #expect(!Task.isCancelled)
+            return response
+        }
+        let text = try await conversation(answer) { client in
+            try await client.outbound.write(ByteBuffer(string: Self.post("/", String(repeating: "x", count: size))))
+            client.outbound.finish()
+        }
+        #expect(Self.bodies(text) == ["/ \(size)"])
     }
 
     @Test("Headers from one request do not leak into the next")

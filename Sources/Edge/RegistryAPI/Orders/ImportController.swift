@@ -122,7 +122,12 @@ struct ImportController: Controller {
         (options.keepsBlank, options.keepsReachability) = (query.blankCells == .keep, query.keepReachability ?? false)
         (options.addsCustomers, options.keepsCustomers) = (query.addCustomers ?? false, query.keepCustomers ?? false)
         options.fields = fields
-        let parser = NumberImportParser(table, options, configuration: configuration.reading(in: plan), at: records.now)
+        let parser = try NumberImportParser(
+            table,
+            options,
+            configuration: configuration.reading(in: plan),
+            at: records.now
+        )
         let orders = query.dryRun ? dryRun.orders : orders
         var report = try await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command).get(command.id)
         if !query.dryRun { note(.numbers, report, unread: parser.problems.count, command) }

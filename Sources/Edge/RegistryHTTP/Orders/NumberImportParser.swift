@@ -36,6 +36,7 @@ package struct NumberImportParser {
     private let now: Timestamp
 
     package init(_ table: ListTable<NumberList>, _ options: Options, configuration: APIConfiguration, at now: Timestamp)
+        throws(Problem)
     {
         (self.configuration, self.options, self.now) = (configuration, options, now)
         comparison = RowComparison(
@@ -70,6 +71,7 @@ package struct NumberImportParser {
             case .nothing: skipped += 1
             }
         }
+        guard !Reading.isAbandoned else { throw Problem(.malformedCSV, TableProblem.abandoned.description) }
     }
 
     private mutating func add(_ reason: ImportReport.Reason, _ index: Int) {

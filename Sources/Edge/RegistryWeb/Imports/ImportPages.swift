@@ -59,7 +59,7 @@ struct ImportPages: Sendable {
         )
         (options.addsCustomers, options.fields) = (request.form.flag("addCustomers"), request.customFields)
         (options.ocn, options.lines) = (try upload.carrier(of: table), upload.lines)
-        let parser = NumberImportParser(
+        let parser = try NumberImportParser(
             table,
             options,
             configuration: site.configuration.api.reading(in: request.country.plan),

@@ -83,7 +83,8 @@ package struct ClientChannel: ServerChildChannel {
         await withTaskExecutorPreference(EventLoopTaskExecutor(channel.eventLoop)) {
             await withTaskCancellationHandler {
                 do {
-                    try await serveUntilDeparture(value, logger)
+                    let client = Reading.Client { value.departure.hasHappened }
+                    try await Reading.$client.withValue(client) { try await serve(value, logger) }
                 } catch {
                     logger.trace("Connection failed", metadata: ["error": "\(error)"])
                     try? await channel.close()
@@ -92,13 +93,6 @@ package struct ClientChannel: ServerChildChannel {
                 channel.close(mode: .input, promise: nil)
             }
         }
-    }
-
-    /// Swift 6.3 crashes at run time if it optimizes the binding of a task-local closure.
-    @_optimize(none) @inline(never)
-    private func serveUntilDeparture(_ connection: Value, _ logger: Logger) async throws {
-        let hasLeft: @Sendable () -> Bool = { connection.departure.hasHappened }
-        try await Reading.$hasClientLeft.withValue(hasLeft) { try await serve(connection, logger) }
     }
 
     private func serve(_ connection: Value, _ logger: Logger) async throws {
