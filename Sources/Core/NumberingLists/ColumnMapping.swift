@@ -66,11 +66,13 @@ public struct ColumnMapping: Hashable, Sendable {
             self.columns[name] = field
         }
         for pair in states {
-            guard let (value, state) = Self.sides(pair), state == Self.skip || Self.states.contains(state) else {
+            guard let (value, word) = Self.sides(pair),
+                let state = word == Self.skip ? InventoryState.notHeld : InventoryState(word)
+            else {
                 let rule = "must be a value and a state, such as Spare=available or Spare=skip; the states are "
                 throw FieldError(field: "status", value: pair, rule: rule + Self.states.joined(separator: ", "))
             }
-            self.states[value] = state == Self.skip ? NumberState.available.rawValue : state
+            self.states[value] = state.name
         }
         for pair in lineTypes {
             guard let (value, type) = Self.sides(pair), Self.lineTypes.contains(type) else {
@@ -125,7 +127,7 @@ public struct ColumnMapping: Hashable, Sendable {
     var mapsAnything: Bool { !(columns.isEmpty && states.isEmpty && lineTypes.isEmpty) }
 
     /// Reads the numbers in the file.
-    var reader: NumberReader { NumberReader(plans: otherPlans, home: plan) }
+    package var reader: NumberReader { NumberReader(plans: otherPlans, home: plan) }
 
     /// A text that is equal for equal mappings, and empty if nothing is mapped.
     public var fingerprint: String {

@@ -57,6 +57,7 @@ struct ColumnJudgeTests {
         "Disconnect Date|2023-06-30|", "Cease Dt|30/06/23|NULL", "End Date|6/3/2023|12/31/9999",
         "Gekündigt am|30.06.2023|",
         "Fecha de baja|20230630|", "Service Number|2385550777", "Estado|Activo|Baja", "Aktiv|ja|nein", "Suspended|N|Y",
+        "Term Date||2026-12-01", "is_deleted|0|1",
     ])
     func veryLikelyWrong(column: String) throws { try Self.expect(.stops, column, .numberImport, .migration) }
 
@@ -148,5 +149,26 @@ struct ColumnJudgeTests {
         let text = Self.table("Billable,Plan,Disconnect Date|Y,Gold,|N,Gold,2023-06-30")
         let sketch = TableSketch(Array(text.utf8), as: NumberList.self, mapping: ColumnMapping())
         #expect(sketch?.columns.map { $0.doubt != nil } == [false, true, false, true])
+    }
+
+    @Test(arguments: [
+        "In Service|Canceled,Yes", "Disconnected|Canceled,No", "Inactive|Active,Yes", "is_deleted|Active,1",
+    ])
+    func switchThatDisagrees(column: String) throws {
+        #expect(try Self.verdict(Self.table("Status," + column)) == .stops)
+    }
+
+    @Test(arguments: ["State|Active,NE", "Suspended|Canceled,No", "In Service|Canceled,No|Active,Yes"])
+    func secondColumnThatAgrees(column: String) throws {
+        #expect(try Self.verdict(Self.table("Status," + column)) == .loads)
+    }
+
+    @Test func oneCompanyAboveSeveralAccounts() throws {
+        #expect(
+            try Self.verdict(
+                Self.table("Account No,Company Name|91,Sample Telecom|92,Sample Telecom"),
+                addsCustomers: true
+            ) == .stops
+        )
     }
 }

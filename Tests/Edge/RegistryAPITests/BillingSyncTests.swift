@@ -187,6 +187,7 @@ struct BillingSyncTests {
 
     @Test("Lines under a banner that calls them disconnected don't go into service")
     func banner() async throws {
+        #expect(try await api.sync(head + "Disconnected lines,12,,\nBoston office,,,\n\(two),Bolt,2,").status == 422)
         #expect(try await api.sync(head + "\(one),Acme,1,\nDisconnected lines,,,\n\(two),Bolt,2,").status == 422)
         #expect(try await api.sync(head + "\(one),Acme,1,\nWithout disconnected lines,,,")["changed"] == 1)
     }
@@ -194,7 +195,7 @@ struct BillingSyncTests {
     @Test("A spare line is counted as a released client expects")
     func spare() async throws {
         let reply = try await api.sync("number,state\n\(one),spare")
-        #expect(reply["rows"] == 1 && reply["unchanged"] == 1)
+        #expect(reply["rows"] == 1 && reply["unchanged"] == 1 && reply.text.contains("nothing to import"))
     }
 
     @Test("Rows that disagree about a customer change nothing in it, and say so")
@@ -230,5 +231,23 @@ struct BillingSyncTests {
             if reply.status == 200 { return #expect(reply["changed"] == 2) }
             try #require(patience < 100)
         }
+    }
+
+    @Test(
+        "A disconnected row releases nothing if its date or reference says that it is about another time",
+        arguments: [
+            ("Disconnect Date", "2029-03-31"), ("End Date", "3/4/2019"), ("reference", "R0"),
+        ]
+    )
+    func otherTime(heading: String, cell: String) async throws {
+        try await api.sync("number,reference\n\(one),R1")
+        let file = "number,Line Status,\(heading)\n\(one),Terminated,"
+        #expect(try await api.sync(file + cell, "&unknownColumns=ignore").rejectedLines == [2])
+        #expect(try await api.sync(file, "&unknownColumns=ignore")["released"]?.elements?.count == 1)
+    }
+
+    @Test("A disconnected row with an impossible number is rejected")
+    func impossibleNumber() async throws {
+        #expect(try await api.sync("number,Status\n+17700900123,D", "&statuses=D=disconnected").rejectedLines == [2])
     }
 }

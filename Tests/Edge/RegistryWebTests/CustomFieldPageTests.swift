@@ -62,7 +62,7 @@ struct CustomFieldPageTests {
         let view = "/numbers?column=customer&column=custom.cost_center"
         let lines = try await web.ask(.get, view + "&format=csv", as: .carrier).text.split(whereSeparator: \.isNewline)
         #expect(
-            lines.first == "number,customer_name,cost_center,customer,version"
+            lines.first == "number,customer_name,cost_center,customer,version,updated_at"
                 && lines.contains { $0.contains("2122200123,Acme Inc.,<b>Sales") }
         )
         let cookie = try #require(try await web.ask(.get, view + "&keep=1", as: .carrier).cookies.first).prefix {

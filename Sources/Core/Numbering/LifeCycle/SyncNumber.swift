@@ -143,6 +143,7 @@ package struct SyncNumber: Sendable {
             do throws(Refusal) { try path.follow(bare.decide) } catch {
                 // Any other refusal means that the number is not this carrier's to age.
                 if case .denied = error { throw error }
+                if case .rule(let violation) = error, violation.rule == .form { throw error }
                 return
             }
             try path.follow(release.decide)
@@ -156,6 +157,11 @@ package struct SyncNumber: Sendable {
             guard named != .id(owner) else { return }
             let rule = "is not the number's present customer, so this disconnected line does not release it"
             throw .field(FieldError(field: NumberField.customer.name, value: "", rule: rule))
+        }
+        let reference = allocate.changes.keepingDigits(of: held).edits.first { $0.field == .reference }?.text
+        if let reference, !reference.isEmpty, reference != held.reference ?? reference {
+            let rule = "is not the number's present one, so this disconnected line does not release it"
+            throw .field(FieldError(field: NumberField.reference.name, value: reference, rule: rule))
         }
         if let end = agingEnd, end < held.carrierSince {
             let rule =

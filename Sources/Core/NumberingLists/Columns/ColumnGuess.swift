@@ -31,7 +31,7 @@ struct ColumnGuess {
         {
             fields[place] = ColumnMapping.ignore
         }
-        if List.self == NumberList.self { self.given.unread = falseStatuses() }
+        if List.self == NumberList.self { self.given.unread = falseStatuses().union(ownCompany()) }
     }
 
     private func isAddressState(_ place: Int) -> Bool {
@@ -46,9 +46,18 @@ struct ColumnGuess {
         let named =
             own
             + open.filter { StatusColumn.otherNames.contains(names[$0]) }.sorted { names[$0].count > names[$1].count }
+            + open.filter { StatusColumn.billingNames.contains(names[$0]) }
         let known = named.first { cells($0).values.contains { InventoryState(given.state(for: $0) ?? $0) != nil } }
         let read = known ?? own.first { !isAddressState($0) }
         return Set(named.filter { names[$0] != read.map { names[$0] } })
+    }
+
+    /// One company above several accounts is more likely the carrier or a reseller than their customer.
+    private func ownCompany() -> [Int] {
+        guard open.contains(where: { CustomerColumns.isHeading(names[$0]) && cells($0).words.count > 1 }) else {
+            return []
+        }
+        return open.filter { CustomerColumns.companyHeadings.contains(names[$0]) && !cells($0).isMixed }
     }
 
     /// Adds the guesses that a user has to review before anything is imported.
@@ -107,7 +116,7 @@ struct ColumnGuess {
         case .state:
             // A guess must not release a number.
             return ColumnHeading(name).status != nil && isMostly(place) { InventoryState($0) != nil }
-                && !cells(place).values.contains { InventoryState($0)?.name == NumberState.aging.rawValue }
+                && !cells(place).values.contains { InventoryState($0)?.isEnded == true }
         case .type:
             // A PBX says `SIP` about its devices and routes too.
             return !name.hasAny(of: ["tech", "protocol", "calltype"]) && isMostly(place) { LineType(listed: $0) != nil }

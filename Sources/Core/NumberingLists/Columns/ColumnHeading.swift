@@ -30,7 +30,7 @@ struct ColumnHeading: Sendable {
             abschalt résili resili baja cessaz opzeg
             """
         case end =
-            "end ended enddate endedat stop stopped stopdate closed until thru to expir release ende bis fin hasta"
+            "end ended enddate termdate endedat stop stopped stopdate closed until thru to expir release ende bis fin hasta"
         case portDay = "port porting portdate portier portab portage foc focdate due duedate ddd cutover desired"
         case otherDeadline = "bill billing invoice payment renew contract promo expir vertrag contrat"
         case customer = """
@@ -91,7 +91,7 @@ struct ColumnHeading: Sendable {
     private static let flags: [Bool: [String]] = [
         true: CellWords.list("active inservice inuse assigned aktiv actif activo ativo attivo actief"),
         false: CellWords.list(
-            "available spare disconnected suspended inactive terminated canceled gekündigt"
+            "available spare disconnected suspended inactive terminated canceled deleted gekündigt"
         ),
     ]
 
@@ -106,6 +106,19 @@ struct ColumnHeading: Sendable {
             }
         }
         return nil
+    }
+
+    /// Whether a cell under this heading, with the state that it names, speaks against its row's status.
+    func contradicts(_ own: InventoryState, with cell: String, meaning other: InventoryState?) -> Bool {
+        let kind = status?.kind
+        if kind == .state, CellWords.isRegion(cell) { return false }
+        guard let answer = CellWords.answer(cell) else {
+            return other.map { $0.name != own.name } ?? (own.isAssigned && CellWords.isOutOfService(cell))
+        }
+        guard case .flag(let inService)? = kind else { return own.isAssigned && !(other?.isAssigned ?? answer) }
+        // A line that is not suspended can still be disconnected.
+        let deniesEnd = inService || isAbout(.disconnection)
+        return answer == inService ? own.isEnded && deniesEnd : own.isAssigned
     }
 
     /// A wider test than `status`, for inventories, which are expected to have one.

@@ -23,7 +23,7 @@ extension ColumnJudge {
             ? "the unrecognized value '\(excerpt(first))' in every row"
             : "unrecognized values, such as '\(excerpt(first))'"
         doubt.text =
-            "The column '\(excerpt(column.label))' has \(finding). It is ignored, and every number counts as assigned."
+            "The column '\(excerpt(column.label))' has \(finding). It is ignored, and every new number counts as assigned."
         doubt.problemOfPart = isOfNumber ? doubt.error : nil
         return doubt
     }
@@ -88,7 +88,10 @@ extension ColumnJudge {
 
     private func status(_ column: Column, stops: Bool) -> ColumnDoubt {
         let finding = "may be the status of the " + (use == .blocks ? "rows" : "numbers")
-        return doubt(column, stops: stops, finding, remedy: remedy(mappingTo: StatusColumn.ownName))
+        let isUnknown =
+            use != .blocks && column.heading.status?.kind == .status && column.cells.share { state($0) != nil } == 0
+        let advice = isUnknown ? "; to read it, map each of its values to a state too" : ""
+        return doubt(column, stops: stops, finding, remedy: remedy(mappingTo: StatusColumn.ownName) + advice)
     }
 
     private func state(_ cell: String) -> InventoryState? { InventoryState(mapping.state(for: cell) ?? cell) }

@@ -88,12 +88,9 @@ public struct ColumnSurvey: Sendable {
         for index in indices {
             let place = columns[index].place
             let other = status.state(at: place, in: record, places)
-            let cell = places.wordIfPresent(place, record)
-            // A yes or no, or a word such as `Inactive`, says only whether the line works.
-            let isVague = other == nil || CellWords.answer(cell) != nil
-            let isDown =
-                other.map { !$0.isAssigned } ?? (CellWords.answer(cell) == false || CellWords.isOutOfService(cell))
-            if isVague ? own.isAssigned && isDown : other?.name != own.name { columns[index].disagrees = true }
+            if columns[index].heading.contradicts(own, with: places.wordIfPresent(place, record), meaning: other) {
+                columns[index].disagrees = true
+            }
         }
     }
 
@@ -132,8 +129,10 @@ public struct ColumnSurvey: Sendable {
     }
 
     private mutating func checkBanner(_ record: CSVRecord, hasNumber: Bool) throws(FieldError) {
-        if !hasNumber, case let cells = Set(record.fields.filter { !$0.isEmpty }), cells.count == 1 {
-            banner = cells.first(where: CellWords.isOutOfService)
+        if !hasNumber, case let cells = Set(record.fields.filter { $0.contains(where: \.isLetter) }), cells.count == 1 {
+            // A subheading, such as a town, doesn't end the section.
+            let endsSection = cells.contains { $0.split(separator: " ").contains { CellWords.isInService(String($0)) } }
+            banner = cells.first(where: CellWords.isOutOfService) ?? (endsSection ? nil : banner)
         } else if hasNumber, let banner, isInService(record) {
             let rule =
                 "is missing, and the row '\(excerpt(banner))' seems to say that the lines below it are not in service: give each row its status, or delete that row"

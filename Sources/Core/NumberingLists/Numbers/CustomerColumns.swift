@@ -24,6 +24,8 @@ package struct CustomerColumns: Hashable, Sendable {
         }
     }
 
+    static let companyHeadings: [String] = ["companyname", "businessname"]
+
     private var columns: [Column: Int] = [:]
 
     package static func isName(_ heading: String) -> Bool { Column.name.headings.contains(heading.listKey) }
@@ -42,7 +44,7 @@ package struct CustomerColumns: Hashable, Sendable {
             let headings: [String] =
                 switch column {
                 // Next to an OCN, the company is the carrier.
-                case .name: column.headings + (hasCustomer || hasCarrier ? [] : ["companyname", "businessname"])
+                case .name: column.headings + (hasCustomer || hasCarrier ? [] : Self.companyHeadings)
                 // Where nothing names a customer, these can as well be a trunk's.
                 case .reference:
                     column.headings.filter { isExpected || !["account", "acct", "accountid"].contains($0) }

@@ -17,6 +17,27 @@ struct DisconnectColumn: Sendable {
         self.place = place
     }
 
+    private init(at place: Int) { self.place = place }
+
+    /// Returns the unmapped columns that are headed like this one. They can't release a number, but they can show that a
+    /// disconnected row is too early, or is about an earlier line.
+    static func candidates(in places: ColumnPlaces) -> [DisconnectColumn] {
+        places.unmapped.filter { place in
+            let heading = ColumnHeading(places.name(place))
+            return
+                (heading.isAbout(.disconnection)
+                || ["enddate", "termdate", "serviceend", "serviceenddate"].contains(heading.name))
+                && !heading.isAbout(.otherDeadline)
+        }.map(DisconnectColumn.init(at:))
+    }
+
+    /// Returns the latest day that a cell can mean, or `nil` if it is no date.
+    func latestTime(in record: CSVRecord, _ places: ColumnPlaces) -> Timestamp? {
+        guard hasDate(in: record, places) else { return nil }
+        let cell = places.wordIfPresent(place, record)
+        return InventoryTime.possibleDays(cell).max().map { times.read(cell) ?? $0 }
+    }
+
     /// Few rows have an end, so the other columns help to tell whether the month comes first.
     mutating func learn(from records: [CSVRecord]) {
         let own = records.compactMap { place < $0.fields.count ? $0.fields[place] : nil }

@@ -19,6 +19,8 @@ enum InventoryState {
 
     var isAssigned: Bool { name == NumberState.assigned.rawValue }
 
+    var isEnded: Bool { name == NumberState.aging.rawValue }
+
     /// Parses a status, or returns `nil` if it is not recognized.
     init?(_ text: String) {
         let word = ColumnPlaces.plainName(text)
@@ -49,7 +51,7 @@ enum InventoryState {
             .aging,
             [
                 "ageing", "disconnected", "released", "cancelled", "canceled", "ceased", "cooling", "resting",
-                "disconnect", "transitional",
+                "disconnect", "transitional", "terminated",
             ]
         ),
         (.intermediate, ["resold", "wholesale", "delegated"]),

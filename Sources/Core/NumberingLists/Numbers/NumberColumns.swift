@@ -160,7 +160,7 @@ public struct NumberColumns: Hashable, Sendable {
 
     private func checkDoubtfulCells(_ record: CSVRecord, _ places: ColumnPlaces) throws(FieldError) {
         let rule = {
-            "may describe a range: if it does, rename the column \(places.name(first)) to From; if not, remove it"
+            "may describe a range: if it does, rename the column \(places.name(first)) to From; if not, remove it or map it to ignore"
         }
         for place in doubtfulLast where place < record.fields.count {
             let range = try? NumberRange(first: places.text(first, record), last: places.word(place, record))

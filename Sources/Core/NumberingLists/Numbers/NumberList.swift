@@ -45,6 +45,7 @@ public struct NumberList: MappableList {
     private let custom: CustomColumns
     private let customer: CustomerColumns
     private var disconnect: DisconnectColumn?
+    private var endDates: [DisconnectColumn] = []
     /// Whether a blank status says nothing about the number, as opposed to being one that the user has to map.
     private var allowsBlankStatus: Bool
     public var survey: ColumnSurvey?
@@ -75,7 +76,12 @@ public struct NumberList: MappableList {
         customer = try CustomerColumns(places, mapping)
         custom = try CustomColumns(&places, mapping)
         var found: [(field: NumberField, column: Int)] = [(.number, numbers.first)]
-        status = try StatusColumn(&places, otherNames: StatusColumn.otherNames, knowsHolds: false, mapping: mapping)
+        status = try StatusColumn(
+            &places,
+            otherNames: StatusColumn.otherNames.union(StatusColumn.billingNames),
+            knowsHolds: false,
+            mapping: mapping
+        )
         allowsBlankStatus = status.allowsEmpty(places)
         disconnect = try DisconnectColumn(&places)
         if let place = status.place { found.append((.state, place)) }
@@ -90,6 +96,7 @@ public struct NumberList: MappableList {
         columns = found.map(\.column)
         secretColumns = secrets
         self.places = places
+        if status.place != nil, disconnect == nil { endDates = DisconnectColumn.candidates(in: places) }
         survey = ColumnSurvey(.numberImport, places, mapping, numbers: numbers, targets: targets) {
             [status, disconnect, places] in
             !status.isOutOfService($0, places) && disconnect?.hasDate(in: $0, places) != true
@@ -99,6 +106,7 @@ public struct NumberList: MappableList {
 
     public mutating func learn(from records: [CSVRecord]) {
         disconnect?.learn(from: records)
+        for index in endDates.indices { endDates[index].learn(from: records) }
         guard !allowsBlankStatus, let place = status.place, !places.isMapped(place) else { return }
         // Below `Suspended`, a blank cell may mean the same again.
         allowsBlankStatus = !records.contains { status.isOutOfService($0, places) }
@@ -123,6 +131,7 @@ public struct NumberList: MappableList {
             custom: try custom.texts(in: record, places),
             customer: try customer.texts(in: record, places),
             disconnectedAt: try disconnect?.time(in: record, places)
+                ?? (state?.isEnded == true ? endDates.compactMap { $0.latestTime(in: record, places) }.max() : nil)
         )
     }
 

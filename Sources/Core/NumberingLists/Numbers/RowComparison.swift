@@ -122,7 +122,7 @@ extension NumberList.Entry {
         guard status == .aging ? end < now.adding(days: 2) : end > now.adding(days: -2) else {
             throw FieldError(
                 field: NumberField.state.name,
-                value: status.rawValue,
+                value: "",
                 rule: "contradicts the disconnect date; correct one of them"
             )
         }

@@ -17,6 +17,9 @@ struct StatusColumn: Sendable {
         "status", "numberstate", "numberstatus", "tnstatus", "didstatus", "lifecyclestate", "assignmentstatus",
         "pstnassignmentstatus",
     ]
+    /// An import reads these only if it has none of the others.
+    static let billingNames: Set<String> = ["linestatus", "servicestatus"]
+
     static let ownName = NumberField.state.name
 
     init(_ places: inout ColumnPlaces, otherNames: Set<String>, knowsHolds: Bool = true, mapping: ColumnMapping)

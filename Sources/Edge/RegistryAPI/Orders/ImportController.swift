@@ -142,6 +142,12 @@ struct ImportController: Controller {
         // A released client maps statuses itself, and fails unless each row that it sent is accepted or rejected.
         let skipped = query.statuses == nil ? 0 : parser.skipped
         report.unchanged += parser.skipped - skipped
+        var warnings = table.warnings + (options.keepsCustomers ? [] : parser.comparison.warnings)
+        if parser.skipped > skipped {
+            warnings.append(
+                "Rows with nothing to import, such as spare or ported-out lines, count as unchanged: \(parser.skipped)."
+            )
+        }
         return try Reply(
             report,
             unread,
@@ -151,7 +157,7 @@ struct ImportController: Controller {
             listsOverwrites: query.dryRun,
             absent: query.dryRun
                 ? await numbers.absent(of: nil, caller: command.caller, isListed: parser.comparison.lists) : nil,
-            warnings: table.warnings + (options.keepsCustomers ? [] : parser.comparison.warnings)
+            warnings: warnings
         ).setting(.dryRun, query.dryRun ? "true" : nil)
     }
 

@@ -13,12 +13,10 @@ package struct FileExamination: Sendable {
     package private(set) var warnings: [String] = []
     /// Only a list of numbers has one.
     package private(set) var comparison: RowComparison?
-    private let mapping: ColumnMapping
-
-    var reader: NumberReader { NumberReader(plans: mapping.otherPlans, home: mapping.plan) }
+    let reader: NumberReader
 
     package init<List: NumberingList>(path: String, as _: List.Type, _ mapping: ColumnMapping) throws {
-        self.mapping = mapping
+        reader = mapping.reader
         let table = try TableFile<List>(path: path, mapping: mapping)
         var survey = table.list.survey
         func judge(_ line: Int?, _ step: () throws(FieldError) -> Void) throws {

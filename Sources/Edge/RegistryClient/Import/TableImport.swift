@@ -52,6 +52,7 @@ package struct ImportReport: Sendable {
 /// Why an import stopped before the end of the file. Progress is saved, so running the same import again resumes it.
 package struct ImportInterruption: Error {
     package var summary: ImportSummary
+    package var id: String
     package var cause: any Error
 }
 
@@ -102,7 +103,7 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         do {
             try await send(ChunkCutter(table: table, format: format, size: size), &ledger, watch)
         } catch {
-            throw ImportInterruption(summary: ledger.progress.summary, cause: error)
+            throw ImportInterruption(summary: ledger.progress.summary, id: ledger.progress.importID, cause: error)
         }
         ledger.close()
         return ImportReport(

@@ -125,7 +125,10 @@ package final class TableFile<List: NumberingList> {
         switch list.read(record) {
         case .entry, .nothing: return false
         case .malformed: return true
-        case .wrong(let error): return list.places.header.columns.prefix(record.fields.count).last == error.field
+        case .wrong(let error):
+            // A billing system has statuses that we don't know.
+            if (list as? NumberList)?.targets[record.fields.count - 1] == NumberField.state.name { return false }
+            return list.places.header.columns.prefix(record.fields.count).last == error.field
         }
     }
 }

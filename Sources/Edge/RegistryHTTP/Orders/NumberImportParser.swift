@@ -92,9 +92,11 @@ package struct NumberImportParser {
             row.lacksAccount = !described.text.isEmpty && row.customer == nil
         }
         if options.keepsBlank { texts = texts.filter { !$0.value.allSatisfy(\.isWhitespace) } }
-        // Neither state takes fields. The customer tells whose line has ended.
+        // Neither state takes fields. The customer and the reference tell whose line has ended.
         if row.state == .aging || row.state == .reserved {
-            (texts, row.padded) = (texts.filter { $0.key == customer && row.state == .aging }, [:])
+            (texts, row.padded) = (
+                texts.filter { [customer, NumberField.reference.name].contains($0.key) && row.state == .aging }, [:]
+            )
         }
         let choices = options.fields.filter { $0.kind == .choice }.map { (name: $0.name, key: $0.key) }
         for (name, key) in choices + [(NumberField.certificate.name, NumberField.certificate.name)] {

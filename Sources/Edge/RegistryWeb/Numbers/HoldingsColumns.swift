@@ -36,12 +36,12 @@ struct HoldingsColumns: Sendable {
     /// The columns that a link to this view must add, because they come from the cookie.
     var remembered: [String] { request.query[Self.parameter] == nil && shown != standard ? shown : [] }
 
-    /// The shown columns, followed by the IDs that an import needs in place of names, and the version.
+    /// The shown columns, followed by the IDs that an import needs in place of names, and the version with its time, which marks it as ours.
     var downloaded: [String] {
         let (customer, isForAll) = (NumberField.customer.name, request.caller?.role.isForAllCarriers ?? false)
         return [NumberField.number.name] + shown.map { $0 == customer ? Self.customerName : $0 }
             + shown.filter { $0 == customer } + (isForAll ? [NumberField.ocn.name] : [])
-            + [NumberField.version.name].filter { !shown.contains($0) }
+            + [NumberField.version.name, NumberField.updatedAt.name].filter { !shown.contains($0) }
     }
 
     /// Every field that an import can read back.

@@ -82,6 +82,11 @@ extension ImportRun {
         }
     }
 
+    func explainUndo(of summary: ImportSummary, id: String) {
+        guard !isDryRun, summary.released != nil else { return }
+        Terminal.say("To undo the releases, run: e164 order place reclaim --released-by \(id)")
+    }
+
     func printOverwrites(_ summary: ImportSummary, of format: some ImportFormat, with write: (String) -> Void) {
         if let overwrites = summary.overwrites {
             var table = TextTable([String(format.noun.dropLast()), "field", "old", "new"])
@@ -100,7 +105,9 @@ extension ImportRun {
         {
             Terminal.say(Self.keepingAddresses)
         } else if summary.cleared != nil, (format as? NumberImport)?.keepsBlank == false {
-            Terminal.say("A blank cell clears the stored value unless you pass --keep-blank.")
+            Terminal.say(
+                "A blank cell clears the stored value unless you pass --keep-blank. A change of customer clears the former one's values."
+            )
         }
     }
 }

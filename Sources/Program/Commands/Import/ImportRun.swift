@@ -176,7 +176,9 @@ struct ImportRun: Sendable {
             )
         } catch let error as ImportInterruption {
             bar.end()
+            for warning in warnings(in: error.summary) { Terminal.complain(warning) }
             print(error.summary, of: format)
+            explainUndo(of: error.summary, id: error.id)
             guard !Task.isCancelled else {
                 Terminal.say(
                     "Stopped." + (isDryRun ? "" : " Run the same command to resume, or add --restart to start over.")
@@ -197,9 +199,7 @@ struct ImportRun: Sendable {
         if !options.quiet || report.end != .complete || hasLosses {
             print(report.summary, of: format)
             if let absent { Terminal.say(absent) }
-            if !isDryRun, report.summary.released != nil {
-                Terminal.say("To undo the releases, run: e164 order place reclaim --released-by \(report.id)")
-            }
+            explainUndo(of: report.summary, id: report.id)
             if report.summary.rows == 0 { Terminal.say("The file has no rows after the header.") }
             if report.lacksStatus { Terminal.say("The file has no status column, so every number counts as assigned.") }
             if !report.unusedColumns.isEmpty {
