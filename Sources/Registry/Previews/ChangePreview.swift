@@ -51,9 +51,7 @@ public final class ChangePreview: Sendable {
 
     /// Runs code, and notes the decisions of the commands that it runs.
     public func observing<Value, Failure>(_ body: () async throws(Failure) -> Value) async throws(Failure) -> Value {
-        try await Self.$current.withValue(self) { () async -> Result<Value, Failure> in
-            do throws(Failure) { return .success(try await routes.observing(body)) } catch { return .failure(error) }
-        }.get()
+        try await Self.$current.binding(self) { () async throws(Failure) in try await routes.observing(body) }
     }
 
     /// Forgets the decisions so far, because they were tried for a change that is then refused as a whole.

@@ -22,9 +22,7 @@ package final class RouteWatch: Sendable {
     package func observing<Value, Failure>(_ body: () async throws(Failure) -> Value) async throws(Failure) -> Value {
         isOpen.store(true, ordering: .relaxed)
         defer { isOpen.store(false, ordering: .relaxed) }
-        return try await Self.$current.withValue(self) { () async -> Result<Value, Failure> in
-            do throws(Failure) { return .success(try await body()) } catch { return .failure(error) }
-        }.get()
+        return try await Self.$current.binding(self, body)
     }
 
     /// Runs commands or their dry runs, and returns what they do to calls. A pending port counts as completed.
