@@ -13,10 +13,10 @@ package struct FileExamination: Sendable {
     package private(set) var warnings: [String] = []
     /// Only a list of numbers has one.
     package private(set) var comparison: RowComparison?
-    let reader: NumberReader
+    let mapping: ColumnMapping
 
     package init<List: NumberingList>(path: String, as _: List.Type, _ mapping: ColumnMapping) throws {
-        reader = mapping.reader
+        self.mapping = mapping
         let table = try TableFile<List>(path: path, mapping: mapping)
         var survey = table.list.survey
         func judge(_ line: Int?, _ step: () throws(FieldError) -> Void) throws {
@@ -37,7 +37,7 @@ package struct FileExamination: Sendable {
             let now = Timestamp(millisecondsSinceEpoch: UInt64(Date().timeIntervalSince1970 * 1_000))
             comparison = try RowComparison(
                 list,
-                reader: reader,
+                reader: mapping.reader,
                 addsCustomers: mapping.addsCustomers,
                 at: now,
                 pass: pass

@@ -44,7 +44,7 @@ package struct NumberImport: ImportFormat {
 
     package func conflict(of entry: NumberList.Entry, line: Int) -> RowOutcome? {
         guard let conflicts = examination?.comparison?.conflicts, conflicts.hasRows,
-            let number = try? examination?.reader.number(entry.number)
+            let number = try? examination?.mapping.reader.number(entry.number)
         else { return nil }
         return conflicts[number, line].map { conflict in
             switch conflict {
