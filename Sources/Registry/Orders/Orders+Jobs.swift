@@ -55,11 +55,20 @@ extension Orders {
 
     /// A job lists its numbers once, from the local replica, which must therefore have all of a release.
     private func requireEnd(of release: ReleaseFilter, _ caller: Caller) async throws(OrderError) {
-        let job = await latest(ownKey(ofJob: release.id, caller)).flatMap { OrderJob(content: $0.content) }
-        guard job?.step.isEnd != false else {
+        guard await job(of: release, caller)?.step.isEnd != false else {
             throw .refused(.notYet("releasedBy", "names a job that is still running; cancel it or wait until it ends"))
         }
         guard await records.catchUpWithMajority() else { throw .unavailable }
+    }
+
+    /// The carrier that an administrator's release was limited to. Numbers that it freed are listed only by carrier.
+    func carrier(of release: ReleaseFilter, _ caller: Caller) async -> OCN? {
+        guard let job = await job(of: release, caller) else { return nil }
+        return if case .holdings(let query) = job.selection { query.ocn } else { job.ocn }
+    }
+
+    private func job(of release: ReleaseFilter, _ caller: Caller) async -> OrderJob? {
+        await latest(ownKey(ofJob: release.id, caller)).flatMap { OrderJob(content: $0.content) }
     }
 
     /// Reads a record from a quorum, or else from the local replica.

@@ -73,6 +73,7 @@ extension NumberRecord {
         switch provenance.operation {
         case .reclaimNumber, .resumeNumber, .quarantineNumber:
             old.flatMap { OwnRoute($0) } == nil && OwnRoute(self) != nil
+        case .setAdministrative: isTakenBack
         default: false
         }
     }

@@ -190,6 +190,11 @@ struct BillingSyncTests {
         #expect(try await api.sync(head + "Disconnected lines,12,,\nBoston office,,,\n\(two),Bolt,2,").status == 422)
         #expect(try await api.sync(head + "\(one),Acme,1,\nDisconnected lines,,,\n\(two),Bolt,2,").status == 422)
         #expect(try await api.sync(head + "\(one),Acme,1,\nWithout disconnected lines,,,")["changed"] == 1)
+        #expect(
+            try await api.sync(head + "Disconnected,,,\nIn service,,,\n,Cancelli Bakery,4711,\n\(two),Bolt,2,")[
+                "changed"
+            ] == 1
+        )
     }
 
     @Test("A spare line is counted as a released client expects")
@@ -243,7 +248,11 @@ struct BillingSyncTests {
         try await api.sync("number,reference\n\(one),R1")
         let file = "number,Line Status,\(heading)\n\(one),Terminated,"
         #expect(try await api.sync(file + cell, "&unknownColumns=ignore").rejectedLines == [2])
-        #expect(try await api.sync(file, "&unknownColumns=ignore")["released"]?.elements?.count == 1)
+        #expect(
+            try await api.sync(file + (heading == "reference" ? "R1" : "1/12/26"), "&unknownColumns=ignore")[
+                "released"
+            ]?.elements?.count == 1
+        )
     }
 
     @Test("A disconnected row with an impossible number is rejected")

@@ -187,4 +187,20 @@ struct ReclaimTests {
             #expect(try await service().first == .string(state))
         }
     }
+
+    @Test("An administrator's undo finds a freed number, and says that its customer is gone")
+    func freedWithoutCustomer() async throws {
+        let other = "/v1/numbers/+12127360002"
+        let customer = try await api.makeCustomer(as: verizon)
+        try await api.must(.post, other + "/administrative", as: verizon)
+        try await api.must(.patch, other, as: verizon, #"{"customer": "\#(customer)"}"#)
+        try await order(#"{"operation": "release", "where": {"ocn": "9104"}}"#, key: "oops", as: owned.root)
+        try await api.must(.delete, "/v1/customers/\(customer)", as: verizon)
+        let job = try await order(
+            #"{"operation": "reclaim", "where": {"releasedBy": "oops"}}"#,
+            key: "back",
+            as: owned.root
+        )
+        #expect(job["counts"]?["done"] == 2 && job.text.contains("partly-restored"), "\(job.text)")
+    }
 }

@@ -3,8 +3,7 @@
 extension ReclaimNumber {
     /// Returns `nil` unless the carrier had the number in one of those states.
     func decide(freed current: NumberRecord, version: UInt64) -> Decision<NumberRecord>? {
-        // Only a reclaim gives such a version a source.
-        if current.provenance.source == Self.mark, current.provenance.requestID == context.requestID,
+        if current.isTakenBack, current.provenance.requestID == context.requestID,
             current.requests.entry(for: context.requestID, of: context.requester) != nil
         {
             return .repeated(current)
@@ -13,11 +12,14 @@ extension ReclaimNumber {
             return nil
         }
         if let denial = context.denial(of: .reclaimNumber, resource: former.resource) { return .refuse(denial) }
+        // The scope for reclaiming is enough.
+        var unscoped = context
+        unscoped.caller.scopes = nil
         let take: (NumberRecord?, UInt64) -> Decision<NumberRecord>
         switch former.state {
-        case .reserved: take = ReserveNumber(context: context, claim: claim, id: current.id, gusi: current.gusi).decide
+        case .reserved: take = ReserveNumber(context: unscoped, claim: claim, id: current.id, gusi: current.gusi).decide
         case .administrative:
-            take = SetAdministrative(context: context, claim: claim, id: current.id, gusi: current.gusi).decide
+            take = SetAdministrative(context: unscoped, claim: claim, id: current.id, gusi: current.gusi).decide
         default: return nil
         }
         let decision = take(current, version)
@@ -26,14 +28,21 @@ extension ReclaimNumber {
         released.undergo(.release, gusi: taken.gusi)
         var record = restored(released)
         (record.provenance, record.requests, record.tenure) = (taken.provenance, taken.requests, taken.tenure)
-        (record.stateUntil, record.provenance.source) = (former.stateUntil, Self.mark)
+        (record.stateUntil, record.provenance.source) = (former.stateUntil, shortfall(of: record) ?? Self.mark)
         return .write(record)
     }
 
-    private static let mark: String = "reclaimed"
+    /// The start of the source that tells such a version from an ordinary one.
+    static let mark: String = "reclaimed"
 }
 
 extension NumberRecord {
+    /// Whether this version undid the release of a reserved or administrative number.
+    package var isTakenBack: Bool {
+        [.reserveNumber, .setAdministrative].contains(provenance.operation)
+            && provenance.source?.hasPrefix(ReclaimNumber.mark) == true
+    }
+
     /// Whether this version released the number without an aging period.
     package var isJustFreed: Bool { state == .available && provenance.operation == .releaseNumber }
 }

@@ -36,12 +36,15 @@ public struct ReclaimNumber: Sendable {
         }
         guard case .write(var record) = decision else { return decision }
         if let state = former?.state, state == .suspended || state == .intermediate { record.state = state }
-        if isErased {
-            record.provenance.source = "reclaimed without its erased data"
-        } else if record.customer != former?.customer {
-            record.provenance.source = "reclaimed without its removed customer and that customer's SIP addresses"
-        }
+        record.provenance.source = shortfall(of: record)
         return .write(record)
+    }
+
+    /// What the number's history says about the data that didn't come back, if any.
+    func shortfall(of record: NumberRecord) -> String? {
+        if isErased { return Self.mark + " without its erased data" }
+        return record.customer == former?.customer
+            ? nil : Self.mark + " without its removed customer and that customer's SIP addresses"
     }
 
     /// The aging record still has the fields that a release keeps.
@@ -62,5 +65,8 @@ public struct ReclaimNumber: Sendable {
 
 extension NumberRecord {
     /// Whether this version reclaimed the number, but could not bring everything back.
-    package var isPartlyRestored: Bool { provenance.operation == .reclaimNumber && provenance.source != nil }
+    package var isPartlyRestored: Bool {
+        (provenance.operation == .reclaimNumber || isTakenBack)
+            && provenance.source ?? ReclaimNumber.mark != ReclaimNumber.mark
+    }
 }

@@ -153,15 +153,15 @@ package struct SyncNumber: Sendable {
         if held.allocatedBy?.id != context.requestID { release.context.requestID = releaseID }
         // A reservation or an administrative use began after the line ended.
         guard held.state.isBilled, try path.follow(release.decide) else { return }
-        if let named = allocate.changes.customer, let owner = held.customer {
-            guard named != .id(owner) else { return }
-            let rule = "is not the number's present customer, so this disconnected line does not release it"
-            throw .field(FieldError(field: NumberField.customer.name, value: "", rule: rule))
-        }
         let reference = allocate.changes.keepingDigits(of: held).edits.first { $0.field == .reference }?.text
         if let reference, !reference.isEmpty, reference != held.reference ?? reference {
             let rule = "is not the number's present one, so this disconnected line does not release it"
             throw .field(FieldError(field: NumberField.reference.name, value: reference, rule: rule))
+        }
+        if let named = allocate.changes.customer, let owner = held.customer {
+            guard named != .id(owner) else { return }
+            let rule = "is not the number's present customer, so this disconnected line does not release it"
+            throw .field(FieldError(field: NumberField.customer.name, value: "", rule: rule))
         }
         if let end = agingEnd, end < held.carrierSince {
             let rule =

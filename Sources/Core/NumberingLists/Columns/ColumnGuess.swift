@@ -54,7 +54,7 @@ struct ColumnGuess {
 
     /// One company above several accounts is more likely the carrier or a reseller than their customer.
     private func ownCompany() -> [Int] {
-        guard open.contains(where: { CustomerColumns.isHeading(names[$0]) && cells($0).words.count > 1 }) else {
+        guard open.contains(where: { CustomerColumns.isAccount(names[$0]) && cells($0).words.count > 1 }) else {
             return []
         }
         return open.filter { CustomerColumns.companyHeadings.contains(names[$0]) && !cells($0).isMixed }

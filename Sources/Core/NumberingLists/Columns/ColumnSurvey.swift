@@ -131,8 +131,13 @@ public struct ColumnSurvey: Sendable {
     private mutating func checkBanner(_ record: CSVRecord, hasNumber: Bool) throws(FieldError) {
         if !hasNumber, case let cells = Set(record.fields.filter { $0.contains(where: \.isLetter) }), cells.count == 1 {
             // A subheading, such as a town, doesn't end the section.
-            let endsSection = cells.contains { $0.split(separator: " ").contains { CellWords.isInService(String($0)) } }
-            banner = cells.first(where: CellWords.isOutOfService) ?? (endsSection ? nil : banner)
+            let text = cells.joined()
+            let words = [text] + text.split(separator: " ").map(String.init)
+            if words.contains(where: CellWords.isInService) { banner = nil }
+            // Beside figures, the text can as well be a customer's name or an empty total.
+            let isAlone = record.fields.allSatisfy { $0.isEmpty || $0 == text }
+            let isCounted = !record.fields.contains("0") && words.contains { InventoryState($0) != nil }
+            if CellWords.isOutOfService(text), isAlone || isCounted { banner = text }
         } else if hasNumber, let banner, isInService(record) {
             let rule =
                 "is missing, and the row '\(excerpt(banner))' seems to say that the lines below it are not in service: give each row its status, or delete that row"

@@ -30,6 +30,8 @@ package struct CustomerColumns: Hashable, Sendable {
 
     package static func isName(_ heading: String) -> Bool { Column.name.headings.contains(heading.listKey) }
 
+    static func isAccount(_ heading: String) -> Bool { Column.reference.headings.contains(heading.listKey) }
+
     static func isHeading(_ heading: String) -> Bool {
         Column.allCases.contains { $0.headings.contains(heading.listKey) }
     }

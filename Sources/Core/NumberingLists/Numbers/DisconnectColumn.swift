@@ -9,6 +9,7 @@ struct DisconnectColumn: Sendable {
 
     let place: Int
     private var times: InventoryTime = InventoryTime()
+    private var now: Timestamp = .latest
 
     init?(_ places: inout ColumnPlaces) throws(FieldError) {
         let names: Set<String> = [Self.target.listKey]
@@ -17,25 +18,26 @@ struct DisconnectColumn: Sendable {
         self.place = place
     }
 
-    private init(at place: Int) { self.place = place }
+    private init(at place: Int, now: Timestamp) { (self.place, self.now) = (place, now) }
 
     /// Returns the unmapped columns that are headed like this one. They can't release a number, but they can show that a
     /// disconnected row is too early, or is about an earlier line.
-    static func candidates(in places: ColumnPlaces) -> [DisconnectColumn] {
+    static func candidates(in places: ColumnPlaces, at now: Timestamp?) -> [DisconnectColumn] {
         places.unmapped.filter { place in
             let heading = ColumnHeading(places.name(place))
             return
                 (heading.isAbout(.disconnection)
                 || ["enddate", "termdate", "serviceend", "serviceenddate"].contains(heading.name))
                 && !heading.isAbout(.otherDeadline)
-        }.map(DisconnectColumn.init(at:))
+        }.map { DisconnectColumn(at: $0, now: now ?? .latest) }
     }
 
-    /// Returns the latest day that a cell can mean, or `nil` if it is no date.
-    func latestTime(in record: CSVRecord, _ places: ColumnPlaces) -> Timestamp? {
+    /// Returns `nil` if the cell is no date. Of two readings, the one that best fits a line that has ended counts.
+    func likelyTime(in record: CSVRecord, _ places: ColumnPlaces) -> Timestamp? {
         guard hasDate(in: record, places) else { return nil }
         let cell = places.wordIfPresent(place, record)
-        return InventoryTime.possibleDays(cell).max().map { times.read(cell) ?? $0 }
+        let days = InventoryTime.possibleDays(cell)
+        return (days.filter { $0 <= now }.max() ?? days.min()).map { times.read(cell) ?? $0 }
     }
 
     /// Few rows have an end, so the other columns help to tell whether the month comes first.

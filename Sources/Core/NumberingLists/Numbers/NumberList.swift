@@ -96,7 +96,9 @@ public struct NumberList: MappableList {
         columns = found.map(\.column)
         secretColumns = secrets
         self.places = places
-        if status.place != nil, disconnect == nil { endDates = DisconnectColumn.candidates(in: places) }
+        if status.place != nil, disconnect == nil {
+            endDates = DisconnectColumn.candidates(in: places, at: mapping.now)
+        }
         survey = ColumnSurvey(.numberImport, places, mapping, numbers: numbers, targets: targets) {
             [status, disconnect, places] in
             !status.isOutOfService($0, places) && disconnect?.hasDate(in: $0, places) != true
@@ -131,7 +133,7 @@ public struct NumberList: MappableList {
             custom: try custom.texts(in: record, places),
             customer: try customer.texts(in: record, places),
             disconnectedAt: try disconnect?.time(in: record, places)
-                ?? (state?.isEnded == true ? endDates.compactMap { $0.latestTime(in: record, places) }.max() : nil)
+                ?? (state?.isEnded == true ? endDates.compactMap { $0.likelyTime(in: record, places) }.max() : nil)
         )
     }
 

@@ -44,7 +44,7 @@ struct OrderFollower {
 
     private func end(_ job: Model<API.OrderJob>) throws {
         print(job)
-        OrderPrinter(options: output).explain(job.undo)
+
         if job.state == .done, job.total == 0, !output.quiet { Terminal.say("No number matched.") }
         if job.state == .notDone { Terminal.say("No number was changed.") }
         if !output.quiet { Terminal.say("To see each number's result, run: e164 order show \(job.id) --results") }
@@ -58,10 +58,12 @@ struct OrderFollower {
         var job = job
         job[json: \.items] = nil
         job[json: \.next] = nil
+        let undo = job.undo
         // A person gets the command instead.
         if output.format == .table { job.undo = nil }
         let columns = ["id", "state", "position", "total", "counts", "node", "createdAt", "updatedAt"]
         RecordPrinter("id", columns: columns, output).show(job)
         if output.quiet, let problem = job.problem { Terminal.say(problem) }
+        OrderPrinter(options: output).explain(undo)
     }
 }
