@@ -69,7 +69,7 @@ struct StackedHeader {
             let isVague = isRepeated || ["status", "reference"].contains(lower.lowercased())
             if upper.isEmpty || knows(lower) && !isVague { return lower }
             let both = upper + " " + lower
-            if knows(both) { return both }
+            if knows(both) || isGrouped && lower.lowercased() == "reference" { return both }
             return !isGrouped && knows(upper) && !knows(lower) ? upper : isRepeated ? both : lower
         }
     }

@@ -30,6 +30,7 @@ struct SheetAppearanceTests {
         arguments: [
             (["Number,Customer,<", "^,Name,City"], ["", "Number,Customer Name,City"]),
             (["Line,<,Old,<", "Number,Status,Status,Day"], ["", "Number,Line Status,Old Status,Day"]),
+            (["Line,<,Order,<", "Number,Status,Reference,Day"], ["", "Number,Status,Order Reference,Day"]),
             (["Number,Order,<", "^,Day,Status"], ["", "Number,Day,Order Status"]),
             (["Number,Status", "^,(A or D)"], ["", "Number,Status"]),
             (["Number,Billing,<", "^,Customer,<", "^,Name,City"], ["", "", "Number,Customer Name,City"]),

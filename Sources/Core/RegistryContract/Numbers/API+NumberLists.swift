@@ -24,7 +24,9 @@ extension API {
             "route", optional: .choice(RouteFilter.self),
             "With `none`, only numbers in service whose calls have no route.")
         public let releasedBy = Member(
-            "releasedBy", optional: .filter, "Only the aging numbers that the order with this ID released.")
+            "releasedBy", optional: .filter,
+            "Only the aging numbers that the order with this ID released. A reclaim also takes those that it freed at once."
+        )
         public let all = Member("all", optional: .boolean, "An order without any other filter needs `true` here.")
     }
 
