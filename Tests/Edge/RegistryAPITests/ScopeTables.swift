@@ -57,7 +57,7 @@ enum ScopeTables {
         case .updateNumber: "Edit the fields of numbers, and manage a carrier's custom fields"
         case .releaseNumber: "Release numbers"
         case .reserveNumber: "Reserve available numbers"
-        case .reclaimNumber: "Reclaim released numbers while they are aging"
+        case .reclaimNumber: "Undo the release of numbers"
         case .suspendNumber: "Suspend service on numbers"
         case .resumeNumber: "Return numbers to service"
         case .lockNumber: "Set locks"
