@@ -229,12 +229,12 @@ struct BillingSyncTests {
 
     @Test("Whenever its client leaves, a file is imported whole or not at all")
     func abandoned() async throws {
-        for patience in 0... {
+        for limit in 0... {
             let checks = Atomic(0)
-            let client = Reading.Client { checks.add(1, ordering: .relaxed).newValue > patience }
+            let client = Reading.Client { checks.add(1, ordering: .relaxed).newValue > limit }
             let reply = try await Reading.$client.withValue(client) { try await api.sync("number\n\(one)\n\(two)") }
             if reply.status == 200 { return #expect(reply["changed"] == 2) }
-            try #require(patience < 100)
+            try #require(limit < 100)
         }
     }
 

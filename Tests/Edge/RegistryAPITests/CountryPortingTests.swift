@@ -61,15 +61,18 @@ struct CountryPortingTests: CountryFixture {
 
     @Test("A plan that keeps a carrier's prefix for mobiles says that its landlines lose their route")
     func planTakesRoute() async throws {
-        try await add(TestPlans.britain())
+        let plan = { (kind: String) in
+            TestPlans.britain().replacing(
+                #""routing""#,
+                with: #""kinds": {"\#(kind)": {"routing": "76XX"}}, "routing""#
+            )
+        }
+        try await add(plan("geographic"))
         try await api.must(.patch, "/v1/ocns/073H", as: root, #"{"routingNumber": "+44 7612"}"#)
         try await take(100)
         try await handOver(london(100))
-        let plan = TestPlans.britain().replacing(
-            #""routing""#,
-            with: #""kinds": {"mobile": {"routing": "76XX"}}, "routing""#
-        )
-        #expect(try await api.must(.post, "/v1/countries", as: root, plan).text.contains("have no route"))
+
+        #expect(try await api.must(.post, "/v1/countries", as: root, plan("mobile")).text.contains("have no route"))
     }
 
     private func release() async throws {

@@ -6,16 +6,6 @@ import Wire
 
 /// In-memory registers. The simulated nodes always agree with each other, and fail when a test tells them to.
 public final class MemoryRegisters: Registers {
-    /// What happens to the next proposals.
-    public enum Mishap: Sendable {
-        /// Nothing is written.
-        case refused(Outcome.Refusal)
-        /// The caller does not learn the outcome.
-        case unknown(isWritten: Bool)
-        /// Nothing goes wrong, so that a later proposal can.
-        case unharmed
-    }
-
     public let node: NodeID
 
     private let state: Shared

@@ -135,7 +135,7 @@ struct OrderController: Controller {
             throw .field("where.custom", "must have a value after '='; write NAME:none for the numbers that have none")
         }
         if let text = held.text, !text.contains(where: \.isLetter), let code = UInt16(text.filter(\.isNumber)),
-            code == 1 || text.contains("+") && CallingCode.of(code) != nil
+            CallingCode.of(code) != nil, code < 10 || text.contains("+")
         {
             throw .field("where.q", "is only a country code, which every number has; add the rest of the number")
         }
