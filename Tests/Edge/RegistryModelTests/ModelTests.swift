@@ -31,6 +31,14 @@ struct ModelTests {
         try await runInService([1001, 1292, 2002, 4115, 4129])
     }
 
+    @Test("A freed number returns as it was, and only to its carrier", arguments: Budget.seeds(brief: 1, deep: 10))
+    func freedNumbers(seed: UInt64) async throws {
+        let world = try await World(seed: seed)
+        try await world.run([World.Action(1) { try await $0.freeAndReclaim() }], steps: 20)
+        #expect(world.oracle.numbers.values.contains { $0.versions.contains(where: \.facts.isReclaimed) })
+        report(world.violations)
+    }
+
     /// The spare seeds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
     @discardableResult
     private func runWorlds(_ seeds: [UInt64], spares: [UInt64] = []) async throws -> RouteCoverage {

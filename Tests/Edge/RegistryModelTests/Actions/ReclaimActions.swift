@@ -33,4 +33,18 @@ extension World {
         request.idempotencyKey = "undo\(memory.writes.count)"
         try await send(request, as: client)
     }
+
+    /// Frees a reserved or administrative number, which any carrier then tries to reclaim.
+    func freeAndReclaim() async throws {
+        let (number, carrier) = ("+1212737000\(pick(Array(0...9)))", pick(carriers))
+        let route = "POST /v1/numbers/{number}/"
+        try await send(Request(route + pick(["reserve", "administrative"]), number), as: staff(of: carrier))
+        try await send(
+            Request("PATCH /v1/numbers/{number}", number, body: numberFields(at: carrier)),
+            as: staff(of: carrier)
+        )
+        try await send(Request(route + "release", number), as: holder(of: number))
+        if chance(30) { try await run(Self.mergerActions + Self.routeActions + Self.erasureActions, steps: 1) }
+        try await send(Request(route + "reclaim", number), as: staff(of: chance(70) ? carrier : pick(carriers)))
+    }
 }

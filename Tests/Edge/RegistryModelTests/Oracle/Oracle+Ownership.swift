@@ -85,7 +85,7 @@ extension Oracle {
         case .reversePort: observeReversal(of: facts, &model, during: exchange)
         default: observeChange(to: facts, &model, during: exchange)
         }
-        if facts.operation == .reclaimNumber { observeReclaim(of: facts, model) }
+        if facts.isReclaimed { observeReclaim(of: facts, model) }
         model.facts = facts
         model.versions.append((facts, model.present.holder))
         numbers[number] = model

@@ -22,7 +22,9 @@ extension Oracle {
             // A carrier that has bought the number meanwhile gets them too.
             marks[text]?.places.append(.number(number, period: model.past.count))
         }
-        guard let index = versions.lastIndex(where: { $0.state != "aging" }), versions[index].isInService else {
+        guard let index = versions.lastIndex(where: { $0.state != model.facts.state }),
+            versions[index].isInService || model.facts.state == "available"
+        else {
             return
         }
         let former = versions[index]
@@ -31,7 +33,8 @@ extension Oracle {
         let customer = former.customer.map { (facts.carrier ?? "") + $0.dropFirst(4) }
         let mayBeGone = isErased || [former.customer, customer].contains { removedCustomers.contains($0 ?? "") }
         let results = [
-            ("state", facts.state == former.state),
+            ("state", facts.state == former.state && facts.stateUntil == former.stateUntil),
+            ("carrier", facts.carrier == former.carrier || isMerged),
             // A merger stores an inherited LRN on the number.
             ("LRN", facts.routingNumber == former.routingNumber || isMerged && former.routingNumber == nil),
             ("SIP address", facts.addresses == (facts.customer == customer ? former.addresses : []) || isErased),

@@ -195,6 +195,7 @@ struct NumberFacts {
     let isPorted: Bool
     /// What the version claims to be.
     let operation: Numbering.Operation
+    let isReclaimed: Bool
     let isBySubscriber: Bool
     let hasSubscriber: Bool
     let portedAt: Timestamp?
@@ -216,6 +217,7 @@ struct NumberFacts {
         hasOpenPort = record.port?.isOpen ?? false
         awaitsApproval = record.portState == .requested
         operation = record.provenance.operation
+        isReclaimed = operation == .reclaimNumber || record.isTakenBack
         hasSubscriber = record.hasSubscriber
         portedAt = record.portState == .completed ? record.port?.changedAt : nil
         isBySubscriber = record.provenance.role == .subscriber
