@@ -123,7 +123,7 @@ struct RouteSurvey {
         // The dry run of an approval hides the port's routing from the losing carrier.
         let planned = operation == .approvePort ? stored : next.plansOwnPort || next.port != old?.port ? next : nil
         let new = planned.flatMap(routes.ported) ?? routes.settled(next)
-        if new.ocn != old?.ocn, operation != .reversePort, operation != .resolveFork {
+        if new.ocn != old?.ocn, operation != .reversePort, operation != .resolveFork, !next.isTakenBack {
             return notePort(from: old, to: new, isPlanned: next.plansOwnPort, cause)
         }
         var effect = effect(from: old, to: new, cause)

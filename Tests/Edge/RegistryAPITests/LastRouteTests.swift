@@ -265,4 +265,13 @@ struct LastRouteTests {
         let body = #"{"keep": "\#(values?.elements?.last?["id"]?.string ?? "")"}"#
         #expect(warnings(try await api.must(.post, "/v1/cluster/forks/resolve", as: root, body)) == ["no-route"])
     }
+
+    @Test("An administrative number that is reclaimed without a route gets a warning")
+    func freed() async throws {
+        let other = "/v1/numbers/+12127360002/"
+        for token in [verizon, telnyx] {
+            for verb in ["administrative", "release"] { try await api.must(.post, other + verb, as: token) }
+        }
+        #expect(warnings(try await api.must(.post, other + "reclaim", as: telnyx)) == ["no-route"])
+    }
 }

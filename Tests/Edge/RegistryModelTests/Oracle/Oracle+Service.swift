@@ -34,7 +34,7 @@ extension Oracle {
         guard effects.wrote else { return (0, 0) }
         let pairs = service.routes.map { (old: $1, new: effects.routes[$0]) }
         let returned = effects.numbers.filter { facts in
-            [.reclaimNumber, .resumeNumber, .quarantineNumber].contains(facts.operation)
+            (facts.isReclaimed || [.resumeNumber, .quarantineNumber].contains(facts.operation))
                 && service.routes[facts.number] == nil && effects.routes[facts.number]?.isReachable == false
         }
         return (
