@@ -49,7 +49,9 @@ extension Oracle {
     func carrier(of number: String) -> String? { numbers[number]?.facts.carrier }
 
     func isOwner(_ party: Party, of number: String) -> Bool {
-        guard let period = numbers[number]?.present, period.isInService else { return false }
+        guard let period = numbers[number]?.present,
+            period.isInService || numbers[number]?.facts.state == "administrative"
+        else { return false }
         return party == .subscriber(of: number, owner: period.owner) || party == period.customer.map(Party.customer)
     }
 
