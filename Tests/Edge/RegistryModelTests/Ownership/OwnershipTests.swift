@@ -35,6 +35,7 @@ struct OwnershipTests {
         "order@dies2 buyout@lagging partialMerger",
         "partialMerger openOrder@dies2 restMerger@lagging",
         "port order@dies2 reversal",
+        "GB: release request retention",
         "release@hurried erasure@hurried",
         "subscriber routedOrder retention@dies3 wait",
         "subscriber@lagging routedOrder@hurried contact@lagging",

@@ -87,7 +87,11 @@ extension Stage {
         case .retention:
             guard try await setPolicy(["erasure.afterDays": "1"], on: node) else { return }
             try await work(on: node)
-            if !ledger.isTroubled { ledger.checkErasure() }
+            // Retention waits while a released number's port is pending or can be tried again.
+            let port = ledger.isVacant ? ledger.record?.port : nil
+            let isWaiting =
+                port.map { $0.isOpen || $0.state != .completed && ledger.now < $0.changedAt.adding(days: 30) } ?? false
+            if !ledger.isTroubled, !isWaiting { ledger.checkErasure() }
             try await setPolicy(["erasure.afterDays": "none"], on: node)
         case .policy:
             guard ledger.silenceApproves,
