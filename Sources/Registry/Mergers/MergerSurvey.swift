@@ -30,6 +30,7 @@ extension MergerInventory {
         let moving = try await surveyOrders(&survey)
         try await forPortIns { page in
             survey.counts[.ports] += page.count { $0.ocn != scope.target }
+            survey.stranded += stranded(amongPortIns: page)
             for record in page where record.ocn == scope.target {
                 survey.note(.portBetweenCarriers, "\(record.number)")
             }
@@ -76,6 +77,14 @@ extension MergerInventory {
         return survey
     }
 
+    /// Returns the numbers whose pending port to the old carrier would have had a route.
+    private func stranded(amongPortIns page: [NumberRecord]) -> [TelephoneNumber] {
+        guard !scope.isWhole else { return [] }
+        let routes = Routes(records: records, orderBook: OrderBook(records: records))
+        let ported = page.filter { $0.ocn != scope.target }.compactMap(routes.ported)
+        return commands(for: ported, movedOrders: []).filter { $1.strands($0) }.map(\.record.number)
+    }
+
     /// Returns the orders that move.
     private func surveyOrders(_ survey: inout MergerSurvey) async throws -> Set<Identifier> {
         let step = step
@@ -83,7 +92,12 @@ extension MergerInventory {
         for order in try await sourceOrders() {
             switch step.fate(of: order) {
             case .stays: continue
-            case .moves: moving.insert(order.id)
+            case .moves:
+                moving.insert(order.id)
+                guard order.gaining == scope.source else { break }
+                survey.stranded += stranded(
+                    amongPortIns: order.numbers.compactMap { records.local(RegisterKeys.key($0))?.record }
+                )
             case .shrinks:
                 survey.note(.portBetweenCarriers, order.id.uuid)
                 continue

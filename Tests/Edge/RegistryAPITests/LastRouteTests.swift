@@ -274,4 +274,30 @@ struct LastRouteTests {
         }
         #expect(warnings(try await api.must(.post, other + "reclaim", as: telnyx)) == ["no-route"])
     }
+
+    @Test(
+        "A merger keeps or guards the route of a number that is coming back to the seller",
+        arguments: [false, true],
+        [false, true]
+    )
+    func returningNumber(isPartial: Bool, isOrder: Bool) async throws {
+        try await api.must(.post, "/v1/ocns", as: root, #"{"ocn": "6529", "company": "Buyer"}"#)
+        let order = #"{"numbers": ["+12127360001"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
+        try await api.must(.post, isOrder ? "/v1/port-orders" : path + "/port", as: verizon, isOrder ? order : "{}")
+        if isPartial {
+            try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212736", "ocn": "9104"}"#)
+            return try await expectGuarded(
+                .post,
+                "/v1/mergers",
+                as: root,
+                #"{"from": "9104", "to": "6529", "blocks": ["1212736-0"]}"#
+            )
+        }
+        try await api.must(.post, "/v1/mergers", as: root, #"{"from": "9104", "to": "6529"}"#)
+        await api.core.registry.mergers.workOnce()
+        api.core.clock.advance(days: 15)
+        await api.core.registry.runDueWork()
+        #expect(try await api.must(.get, path, as: root)["ocn"] == "6529")
+        #expect(try await api.must(.get, "/v1/numbers?ocn=6529&route=none", as: root)["items"] == [])
+    }
 }

@@ -72,6 +72,8 @@ public struct MergeNumber: Sendable {
                 // A port that the merger made pointless cannot be restored.
                 record.port?.cancelledIn = nil
             } else if port.gaining == scope.source {
+                // A number that was coming back to its first carrier is routed by its digits, and still must be.
+                if record.originalOCN == scope.source { record.originalOCN = scope.target }
                 record.port = moved(port, of: record.number)
                 record.gainingRoutingNumber =
                     record.gainingRoutingNumber ?? routing.carrierLRN(scope.target, record.number)
