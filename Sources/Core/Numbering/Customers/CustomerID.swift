@@ -13,14 +13,14 @@ public struct CustomerID: Hashable, Sendable {
 
     /// Parses an ID, ignoring case. Returns `nil` if the text is not a customer ID.
     public init?(_ text: some StringProtocol) {
-        let parts = text.split(separator: "-", omittingEmptySubsequences: false)
-        guard parts.count == 2, let ocn = OCN(parts[0].uppercased()), parts[1].utf8.count == Self.codeLength,
-            parts[1].utf8.allSatisfy({ CrockfordBase32.value(of: $0) != nil })
-        else {
-            return nil
-        }
+        // Every record that has a customer is read through here, and splitting by characters is slow.
+        guard case let text = String(text), text.utf8.count == 5 + Self.codeLength else { return nil }
+        let bytes = text.utf8.map { FieldText.isSmall($0) ? $0 - 0x20 : $0 }
+        guard bytes[4] == UInt8(ascii: "-"), let ocn = OCN(String(decoding: bytes[..<4], as: UTF8.self)),
+            bytes[5...].allSatisfy({ CrockfordBase32.value(of: $0) != nil })
+        else { return nil }
         self.ocn = ocn
-        code = parts[1].uppercased()
+        code = String(decoding: bytes[5...], as: UTF8.self)
     }
 
     /// Creates an ID from the low 40 bits of `bits`, which must be unpredictable.

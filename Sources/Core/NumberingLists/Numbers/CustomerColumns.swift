@@ -99,7 +99,10 @@ extension NumberList.Entry {
     }
 
     private func filled(_ cell: String?) -> String? {
-        let text = InventoryList.said((cell ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " "))
-        return ["n/a", "-", "none"].contains(text?.lowercased()) ? nil : text
+        let words = (cell ?? "").unicodeScalars.split {
+            $0 == " " || !("!"..."~").contains($0) && $0.properties.isWhitespace
+        }
+        guard let text = InventoryList.said(words.map { String($0) }.joined(separator: " ")) else { return nil }
+        return text.utf8.count <= 4 && ["n/a", "-", "none"].contains(text.lowercased()) ? nil : text
     }
 }
