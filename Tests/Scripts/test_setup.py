@@ -182,6 +182,10 @@ class SetupTests(unittest.TestCase):
         steps = "source scripts/lib/steps; enqueue lost sh -c 'kill -KILL 0'; wait"
         self.assertIn("Did not finish: lost", self.shell(steps, status=1))
 
+    def test_a_failed_step_that_collects_failures_is_reported_once(self):
+        steps = "ulimit -f 64; source scripts/lib/steps; E164_FAILURES=$kept/failures prepare upgrade false"
+        self.assertEqual(self.shell(steps, status=1).count("Failed: upgrade"), 1)
+
     def test_a_failed_preparation_in_the_background_ends_the_script(self):
         steps = "set -e; source scripts/lib/steps; enqueue build {}; await_preparations; echo tests began"
         self.assertNotIn("tests began", self.shell(steps.format("false"), status=1))
