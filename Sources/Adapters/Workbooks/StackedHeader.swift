@@ -69,7 +69,10 @@ struct StackedHeader {
             let isVague = isRepeated || ["status", "reference"].contains(lower.lowercased())
             if upper.isEmpty || knows(lower) && !isVague { return lower }
             let both = upper + " " + lower
-            if knows(both) || isGrouped && lower.lowercased() == "reference" { return both }
+            let isOfLine = upper.lowercased().split(separator: " ").contains {
+                ["line", "number", "service", "phone"].contains($0)
+            }
+            if knows(both) || isGrouped && !isOfLine && lower.lowercased() == "reference" { return both }
             return !isGrouped && knows(upper) && !knows(lower) ? upper : isRepeated ? both : lower
         }
     }

@@ -187,7 +187,9 @@ struct BillingSyncTests {
 
     @Test("Lines under a banner that calls them disconnected don't go into service")
     func banner() async throws {
-        #expect(try await api.sync(head + "Disconnected lines,12,,\nBoston office,,,\n\(two),Bolt,2,").status == 422)
+        for banner in ["Disconnected lines,12,0,", "Inactive lines,12,,"] {
+            #expect(try await api.sync(head + banner + "\nBoston office,,,\n\(two),Bolt,2,").status == 422)
+        }
         #expect(try await api.sync(head + "\(one),Acme,1,\nDisconnected lines,,,\n\(two),Bolt,2,").status == 422)
         #expect(try await api.sync(head + "\(one),Acme,1,\nWithout disconnected lines,,,")["changed"] == 1)
         #expect(
@@ -241,7 +243,7 @@ struct BillingSyncTests {
     @Test(
         "A disconnected row releases nothing if its date or reference says that it is about another time",
         arguments: [
-            ("Disconnect Date", "2029-03-31"), ("End Date", "3/4/2019"), ("reference", "R0"),
+            ("Disconnect Date", "2029-03-31"), ("End Date", "3/4/2019"), ("End Date", "1/12/26"), ("reference", "R0"),
         ]
     )
     func otherTime(heading: String, cell: String) async throws {
@@ -249,7 +251,10 @@ struct BillingSyncTests {
         let file = "number,Line Status,\(heading)\n\(one),Terminated,"
         #expect(try await api.sync(file + cell, "&unknownColumns=ignore").rejectedLines == [2])
         #expect(
-            try await api.sync(file + (heading == "reference" ? "R1" : "1/12/26"), "&unknownColumns=ignore")[
+            try await api.sync(
+                file + (heading == "reference" ? "R1" : "1/12/26\n\(two),Terminated,1/13/26"),
+                "&unknownColumns=ignore"
+            )[
                 "released"
             ]?.elements?.count == 1
         )

@@ -135,9 +135,9 @@ public struct ColumnSurvey: Sendable {
             let words = [text] + text.split(separator: " ").map(String.init)
             if words.contains(where: CellWords.isInService) { banner = nil }
             // Beside figures, the text can as well be a customer's name or an empty total.
-            let isAlone = record.fields.allSatisfy { $0.isEmpty || $0 == text }
-            let isCounted = !record.fields.contains("0") && words.contains { InventoryState($0) != nil }
-            if CellWords.isOutOfService(text), isAlone || isCounted { banner = text }
+            let figures = record.fields.filter { !$0.isEmpty && $0 != text }
+            let isCounted = record.fields.first == text && figures.contains { $0 != "0" }
+            if CellWords.isOutOfService(text), figures.isEmpty || isCounted { banner = text }
         } else if hasNumber, let banner, isInService(record) {
             let rule =
                 "is missing, and the row '\(excerpt(banner))' seems to say that the lines below it are not in service: give each row its status, or delete that row"

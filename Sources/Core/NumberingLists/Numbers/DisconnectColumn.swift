@@ -9,7 +9,6 @@ struct DisconnectColumn: Sendable {
 
     let place: Int
     private var times: InventoryTime = InventoryTime()
-    private var now: Timestamp = .latest
 
     init?(_ places: inout ColumnPlaces) throws(FieldError) {
         let names: Set<String> = [Self.target.listKey]
@@ -18,32 +17,31 @@ struct DisconnectColumn: Sendable {
         self.place = place
     }
 
-    private init(at place: Int, now: Timestamp) { (self.place, self.now) = (place, now) }
+    private init(at place: Int) { self.place = place }
 
     /// Returns the unmapped columns that are headed like this one. They can't release a number, but they can show that a
     /// disconnected row is too early, or is about an earlier line.
-    static func candidates(in places: ColumnPlaces, at now: Timestamp?) -> [DisconnectColumn] {
+    static func candidates(in places: ColumnPlaces) -> [DisconnectColumn] {
         places.unmapped.filter { place in
             let heading = ColumnHeading(places.name(place))
             return
                 (heading.isAbout(.disconnection)
                 || ["enddate", "termdate", "serviceend", "serviceenddate"].contains(heading.name))
                 && !heading.isAbout(.otherDeadline)
-        }.map { DisconnectColumn(at: $0, now: now ?? .latest) }
+        }.map(DisconnectColumn.init(at:))
     }
 
-    /// Returns `nil` if the cell is no date. Of two readings, the one that best fits a line that has ended counts.
+    /// Returns `nil` if the cell is no date. Of two readings, the later counts, so that no line is cut early.
     func likelyTime(in record: CSVRecord, _ places: ColumnPlaces) -> Timestamp? {
         guard hasDate(in: record, places) else { return nil }
         let cell = places.wordIfPresent(place, record)
-        let days = InventoryTime.possibleDays(cell)
-        return (days.filter { $0 <= now }.max() ?? days.min()).map { times.read(cell) ?? $0 }
+        return InventoryTime.possibleDays(cell).max().map { times.read(InventoryTime.withCentury(cell) ?? cell) ?? $0 }
     }
 
     /// Few rows have an end, so the other columns help to tell whether the month comes first.
     mutating func learn(from records: [CSVRecord]) {
         let own = records.compactMap { place < $0.fields.count ? $0.fields[place] : nil }
-        times.learn(from: own + records.prefix(200).flatMap(\.fields))
+        times.learn(from: own + own.compactMap(InventoryTime.withCentury) + records.prefix(200).flatMap(\.fields))
     }
 
     func hasDate(in record: CSVRecord, _ places: ColumnPlaces) -> Bool {

@@ -47,16 +47,18 @@ struct InventoryTime {
     /// Returns every day that a cell can mean, even with a short year or an unknown order of month and day.
     static func possibleDays(_ text: String) -> [Timestamp] {
         guard (6...40).contains(text.utf8.count) else { return [] }
-        var texts = [text]
-        let parts = text.prefix { $0 != " " }.split { "/.-年月日".contains($0) }
-        if parts.count == 3, WrittenDay(text) == nil {
-            let century = parts[0].count > 2 || parts[2].count != 2 ? "" : parts[2] < "70" ? "20" : "19"
-            texts.append("\(parts[0])/\(parts[1])/\(century)\(parts[2])")
-        }
-        return texts.flatMap { text in
+        return [text, withCentury(text)].compactMap(\.self).flatMap { text in
             [WrittenDay.Order.month, .day].compactMap { InventoryTime(order: $0).standard(text)?.prefix(10) }
         }
         .filter { $0.hasPrefix("19") || $0.hasPrefix("20") }.compactMap { Timestamp(typed: $0, day: .beginning) }
+    }
+
+    /// Rewrites a date such as `3/25/27` as `WrittenDay` reads it. Returns `nil` for any other text.
+    static func withCentury(_ text: String) -> String? {
+        let parts = text.prefix { $0 != " " }.split { "/.-年月日".contains($0) }
+        guard parts.count == 3, WrittenDay(text) == nil else { return nil }
+        let century = parts[0].count > 2 || parts[2].count != 2 ? "" : parts[2] < "70" ? "20" : "19"
+        return "\(parts[0])/\(parts[1])/\(century)\(parts[2])"
     }
 
     /// Converts a recognized format to ISO 8601 and returns other text unchanged. Returns `nil` for an ambiguous date.

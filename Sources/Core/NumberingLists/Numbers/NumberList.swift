@@ -97,7 +97,7 @@ public struct NumberList: MappableList {
         secretColumns = secrets
         self.places = places
         if status.place != nil, disconnect == nil {
-            endDates = DisconnectColumn.candidates(in: places, at: mapping.now)
+            endDates = DisconnectColumn.candidates(in: places)
         }
         survey = ColumnSurvey(.numberImport, places, mapping, numbers: numbers, targets: targets) {
             [status, disconnect, places] in

@@ -123,7 +123,7 @@ extension NumberList.Entry {
             throw FieldError(
                 field: NumberField.state.name,
                 value: "",
-                rule: "contradicts the disconnect date; correct one of them"
+                rule: "contradicts the disconnect date; correct one of them, or write an ambiguous date like 2027-01-31"
             )
         }
         return status
