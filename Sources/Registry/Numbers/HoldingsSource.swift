@@ -22,7 +22,7 @@ enum HoldingsSource {
     init(_ query: HoldingsQuery, digits: String) {
         if query.asOf != nil {
             self = query.ocn.map { .everHeld($0, digits: digits) } ?? .registers(digits: digits)
-        } else if let ocn = query.ocn, query.release?.findsFreed == true {
+        } else if let ocn = query.ocn ?? query.release?.formerCarrier, query.release?.findsFreed == true {
             self = .everHeld(ocn, digits: digits)
         } else if let ocn = query.ocn, let reference = query.reference {
             self = .reference(ocn, reference, digits: digits)

@@ -7,6 +7,8 @@ package struct ReleaseFilter: Hashable, Sendable {
     var requesters: Set<Requester> = []
     /// Whether to select reserved and administrative numbers too, which were available at once.
     var findsFreed: Bool = false
+    /// The carrier that had all of the numbers, if that is known. A merger may have moved them since.
+    var formerCarrier: OCN?
 
     package init(_ id: RequestID) {
         self.id = id

@@ -20,7 +20,9 @@ extension Orders {
         var query = job.resolved(query)
         let findsFreed = job.operation == .reclaim && query.state == nil
         query.release?.findsFreed = findsFreed
-        if query.ocn == nil, let release = query.release { query.ocn = await carrier(of: release, job.caller) }
+        if query.ocn == nil, let release = query.release {
+            query.release?.formerCarrier = await carrier(of: release, job.caller)
+        }
         if query.custom != nil || query.release != nil,
             let refusal = await numbers.refusalOfSearch(&query, caller: job.caller)
         {

@@ -203,4 +203,13 @@ struct ReclaimTests {
         )
         #expect(job["counts"]?["done"] == 2 && job.text.contains("partly-restored"), "\(job.text)")
     }
+
+    @Test("An administrator undoes its release of a carrier's numbers after a merger has moved them")
+    func administratorAfterMerger() async throws {
+        try await order(#"{"operation": "release", "where": {"ocn": "9104"}}"#, key: "oops", as: owned.root)
+        try await api.must(.post, "/v1/mergers", as: owned.root, #"{"from": "9104", "to": "073H"}"#)
+        await api.core.registry.mergers.workOnce()
+        try await order(#"{"operation": "reclaim", "where": {"releasedBy": "oops"}}"#, key: "back", as: owned.root)
+        #expect(try await service(as: owned.telnyx).first == "assigned")
+    }
 }
