@@ -61,6 +61,8 @@ struct OrderFollower {
         let undo = job.undo
         // A person gets the command instead.
         if output.format == .table { job.undo = nil }
+        // This counts allocations that were taken back. After a release, its zero would read as if nothing was released.
+        if output.format == .table, undo != nil { job.counts[json: \.released] = nil }
         let columns = ["id", "state", "position", "total", "counts", "node", "createdAt", "updatedAt"]
         RecordPrinter("id", columns: columns, output).show(job)
         if output.quiet, let problem = job.problem { Terminal.say(problem) }
