@@ -28,7 +28,7 @@ public protocol Registers: Sendable {
     func fence(through round: UInt64, timeout: Duration) async -> Bool
 
     /// Waits until local reads and scans find what was chosen before this call, even if no peer has announced it yet.
-    /// That takes up to a second or two. Returns `false` on timeout.
+    /// That takes up to a second or two. Returns `false` on timeout. A register that is being changed again can be missed.
     func catchUpWithMajority(timeout: Duration) async -> Bool
 
     /// Returns the latest version that this node knows to be chosen, which may be stale. This point lookup takes

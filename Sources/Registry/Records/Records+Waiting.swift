@@ -35,7 +35,7 @@ extension Records {
         }
     }
 
-    /// Returns whether the local replica has come to have every change that was acknowledged before this call.
+    /// Returns whether the local replica has read a majority's logs in time.
     func catchUpWithMajority() async -> Bool { await registers.catchUpWithMajority(timeout: limits.commandTimeout) }
 
     /// Waits until the local replica has every change that the reachable peers have announced so far.
