@@ -78,10 +78,12 @@ extension MergerInventory {
     }
 
     /// Returns the numbers whose pending port to the old carrier would have had a route.
-    private func stranded(amongPortIns page: [NumberRecord]) -> [TelephoneNumber] {
+    private func stranded(amongPortIns page: @autoclosure () -> [NumberRecord]) -> [TelephoneNumber] {
         guard !scope.isWhole else { return [] }
         let routes = Routes(records: records, orderBook: OrderBook(records: records))
-        let ported = page.filter { $0.ocn != scope.target }.compactMap(routes.ported)
+        let ported = page().filter { $0.ocn != scope.target }.compactMap {
+            routes.ported($0, in: $0.boundOrder.flatMap(routes.orderBook.localPortOrder))
+        }
         return commands(for: ported, movedOrders: []).filter { $1.strands($0) }.map(\.record.number)
     }
 

@@ -49,10 +49,10 @@ struct Reclaims {
 
     private func plan(_ number: TelephoneNumber, _ current: Version?) async throws -> Plan {
         var record = current.flatMap { NumberRecord(content: $0.content) }
+        if let current, record?.isJustFreed == true { return try await self.plan(freed: number, current) }
         var plan = Plan(
             reclaim: ReclaimNumber(context: context, claim: numbers.claim(of: ocn ?? record?.ocn, to: number))
         )
-        if let current, record?.isJustFreed == true { return try await self.plan(freed: number, current) }
         // Only the order knows whether its port is still pending.
         if record?.boundOrder != nil { record?.port = nil }
         guard let current, case .write = plan.reclaim.decide(current: record, version: current.number) else {

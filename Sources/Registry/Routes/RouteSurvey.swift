@@ -224,7 +224,7 @@ struct RouteSurvey {
         }
         for record in numbers.compactMap(local) {
             var effect = effect(from: record, to: record, cause)
-            let ported = routes.ported(record)
+            let ported = routes.ported(record, in: record.boundOrder.flatMap(routes.orderBook.localPortOrder))
             if let ported, self.effect(from: ported, to: ported, cause).isForbidden {
                 (effect.warning, effect.isForbidden) = (.noRoute, true)
             }

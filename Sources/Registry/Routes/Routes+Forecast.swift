@@ -102,8 +102,11 @@ extension Routes {
     private func order(_ id: Identifier) -> PortOrderRecord? { records.local(RegisterKeys.key(portOrder: id))?.record }
 
     /// Returns what routing depends on once a pending port has completed, or `nil` if there is none.
-    func ported(_ record: NumberRecord) -> NumberRecord? {
-        guard let port = (record.boundOrder.flatMap(order).map(record.showing) ?? record).port,
+    func ported(_ record: NumberRecord) -> NumberRecord? { ported(record, in: record.boundOrder.flatMap(order)) }
+
+    /// For a survey of many numbers, which must not decode their order once for each.
+    func ported(_ record: NumberRecord, in order: PortOrderRecord?) -> NumberRecord? {
+        guard let port = (order.map(record.showing) ?? record).port,
             port.isOpen
         else { return nil }
         var ported = record.ported(to: port.gaining, with: port.routing)
