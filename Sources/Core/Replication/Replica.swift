@@ -240,6 +240,9 @@ public struct Replica: ~Copyable {
             peers[node]?.isLinked = false
         case .clock(let reading):
             readClock(reading)
+        case .readLogs:
+            for node in others { peers[node]?.lastPull = nil }
+            pullFeeds()
         case .tick:
             tick()
         case .stop(let refusal):

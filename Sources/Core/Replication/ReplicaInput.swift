@@ -29,6 +29,8 @@ public enum ReplicaInput: Sendable {
     case linkDown(NodeID)
     /// The node's wall clock, in microseconds since 1970. The driver sends this input before each tick.
     case clock(UInt64)
+    /// A `ReadBarrier` is waiting, so read the peers' logs without the usual pause.
+    case readLogs
     /// Fires due timers and runs periodic work. The driver sends this input every few milliseconds.
     case tick
     /// Refuse new requests for this reason until `.resume`.

@@ -28,7 +28,7 @@ public protocol Registers: Sendable {
     func fence(through round: UInt64, timeout: Duration) async -> Bool
 
     /// Waits until local reads and scans find what was chosen before this call, even if no peer has announced it yet.
-    /// That takes up to a second or two. Returns `false` on timeout. A register that is being changed again can be missed.
+    /// That takes a heartbeat and a few round trips. Returns `false` on timeout.
     func catchUpWithMajority(timeout: Duration) async -> Bool
 
     /// Returns the latest version that this node knows to be chosen, which may be stale. This point lookup takes
@@ -94,6 +94,14 @@ public protocol Registers: Sendable {
 
 extension Registers {
     public var mayLackOwnChoice: Bool { true }
+
+    /// Reads registers concurrently, and returns the outcomes in the same order.
+    public func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
+        await withTaskGroup(of: (Int, Outcome).self) { group in
+            for (index, key) in keys.enumerated() { group.addTask { (index, await read(key, timeout: timeout)) } }
+            return await group.reduce(into: [Outcome](repeating: .unknown, count: keys.count)) { $0[$1.0] = $1.1 }
+        }
+    }
 }
 
 /// A chosen register returned by a scan.

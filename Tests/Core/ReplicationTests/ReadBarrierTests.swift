@@ -62,4 +62,28 @@ final class ReadBarrierTests {
             #expect(isPassed == (heard > voters / 2))
         }
     }
+
+    @Test("The rest of each log is read page by page, and a page that answers another request doesn't count")
+    func tails() {
+        hear(2, accepted: 0)
+        #expect(isPassed)
+        for (after, next, isComplete, expected) in [
+            (3, 9, true, 0), (0, 4, false, 4), (0, 2, true, 4), (4, 5, true, nil),
+        ] as [(UInt64, UInt64, Bool, UInt64?)] {
+            _ = barrier.take(
+                MergePage(
+                    epoch: 1,
+                    store: StoreID(2),
+                    after: after,
+                    entries: [],
+                    next: next,
+                    isComplete: isComplete,
+                    isActive: true
+                ),
+                from: NodeID(2)
+            )
+            #expect(barrier.tails[NodeID(2)] == expected)
+        }
+        #expect(barrier.tails == [NodeID(1): 0])
+    }
 }

@@ -21,7 +21,12 @@ struct PageServer: Sendable {
     /// Sends the feed page or merge page that the replica has approved.
     func send(_ request: Effects.FeedRequest) {
         queue.async {
-            let answer = request.merge.map { mergePage(request, $0) } ?? feedPage(request)
+            let answer =
+                request.merge.map {
+                    PeerMessage.mergePage(
+                        mergePage(after: request.range.after, for: request.from, epoch: $0.epoch, isActive: $0.isActive)
+                    )
+                } ?? feedPage(request)
             sender([answer], request.from)
         }
     }
@@ -34,15 +39,15 @@ struct PageServer: Sendable {
     }
 
     /// Skips the part of the log that was copied from the peer that asks, which has all of it (C4).
-    private func start(of request: Effects.FeedRequest) -> UInt64 {
-        guard let origin = store.origin, origin.node == request.from else { return request.range.after }
-        return max(request.range.after, origin.through)
+    private func start(after position: UInt64, for node: NodeID) -> UInt64 {
+        guard let origin = store.origin, origin.node == node else { return position }
+        return max(position, origin.through)
     }
 
     private func feedPage(_ request: Effects.FeedRequest) -> PeerMessage {
         let limit = request.range.withVersions ? Self.rows : Self.names
         let range = FeedRange(
-            after: start(of: request),
+            after: start(after: request.range.after, for: request.from),
             through: request.range.through,
             withVersions: request.range.withVersions
         )
@@ -56,18 +61,16 @@ struct PageServer: Sendable {
         )
     }
 
-    private func mergePage(_ request: Effects.FeedRequest, _ merge: Effects.Merge) -> PeerMessage {
-        let page = store.mergePage(after: start(of: request), limit: Self.rows, limitBytes: Self.bytes)
-        return .mergePage(
-            MergePage(
-                epoch: merge.epoch,
-                store: store.identity.store,
-                after: request.range.after,
-                entries: page.entries,
-                next: page.next,
-                isComplete: page.isComplete,
-                isActive: merge.isActive
-            )
+    func mergePage(after position: UInt64, for node: NodeID, epoch: UInt32, isActive: Bool) -> MergePage {
+        let page = store.mergePage(after: start(after: position, for: node), limit: Self.rows, limitBytes: Self.bytes)
+        return MergePage(
+            epoch: epoch,
+            store: store.identity.store,
+            after: position,
+            entries: page.entries,
+            next: page.next,
+            isComplete: page.isComplete,
+            isActive: isActive
         )
     }
 }

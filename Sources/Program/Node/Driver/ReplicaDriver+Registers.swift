@@ -22,18 +22,6 @@ extension ReplicaDriver: Registers {
         await submitFence(through: round, timeout: timeout) == .unchanged(nil)
     }
 
-    package func catchUpWithMajority(timeout: Duration) async -> Bool {
-        let start = MonotonicClock.now
-        var barrier = ReadBarrier(at: start)
-        while !barrier.isPassed(by: status) {
-            guard status.isQuorumReachable, MonotonicClock.now < start.advanced(by: timeout),
-                (try? await Task.sleep(for: .milliseconds(20))) != nil
-            else { return false }
-        }
-        // Scans see only what has reached the store.
-        return await fence(through: 0, timeout: timeout)
-    }
-
     package func local(_ key: RegisterKey) -> Accepted? {
         chosenLocally(key)
     }

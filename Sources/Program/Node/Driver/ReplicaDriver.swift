@@ -49,10 +49,11 @@ package final class ReplicaDriver: Sendable {
     let store: Store
     let historyExchange = HistoryExchange()
     let summaryExchange = SummaryExchange()
+    let tailPages = TailPages()
     /// How many of the peers' requests for summaries are in progress.
     let summaryAnswers = Atomic(0)
     private let sender: Sender
-    private let pages: PageServer
+    let pages: PageServer
     private let logger: Logger
     private let onMembership: @Sendable (Membership, _ isHandedOver: Bool) -> Void
     private let onViolation: @Sendable (SafetyViolation) -> Void
@@ -194,6 +195,8 @@ package final class ReplicaDriver: Sendable {
     /// Adopts a version that a majority read proved to be chosen, if this node's store lacks it.
     func learn(_ key: RegisterKey, _ chosen: Accepted) { inbox.append(.input(.learned(key, chosen))) }
 
+    func readLogs() { inbox.append(.input(.readLogs)) }
+
     /// Rejects new requests, waits for those in progress and stops the replica. The store stays open.
     package func stop() async {
         await withCheckedContinuation { inbox.append(.drainStopped($0)) }
@@ -259,6 +262,9 @@ package final class ReplicaDriver: Sendable {
             answer(pull, to: node)
         case .summaryPage(let page):
             summaryExchange.received(page, from: node)
+        case .mergePage(let page):
+            tailPages.deliver(page, from: node)
+            replica.step(.received(message, from: node), now: now)
         case .prepare, .accept:
             // The protocol tolerates lost messages, so dropping this one is better than letting the write queue grow
             // without limit.
