@@ -54,6 +54,7 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 ///     v3                  node: its number; never backed up
 ///     x3fa4c2d1...        displaced value of a forked record: a hash of the record's key and the value
 ///     y17                 claim on blocks: its place among all such claims
+///     yr3                 claims on routes: one of 16 slots
 ///     z7K4M2XQD           restore: the ID of the cluster that it created
 ///
 /// Each record has exactly one register key. A register key that `key(_:)` could not have produced does not identify
@@ -119,6 +120,8 @@ public enum RegisterKeys {
     package static func key(fieldsOf ocn: OCN?) -> RegisterKey { RegisterKey("d" + (ocn?.description ?? "")) }
 
     package static func key(blockClaim place: Int) -> RegisterKey { RegisterKey("y\(place)") }
+
+    package static func key(routeClaims slot: Int) -> RegisterKey { RegisterKey("\(routeClaimPrefix)\(slot)") }
 
     public static let policy = RegisterKey("policy")
 
@@ -226,6 +229,7 @@ public enum RegisterKeys {
     public static let portReversalPrefix = "qv"
     public static let displacedPrefix = "x"
     public static let restorePrefix = "z"
+    package static let routeClaimPrefix = "yr"
 
     /// The key prefix of all records of a kind.
     public static func prefix(_ kind: RegisterKind) -> String { String(kind.rawValue) }

@@ -69,7 +69,7 @@ final class BlockClaims: Sendable {
                 Change(remembered: 1) { $0 == nil ? content : nil },
                 timeout: records.limits.commandTimeout
             )
-            guard let chosen = try outcome.version()?.content else { throw .unavailable(.noQuorum) }
+            guard let chosen = try outcome.claimVersion()?.content else { throw .unavailable(.noQuorum) }
             if chosen == content {
                 rest = rest.dropFirst(Self.size)
             } else if !Self.part(of: Self.claim(in: chosen), touching: blocks).isEmpty {
@@ -87,7 +87,7 @@ final class BlockClaims: Sendable {
     private func read(at place: Int) async throws(RequestFailure) -> Claim? {
         let key = RegisterKeys.key(blockClaim: place)
         if let known = records.registers.local(key) { return Self.claim(in: known.version.content) }
-        return try await records.registers.read(key, timeout: records.limits.commandTimeout).version().map {
+        return try await records.registers.read(key, timeout: records.limits.commandTimeout).claimVersion().map {
             Self.claim(in: $0.content)
         }
     }
@@ -129,7 +129,7 @@ extension Records {
 
 extension Outcome {
     /// The register's version. A claim changes nothing by itself, so an unknown outcome counts as a failure.
-    fileprivate func version() throws(RequestFailure) -> Version? {
+    func claimVersion() throws(RequestFailure) -> Version? {
         switch self {
         case .chosen(let accepted): return accepted.version
         case .unchanged(let accepted): return accepted?.version

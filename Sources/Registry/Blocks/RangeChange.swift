@@ -26,16 +26,21 @@ struct RangeChange {
     init(_ wanted: [BlockPrefix], in blocks: Blocks, _ plan: Planner) async throws(RequestFailure) {
         self.blocks = blocks
         if wanted.count == 1 { stale = Set(wanted) }
+        let reach = wanted + wanted.flatMap { blocks.records.tables.blocks.occupying($0.numbers).map(\.prefix) }
+        let claims = RouteClaims(records: records)
+        let turn = try await claims.take(RouteScope(covering: reach.map(RouteScope.init(changing:))))
         var open = wanted
         for _ in 0..<Self.attempts where !open.isEmpty {
             do throws(RequestFailure) {
                 open = try await attempt(open, plan)
             } catch {
-                guard !answers.isEmpty else { throw error }
-                break
+                guard answers.isEmpty else { break }
+                await claims.end(turn, isUnknown: false)
+                throw error
             }
         }
         for block in open { answers[block] = answers[block] == nil ? .unavailable(.overloaded) : .unknown }
+        await claims.end(turn, isUnknown: answers.values.contains(where: \.isUnknown))
     }
 
     /// Returns the blocks that need another attempt.

@@ -70,9 +70,11 @@ public enum RegistryIndex {
     }
 
     /// Whether to keep a record's earlier versions. The result is true for all records except those that track message
-    /// delivery (`MessageMarks`).
+    /// delivery (`MessageMarks`) or changes in progress (`RouteClaims`).
     @Sendable
-    public static func keepsHistory(of key: RegisterKey) -> Bool { !MessageMarks.isKey(key) }
+    public static func keepsHistory(of key: RegisterKey) -> Bool {
+        !MessageMarks.isKey(key) && !key.text.hasPrefix(RegisterKeys.routeClaimPrefix)
+    }
 
     /// Decodes the indexed fields of a number's record, or returns `nil` if the record is unreadable. An unreadable
     /// record is not indexed, and a lookup by number reports it as damaged.

@@ -66,22 +66,31 @@ public final class Mergers: Sendable {
                 return .unavailable(.noQuorum)
             }
             // Only a block that leaves its CO code can take routes with it.
-            let isCurrent = scope.isWhole ? (try? await records.catchUp()) != nil : await records.catchUpWithMajority()
-            guard isCurrent || !routeGuard.isRouteRequired else { return .unavailable(.overloaded) }
-            if !isCurrent { routeGuard.reportUnchecked() }
-            guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
-            if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
-                return .rejected(refusal)
+            let withdrawn = RouteScope(covering: scope.blocks.map(RouteScope.init(changing:)))
+            return await RouteClaims(records: records).holding(withdrawn) {
+                let isCurrent = await records.catchUp(forWithdrawal: !scope.isWhole)
+                guard isCurrent || !routeGuard.isRouteRequired else { return .unavailable(.overloaded) }
+                if !isCurrent { routeGuard.reportUnchecked() }
+                guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
+                if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
+                    return .rejected(refusal)
+                }
+                (start.planned, start.conflicts) = (survey.counts, survey.conflicts)
+                if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
+                let started = await records.run(
+                    Command(key: key, decide: start.decide),
+                    orPropose: .merge(scope),
+                    request
+                )
+                guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
+                // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
+                // the run repeats it.
+                if let other = try? await MergerRun.claim(entry.record, records: records) {
+                    return answer(besides: other)
+                }
+                scheduler.start(progress, key, due)
+                return started
             }
-            (start.planned, start.conflicts) = (survey.counts, survey.conflicts)
-            if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
-            let started = await records.run(Command(key: key, decide: start.decide), orPropose: .merge(scope), request)
-            guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
-            // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
-            // the run repeats it.
-            if let other = try? await MergerRun.claim(entry.record, records: records) { return answer(besides: other) }
-            scheduler.start(progress, key, due)
-            return started
         }
     }
 

@@ -129,9 +129,7 @@ public final class PortOrders: Sendable {
     /// `order` is `nil`.
     public func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        return await records.deciding(for: gaining) {
-            try await store(draft, to: gaining, request)
-        }
+        return await records.deciding(for: gaining) { try await store(draft, to: gaining, request) }
     }
 
     private func store(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest)
@@ -145,6 +143,19 @@ public final class PortOrders: Sendable {
             let again = self.place(draft, numbers, to: gaining, from: placed.losing, request)
             return await records.run(key, again.decide).map { self.report(of: $0.visible(to: request.caller)) }
         }
+        let scope = RouteScope(isWithdrawal: false, carrier: gaining)
+        // A caller who can't place the order must not hold up the carrier's changes.
+        if let refusal = place(draft, numbers, to: gaining, from: gaining, request).refusal(at: records.now) {
+            return .rejected(refusal)
+        }
+        return await RouteClaims(records: records).holding(scope) {
+            try await store(draft, at: key, to: gaining, request)
+        }
+    }
+
+    private func store(_ draft: PortOrderDraft, at key: RegisterKey, to gaining: OCN, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Answer<PortOrderReport>
+    {
         var (report, place) = try await plan(draft, to: gaining, request)
         guard report.losing != nil, report.obstacles.count < report.numbers.count,
             draft.leavesOut || report.obstacles.isEmpty

@@ -109,7 +109,7 @@ extension PortReversals {
             for (number, answer) in zip(returns.map(\.former.number), await records.runInBulk(commands)) {
                 switch answer {
                 case .written, .other(.done): break
-                case .other(.rejected(.versionMismatch)): open.append(number)
+                case .other(.rejected(.versionMismatch)), .other(.rejected(RouteClaims.contested)): open.append(number)
                 case .other(let answer): refusals[number] = try answer.finalRefusal()
                 }
             }

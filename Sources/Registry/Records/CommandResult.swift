@@ -5,9 +5,12 @@ protocol CommandResult {
     var refusal: Refusal? { get }
     /// Whether it succeeded, or still may.
     var mayBeWritten: Bool { get }
+    var isUnknown: Bool { get }
 }
 
 extension Answer: CommandResult {
+    var isUnknown: Bool { if case .unknown = self { true } else { false } }
+
     var mayBeWritten: Bool {
         switch self {
         case .done, .unknown: true
@@ -17,6 +20,8 @@ extension Answer: CommandResult {
 }
 
 extension BulkAnswer: CommandResult {
+    var isUnknown: Bool { if case .other(.unknown) = self { true } else { false } }
+
     var mayBeWritten: Bool {
         if case .other(let answer) = self { answer.mayBeWritten } else { true }
     }

@@ -50,15 +50,7 @@ extension Records {
         while !open.isEmpty {
             let part = open.prefix(Self.questions)
             open = open.dropFirst(Self.questions)
-            let outcomes = await withTaskGroup(of: (RegisterKey, Outcome).self) { group in
-                for key in part {
-                    group.addTask { [registers, limits] in
-                        (key, await registers.read(key, timeout: limits.commandTimeout))
-                    }
-                }
-                return await group.reduce(into: []) { $0.append($1) }
-            }
-            for (key, outcome) in outcomes {
+            for (key, outcome) in zip(part, await registers.read(Array(part), timeout: limits.commandTimeout)) {
                 switch outcome {
                 case .chosen(let accepted), .unchanged(.some(let accepted)):
                     if knownVersion(of: key) < accepted.version.number { inquiry = .news }

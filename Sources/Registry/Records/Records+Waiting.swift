@@ -1,3 +1,4 @@
+import Numbering
 import Paxos
 import Replication
 
@@ -35,8 +36,16 @@ extension Records {
         }
     }
 
-    /// Returns whether the local replica has read a majority's logs in time.
-    func catchUpWithMajority() async -> Bool { await registers.catchUpWithMajority(timeout: limits.commandTimeout) }
+    /// Returns whether the local replica has caught up in time. Before routes are withdrawn, it reads a majority's logs,
+    /// because it could miss a number that no peer has announced yet.
+    func catchUp(forWithdrawal isWithdrawal: Bool) async -> Bool {
+        // Once is enough for all parts of a list, unless changes take turns: later numbers count as allocated afterward.
+        let watch = tables.policy.porting.requiresRoute ? nil : RouteWatch.current
+        guard isWithdrawal, watch?.hasReadMajority != true else { return (try? await catchUp()) != nil }
+        guard await registers.catchUpWithMajority(timeout: limits.commandTimeout) else { return false }
+        watch?.noteMajorityRead()
+        return true
+    }
 
     /// Waits until the local replica has every change that the reachable peers have announced so far.
     func catchUp() async throws(Setback) {

@@ -15,7 +15,7 @@ enum RouteRule: Equatable, Sendable {
 /// Sees to it that a number in service loses its last route only with a warning, and applies `porting.requireRoute`.
 ///
 /// Every command and dry run passes through here. A route depends on several records, so the guard reads the others
-/// from a quorum after a write too. Two simultaneous changes can both pass the policy, but one of them then warns.
+/// from a quorum after a write too. So one of two simultaneous changes warns. Under the policy, they take turns.
 struct RouteGuard {
     /// A write is judged again whenever its record has changed since the last verdict.
     private static let attempts = 8
@@ -44,13 +44,25 @@ struct RouteGuard {
         guard commands.contains(where: \.isGuarded) else { return await attempt(commands) }
         let gate = RouteGate(isRouteRequired: isRouteRequired, isWatched: watch != nil, isCounting: isCounting)
         let gated = commands.enumerated().map { gate.wrapping($1, at: $0) }
-        var findings = RouteFindings()
+        let claims = RouteClaims(records: isReal || !isRouteRequired ? records : Records(forDryRunsOf: records))
+        var (findings, results, turn) = (RouteFindings(), [Result](), RouteClaims.Turn?.none)
         func judge(_ held: [RouteSurvey.Entry]) async {
             guard !held.isEmpty else { return }
-            let verdict = await verdict(rule: { commands[$0].routeRule }) { refused in
-                held.filter { refused[$0.cause] == nil }
+            await claims.end(turn.take(), isUnknown: results.contains(where: \.isUnknown))
+            var contested: [Int: Refusal] = [:]
+            do {
+                if isRouteRequired {
+                    turn = try await claims.take(RouteScope(covering: held.compactMap { RouteScope($0.write) }))
+                }
+            } catch {
+                for entry in held where RouteScope(entry.write) != nil {
+                    contested[entry.cause] = RouteClaims.contested
+                }
             }
-            gate.settle(held, refusing: verdict.refusals)
+            let verdict = await verdict(rule: { commands[$0].routeRule }) { refused in
+                held.filter { refused[$0.cause] == nil && contested[$0.cause] == nil }
+            }
+            gate.settle(held, refusing: verdict.refusals.merging(contested) { $1 })
             let causes = Set(held.map(\.cause))
             findings = findings.filter { !causes.contains($0) }
             findings.add(verdict.findings)
@@ -60,7 +72,7 @@ struct RouteGuard {
             for command in gated { _ = command.dryRun(.unchanged(records.registers.local(command.key))) }
             await judge(gate.writes(.held))
         }
-        var results = await attempt(gated)
+        results = await attempt(gated)
         for _ in 0..<Self.attempts {
             let held = gate.writes(.held).filter { results[$0.cause].refusal != nil }
             guard !held.isEmpty else { break }
@@ -69,6 +81,7 @@ struct RouteGuard {
                 results[entry.cause] = result
             }
         }
+        if let turn { await claims.end(turn, isUnknown: results.contains(where: \.isUnknown)) }
         await report(gate, findings, of: commands) { results[$0].mayBeWritten }
         return results
     }

@@ -61,7 +61,7 @@ struct RouteSurvey {
     private mutating func catchUp(for entries: [Entry]) async {
         guard !entries.isEmpty else { return }
         let risky = entries.filter { withdrawsRoute($0.write) }
-        let isCurrent = risky.isEmpty ? (try? await records.catchUp()) != nil : await records.catchUpWithMajority()
+        let isCurrent = await records.catchUp(forWithdrawal: !risky.isEmpty)
         if !isCurrent { (findings.mayHideLosses, unlisted) = (true, Set(risky.map(\.cause))) }
     }
 
@@ -75,6 +75,8 @@ struct RouteSurvey {
             let around = records.tables.blocks.routing(new.prefix.numbers.lowerBound) {
                 records.block(RegisterKeys.key($0))?.record
             }
+            // Numbers in the open pool are routed by their digits too.
+            if new.holder != nil, around.allSatisfy({ $0.holder == nil }) { return true }
             return around.contains { old in
                 old.holder != nil && old.holder != new.holder
                     || old.prefix == new.prefix
@@ -104,16 +106,14 @@ struct RouteSurvey {
 
     /// The records from which a number would have to get its route.
     private func sources(of record: NumberRecord) -> [RegisterKey] {
-        guard let own = OwnRoute(record), own.routingNumber == nil,
-            SIPAddresses.pack(record.reachability, of: record.number).isEmpty
-        else { return [] }
-        return [RegisterKeys.key(own.ocn)] + records.tables.blocks.enclosing(record.number).map { RegisterKeys.key($0) }
+        guard record.inheritsRoute, let ocn = record.ocn else { return [] }
+        return routes.sources(of: [record.number], at: ocn)
     }
 
     private func sources(for write: RouteWrite) -> [RegisterKey] {
         guard write.isDoubtful else { return [] }
         if case .number(_, let new) = write, !write.isPort { return sources(of: new) }
-        return isAfterward ? [] : write.receiver.map { [RegisterKeys.key($0)] } ?? []
+        return isAfterward ? [] : write.receiver.map { routes.sources(of: write.numbers, at: $0) } ?? []
     }
 
     // MARK: - Numbers and ports

@@ -11,6 +11,7 @@ package final class RouteWatch: Sendable {
     private let findings = Mutex(RouteFindings())
     /// A job inherits the watch of the request that started it, and must not go on filling it.
     private let isOpen = Atomic(false)
+    private let isMajorityRead = Atomic(false)
 
     package init(isCounting: Bool = false) {
         self.isCounting = isCounting
@@ -31,6 +32,16 @@ package final class RouteWatch: Sendable {
     ) {
         let watch = RouteWatch(isCounting: true)
         return (try await watch.observing(body), watch.impact)
+    }
+
+    /// Whether the node has read a majority's logs since the watched code started.
+    var hasReadMajority: Bool {
+        isOpen.load(ordering: .relaxed) && (isMajorityRead.load(ordering: .relaxed) || outer?.hasReadMajority == true)
+    }
+
+    func noteMajorityRead() {
+        isMajorityRead.store(true, ordering: .relaxed)
+        outer?.noteMajorityRead()
     }
 
     func note(_ found: RouteFindings) {

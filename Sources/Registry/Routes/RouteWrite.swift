@@ -34,6 +34,15 @@ indirect enum RouteWrite: Equatable, Sendable {
         if case .number(_, let new) = self { new.plansOwnPort } else { !isInherited }
     }
 
+    /// The numbers that the written record names.
+    var numbers: [TelephoneNumber] {
+        switch self {
+        case .number(_, let new): [new.number]
+        case .order(_, let new): new.numbers
+        case .block, .carrier, .plan: []
+        }
+    }
+
     var changesCustomer: Bool {
         if case .number(let old?, let new) = self { old.customer != new.customer } else { false }
     }

@@ -1,4 +1,5 @@
 import Numbering
+import Replication
 import Wire
 
 /// Where the calls of a number in service go.
@@ -86,8 +87,14 @@ extension Routes {
     ) async -> Refusal? {
         guard RouteGuard(records).isRouteRequired else { return nil }
         // The carrier may just have set its default at another node.
-        _ = await records.ask(for: [RegisterKeys.key(gaining)])
+        _ = await records.ask(for: Set(sources(of: numbers, at: gaining)), isUrgent: true)
         return RouteGuard.refusal(porting: unrouted(numbers, portedTo: gaining, with: routing()), to: gaining)
+    }
+
+    /// The records from which a carrier's numbers can inherit a route.
+    func sources(of numbers: [TelephoneNumber], at carrier: OCN) -> [RegisterKey] {
+        [RegisterKeys.key(carrier)]
+            + Set(numbers.flatMap { records.tables.blocks.enclosing($0) }).map { RegisterKeys.key($0) }
     }
 
     /// Applies a port that is due.
@@ -116,6 +123,11 @@ extension Routes {
 }
 
 extension NumberRecord {
+    /// Whether it is in service with neither an LRN nor a SIP address of its own.
+    var inheritsRoute: Bool {
+        OwnRoute(self) != nil && routingNumber == nil && SIPAddresses.pack(reachability, of: number).isEmpty
+    }
+
     func ported(to gaining: OCN, with routing: PortRouting) -> NumberRecord {
         var record = self
         (record.ocn, record.port, record.arrivalLRN) = (gaining, nil, nil)

@@ -4,6 +4,7 @@ import Numbering
 import Paxos
 import Registry
 import RegistryTestSupport
+import Synchronization
 import Testing
 import Wire
 
@@ -299,5 +300,58 @@ struct LastRouteTests {
         await api.core.registry.runDueWork()
         #expect(try await api.must(.get, path, as: root)["ocn"] == "6529")
         #expect(try await api.must(.get, "/v1/numbers?ocn=6529&route=none", as: root)["items"] == [])
+    }
+
+    @Test(
+        "Under the policy, changes to two records can't take a route together",
+        arguments: [[0, 1], [1, 0], [2, 1], [1, 2], [3, 1], [1, 3]]
+    )
+    func twoRecords(steps: [Int]) async throws {
+        let (carrier, block) = ("/v1/ocns/073H", "/v1/blocks/1212737-0")
+        try await api.must(.patch, carrier, as: telnyx, lrn)
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212737", "ocn": "9104"}"#)
+        try await api.must(.post, "/v1/blocks", as: root, #"{"block": "1212737-0", "ocn": "073H"}"#)
+        try await api.must(.patch, block, as: telnyx, lrn)
+        try await api.must(.post, "/v1/numbers/+12127370001/allocate", as: telnyx)
+        try await api.must(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
+        try await require(true)
+        let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
+        let changes: [(key: String, method: HTTPRequest.Method, path: String, body: String)] = [
+            ("n12127360001", .patch, path, #"{"reachability": null}"#), ("o073H", .patch, carrier, noLRN),
+            ("b1212737-0", .patch, block, noLRN), ("qp", .post, "/v1/port-orders", order),
+        ]
+        let (first, second) = (changes[steps[0]], changes[steps[1]])
+        let overlapping = Mutex<Int?>(nil)
+        api.core.registers.beforeNextWrite(prefix: first.key) {
+            let status = try? await api.ask(second.method, second.path, as: telnyx, second.body).status
+            overlapping.withLock { $0 = status }
+        }
+        #expect(warnings(try await api.must(first.method, first.path, as: telnyx, first.body)).isEmpty)
+        #expect(overlapping.withLock { $0 } == 422)
+        let later = try await api.ask(second.method, second.path, as: telnyx, second.body)
+        #expect(later.status == 422 && !later.text.contains("Try again"), "\(later.text)")
+    }
+
+    @Test("A change with an unknown outcome holds up its own carrier for two minutes")
+    func unfinished() async throws {
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
+        try await require(true)
+        api.core.registers.beforeNextWrite(prefix: "o073H") { api.core.registers.prepare(.unknown(isWritten: false)) }
+        #expect(try await api.ask(.patch, "/v1/ocns/073H", as: telnyx, noLRN).status >= 500)
+        #expect(try await api.ask(.patch, path, as: telnyx, #"{"reachability": null}"#).text.contains("Try again"))
+        try await api.must(.patch, "/v1/ocns/9104", as: verizon, #"{"routingNumber": "+13129980000"}"#)
+        api.core.clock.advance(milliseconds: 121_000)
+        try await api.must(.patch, path, as: telnyx, #"{"reachability": null}"#)
+    }
+
+    @Test("A grant from the open pool doesn't overlook a number that another node has allocated")
+    func openPool() async throws {
+        let stale = await api.lagging()
+        try await api.must(.post, "/v1/numbers/+12127370001/allocate", as: verizon)
+        #expect(
+            warnings(try await stale.must(.post, "/v1/blocks", as: root, #"{"block": "1212737", "ocn": "073H"}"#)) == [
+                "routes-unchecked"
+            ]
+        )
     }
 }

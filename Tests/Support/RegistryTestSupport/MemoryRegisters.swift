@@ -8,13 +8,13 @@ import Wire
 public final class MemoryRegisters: Registers {
     public let node: NodeID
 
-    private let state: Shared
-    private let supervisor: (any RegisterSupervisor)?
+    let state: Shared
+    let supervisor: (any RegisterSupervisor)?
     /// The status of a supervised node, which is slow to make and doesn't change.
-    private let firstStatus = Mutex<ReplicaStatus?>(nil)
+    let firstStatus = Mutex<ReplicaStatus?>(nil)
 
     /// The state that the nodes share.
-    private final class Shared: Sendable {
+    final class Shared: Sendable {
         private let state = Mutex(State())
 
         func withLock<Result>(_ body: (inout sending State) -> sending Result) -> sending Result {
@@ -22,7 +22,7 @@ public final class MemoryRegisters: Registers {
         }
     }
 
-    private struct State {
+    struct State {
         var voters: [NodeID] = []
         /// If set, the status follows the stored memberships, and advances by one microsecond each time.
         var moment: UInt64?
@@ -38,6 +38,7 @@ public final class MemoryRegisters: Registers {
         var paused: Set<RegisterKey> = []
         var waiting: [(key: RegisterKey, continuation: CheckedContinuation<Void, Never>)] = []
         var arrivals: [(key: RegisterKey, continuation: CheckedContinuation<Void, Never>)] = []
+        var interruption: (prefix: String, run: @Sendable () async -> Void)?
         var mishaps: [Mishap] = []
         var unreadable: Set<RegisterKey> = []
         var isUnannounced: @Sendable (Version) -> Bool = { _ in false }
@@ -186,51 +187,6 @@ public final class MemoryRegisters: Registers {
         state.withLock { $0.behind[node] = $0.store }
     }
 
-    /// Changes of this register wait until `resume`.
-    public func pause(_ key: RegisterKey) {
-        state.withLock { _ = $0.paused.insert(key) }
-    }
-
-    /// Returns once a change to a paused register is waiting.
-    public func arrival(_ key: RegisterKey) async {
-        await withCheckedContinuation { continuation in
-            let isThere = state.withLock { state in
-                let isThere = state.waiting.contains { $0.key == key }
-                if !isThere { state.arrivals.append((key, continuation)) }
-                return isThere
-            }
-            if isThere { continuation.resume() }
-        }
-    }
-
-    /// Lets new changes of a paused register through. Those that are already waiting still wait until `resume`.
-    public func admitNewChanges(of key: RegisterKey) {
-        state.withLock { _ = $0.paused.remove(key) }
-    }
-
-    public func resume(_ key: RegisterKey) {
-        let ready = state.withLock { state in
-            state.paused.remove(key)
-            let ready = state.waiting.filter { $0.key == key }
-            state.waiting.removeAll { $0.key == key }
-            return ready
-        }
-        for entry in ready { entry.continuation.resume() }
-    }
-
-    private func waitWhilePaused(_ key: RegisterKey) async {
-        await withCheckedContinuation { continuation in
-            let ready = state.withLock { state -> [CheckedContinuation<Void, Never>] in
-                guard state.paused.contains(key) else { return [continuation] }
-                state.waiting.append((key, continuation))
-                let arrivals = state.arrivals.filter { $0.key == key }
-                state.arrivals.removeAll { $0.key == key }
-                return arrivals.map(\.continuation)
-            }
-            for continuation in ready { continuation.resume() }
-        }
-    }
-
     /// Writes content directly to a register, bypassing the commands.
     public func overwrite(_ key: RegisterKey, _ version: Version) {
         state.withLock { state in
@@ -287,6 +243,7 @@ public final class MemoryRegisters: Registers {
 
     public func propose(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Outcome {
         await waitWhilePaused(key)
+        await interrupt(key, change)
         guard await supervisor?.admits(node, to: key) ?? true else { return .refused(.noQuorum) }
         defer { learn(key) }
         if state.withLock({ $0.isRetrying }) { _ = attempt(key, change) }
@@ -446,44 +403,6 @@ public final class MemoryRegisters: Registers {
                 contained: state.contained
             )
         }
-    }
-
-    /// Makes node 1 the only member of the first epoch. From then on, every node follows the memberships that it knows.
-    public func followMemberships() { state.withLock { $0.moment = 0 } }
-
-    private var memberStatus: ReplicaStatus? {
-        let known = state.withLock { state -> (store: MemoryStore, moment: UInt64, started: [NodeID])? in
-            guard let moment = state.moment else { return nil }
-            state.moment = moment + 1
-            return (state.behind[node] ?? state.store, moment, state.voters)
-        }
-        return known.map { ReplicaStatus.of(node, following: $0.store, started: $0.started, at: $0.moment) }
-    }
-
-    public var status: ReplicaStatus {
-        if let memberStatus { return memberStatus }
-        guard supervisor != nil else { return currentStatus }
-        return firstStatus.withLock { status in
-            let known = status ?? currentStatus
-            status = known
-            return known
-        }
-    }
-
-    private var currentStatus: ReplicaStatus {
-        let (isReachable, members, learners, lastPosition) = state.withLock {
-            ($0.isQuorumReachable && $0.learners.isEmpty, $0.voters, $0.learners, $0.store.lastPosition)
-        }
-        let (isFull, isBehind) = state.withLock { ($0.isDiskFull, $0.isBehind) }
-        // Without a supervisor, a node that has peers hears from them only if it is behind.
-        let voters = supervisor == nil && isReachable && !isBehind ? members : [NodeID(1), NodeID(2), NodeID(3)]
-        return ReplicaStatus.of(
-            node,
-            in: Membership(of: voters, learners: learners),
-            peersPosition: isBehind ? 1 : supervisor.map { _ in 0 },
-            at: lastPosition,
-            isDiskFull: isFull
-        )
     }
 
     public func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {

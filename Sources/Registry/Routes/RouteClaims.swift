@@ -1,0 +1,110 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// Under `porting.requireRoute`, makes changes take turns if they could remove a route together.
+///
+/// They have no record in common, so each writes a claim and then reads all claims. Of two such changes, at least one
+/// sees the other, and waits before it is judged.
+struct RouteClaims: Sendable {
+    /// A claim whose turn has come.
+    struct Turn {
+        fileprivate let id: UInt64
+        fileprivate let renewal: Task<Void, Never>
+    }
+
+    /// With a single register, unrelated changes would queue.
+    private static let keys = (0..<16).map(RegisterKeys.key(routeClaims:))
+    /// How many milliseconds a claim outlasts a node that fails. That is well past the timeout of any write.
+    private static let lifetime: Int64 = 120_000
+
+    static let contested: Refusal = .notYet(
+        "routing",
+        "is required in this registry, and another change to the same routes may still be running. Try again in a moment"
+    )
+
+    let records: Records
+
+    func holding<Value>(_ scope: RouteScope?, _ work: () async throws -> Answer<Value>) async -> Answer<Value> {
+        await .of {
+            let turn = try await take(scope)
+            let answer = await Answer.of(work)
+            await end(turn, isUnknown: answer.isUnknown)
+            return answer
+        }
+    }
+
+    /// Waits until no conflicting change is in progress. Returns `nil` if there is nothing to `end`.
+    func take(_ scope: RouteScope?) async throws(RequestFailure) -> Turn? {
+        guard let scope, records.tables.policy.porting.requiresRoute else { return nil }
+        let id = records.identifiers.bytes(8).reduce(0) { $0 << 8 | UInt64($1) }
+        let claim = RouteClaim(id: id, scope: scope, renewedAt: records.now)
+        do throws(RequestFailure) {
+            try await awaitTurn(of: claim)
+        } catch {
+            await remove(id)
+            throw error
+        }
+        return Turn(id: id, renewal: Task { await keepRenewing(claim) })
+    }
+
+    /// A write whose outcome is unknown can still take effect, so its claim is left to expire.
+    func end(_ turn: Turn?, isUnknown: Bool) async {
+        turn?.renewal.cancel()
+        if let turn, !isUnknown { await remove(turn.id) }
+    }
+
+    private func awaitTurn(of claim: RouteClaim) async throws(RequestFailure) {
+        let deadline = ContinuousClock.now + records.limits.gossipDelay * 20
+        var (isListed, isFirst) = (false, true)
+        while true {
+            if isFirst != isListed { try await update(claim.id) { [isFirst] _ in isFirst ? claim : nil } }
+            isListed = isFirst
+            let rivals = try await all().filter { $0.id != claim.id && $0.scope.conflicts(with: claim.scope) }
+            if rivals.isEmpty, isListed { return }
+            isFirst = rivals.allSatisfy(claim.precedes)
+            guard ContinuousClock.now < deadline, (try? await Task.sleep(for: .milliseconds(50))) != nil else {
+                throw .rejected(Self.contested)
+            }
+        }
+    }
+
+    private func keepRenewing(_ claim: RouteClaim) async {
+        while (try? await Task.sleep(for: .milliseconds(Self.lifetime / 4))) != nil {
+            let renewed = RouteClaim(id: claim.id, scope: claim.scope, renewedAt: records.now)
+            try? await update(claim.id) { $0 == nil ? nil : renewed }
+        }
+    }
+
+    private func remove(_ id: UInt64) async { try? await update(id) { _ in nil } }
+
+    private func update(_ id: UInt64, _ next: @escaping @Sendable (RouteClaim?) -> RouteClaim?)
+        async throws(RequestFailure)
+    {
+        guard !records.isDryRun else { return }
+        let change = Change(remembered: nil) { [now = records.now] base in
+            let claims = Self.open(in: base, at: now)
+            let content = RouteClaim.content(
+                of: claims.filter { $0.id != id } + [next(claims.first { $0.id == id })].compactMap(\.self)
+            )
+            return content == base?.content ? nil : content
+        }
+        let key = Self.keys[Int(id % UInt64(Self.keys.count))]
+        _ = try await records.registers.propose(key, change, timeout: records.limits.commandTimeout).claimVersion()
+    }
+
+    private func all() async throws(RequestFailure) -> [RouteClaim] {
+        var claims: [RouteClaim] = []
+        for outcome in await records.registers.read(Self.keys, timeout: records.limits.commandTimeout) {
+            claims += Self.open(in: try outcome.claimVersion(), at: records.now)
+        }
+        return claims
+    }
+
+    /// A claim from the future is left out too, or a wrong clock could block changes for years.
+    private static func open(in version: Version?, at now: Timestamp) -> [RouteClaim] {
+        let period = now.adding(milliseconds: -lifetime)...now.adding(milliseconds: lifetime)
+        return RouteClaim.all(in: version?.content ?? []).filter { period.contains($0.renewedAt) }
+    }
+}

@@ -1,0 +1,43 @@
+import Paxos
+import Replication
+import Synchronization
+
+extension MemoryRegisters {
+    /// Makes node 1 the only member of the first epoch. From then on, every node follows the memberships that it knows.
+    public func followMemberships() { state.withLock { $0.moment = 0 } }
+
+    private var memberStatus: ReplicaStatus? {
+        let known = state.withLock { state -> (store: MemoryStore, moment: UInt64, started: [NodeID])? in
+            guard let moment = state.moment else { return nil }
+            state.moment = moment + 1
+            return (state.behind[node] ?? state.store, moment, state.voters)
+        }
+        return known.map { ReplicaStatus.of(node, following: $0.store, started: $0.started, at: $0.moment) }
+    }
+
+    public var status: ReplicaStatus {
+        if let memberStatus { return memberStatus }
+        guard supervisor != nil else { return currentStatus }
+        return firstStatus.withLock { status in
+            let known = status ?? currentStatus
+            status = known
+            return known
+        }
+    }
+
+    private var currentStatus: ReplicaStatus {
+        let (isReachable, members, learners, lastPosition) = state.withLock {
+            ($0.isQuorumReachable && $0.learners.isEmpty, $0.voters, $0.learners, $0.store.lastPosition)
+        }
+        let (isFull, isBehind) = state.withLock { ($0.isDiskFull, $0.isBehind) }
+        // Without a supervisor, a node that has peers hears from them only if it is behind.
+        let voters = supervisor == nil && isReachable && !isBehind ? members : [NodeID(1), NodeID(2), NodeID(3)]
+        return ReplicaStatus.of(
+            node,
+            in: Membership(of: voters, learners: learners),
+            peersPosition: isBehind ? 1 : supervisor.map { _ in 0 },
+            at: lastPosition,
+            isDiskFull: isFull
+        )
+    }
+}
