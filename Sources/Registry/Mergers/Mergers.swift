@@ -67,7 +67,7 @@ public final class Mergers: Sendable {
             }
             // Only a block that leaves its CO code can take routes with it.
             let withdrawn = RouteScope(covering: scope.blocks.map(RouteScope.init(changing:)))
-            return await RouteClaims(records: records).holding(withdrawn) {
+            return await RouteClaims(records: records).holding(withdrawn) { isUnclaimed in
                 let isCurrent = await records.catchUp(forWithdrawal: !scope.isWhole)
                 guard isCurrent || !routeGuard.isRouteRequired else { return .unavailable(.overloaded) }
                 if !isCurrent { routeGuard.reportUnchecked() }
@@ -85,9 +85,11 @@ public final class Mergers: Sendable {
                 guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
                 // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
                 // the run repeats it.
-                if let other = try? await MergerRun.claim(entry.record, records: records) {
-                    return answer(besides: other)
-                }
+                do {
+                    if let other = try await MergerRun.claim(entry.record, records: records) {
+                        return answer(besides: other)
+                    }
+                } catch { isUnclaimed = true }
                 scheduler.start(progress, key, due)
                 return started
             }

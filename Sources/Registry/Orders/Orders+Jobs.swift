@@ -58,7 +58,9 @@ extension Orders {
         guard await job(of: release, caller)?.step.isEnd != false else {
             throw .refused(.notYet("releasedBy", "names a job that is still running; cancel it or wait until it ends"))
         }
-        guard await records.catchUpWithMajority() else { throw .unavailable }
+        guard await records.registers.catchUpWithMajority(timeout: records.limits.commandTimeout) else {
+            throw .unavailable
+        }
     }
 
     /// The carrier that an administrator's release was limited to. Numbers that it freed are listed only by carrier.

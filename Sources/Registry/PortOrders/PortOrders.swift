@@ -143,17 +143,28 @@ public final class PortOrders: Sendable {
             let again = self.place(draft, numbers, to: gaining, from: placed.losing, request)
             return await records.run(key, again.decide).map { self.report(of: $0.visible(to: request.caller)) }
         }
-        let scope = RouteScope(isWithdrawal: false, carrier: gaining)
+        let values = numbers.map(\.value)
+        let scope = RouteScope(
+            isWithdrawal: false,
+            carrier: gaining,
+            numbers: (values.min() ?? 0)...(values.max() ?? .max)
+        )
         // A caller who can't place the order must not hold up the carrier's changes.
         if let refusal = place(draft, numbers, to: gaining, from: gaining, request).refusal(at: records.now) {
             return .rejected(refusal)
         }
         return await RouteClaims(records: records).holding(scope) {
-            try await store(draft, at: key, to: gaining, request)
+            try await store(draft, at: key, to: gaining, request, isUnbound: &$0)
         }
     }
 
-    private func store(_ draft: PortOrderDraft, at key: RegisterKey, to gaining: OCN, _ request: RegistryRequest)
+    private func store(
+        _ draft: PortOrderDraft,
+        at key: RegisterKey,
+        to gaining: OCN,
+        _ request: RegistryRequest,
+        isUnbound: inout Bool
+    )
         async throws(RequestFailure) -> Answer<PortOrderReport>
     {
         var (report, place) = try await plan(draft, to: gaining, request)
@@ -173,7 +184,9 @@ public final class PortOrders: Sendable {
         let answer = await records.run(key, place.decide)
         let entry = try answer.value()
         // Other nodes continue binding the numbers to the order if this node fails or loses its quorum.
-        report.order = ((try? await bind(entry)) ?? entry).visible(to: request.caller)
+        let bound = try? await bind(entry)
+        isUnbound = bound == nil
+        report.order = (bound ?? entry).visible(to: request.caller)
         return .done(report, isReplay: answer.isReplay)
     }
 

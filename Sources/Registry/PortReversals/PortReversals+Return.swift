@@ -69,7 +69,8 @@ extension PortReversals {
                 try await trial.giveBack(numbers, port, approvedAt: records.now, to: &receivers)
             }
         }
-        let stranded = numbers.filter { refusals?[$0] == RouteGuard.refusal(stranding: [$0]) }
+        guard let refusals else { return RouteGuard.unlisted }
+        let stranded = numbers.filter { refusals[$0] == RouteGuard.refusal(stranding: [$0]) }
         return RouteGuard.refusal(stranding: stranded, advice: "Carrier \(port.losing) must set a default LRN first")
     }
 
@@ -109,7 +110,7 @@ extension PortReversals {
             for (number, answer) in zip(returns.map(\.former.number), await records.runInBulk(commands)) {
                 switch answer {
                 case .written, .other(.done): break
-                case .other(.rejected(.versionMismatch)), .other(.rejected(RouteClaims.contested)): open.append(number)
+                case .other(.rejected(.versionMismatch)): open.append(number)
                 case .other(let answer): refusals[number] = try answer.finalRefusal()
                 }
             }

@@ -6,6 +6,8 @@ protocol CommandResult {
     /// Whether it succeeded, or still may.
     var mayBeWritten: Bool { get }
     var isUnknown: Bool { get }
+
+    init(_ failure: RequestFailure)
 }
 
 extension Answer: CommandResult {
@@ -20,6 +22,8 @@ extension Answer: CommandResult {
 }
 
 extension BulkAnswer: CommandResult {
+    init(_ failure: RequestFailure) { self = .other(Answer(failure)) }
+
     var isUnknown: Bool { if case .other(.unknown) = self { true } else { false } }
 
     var mayBeWritten: Bool {

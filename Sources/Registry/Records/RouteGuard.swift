@@ -46,23 +46,27 @@ struct RouteGuard {
         let gated = commands.enumerated().map { gate.wrapping($1, at: $0) }
         let claims = RouteClaims(records: isReal || !isRouteRequired ? records : Records(forDryRunsOf: records))
         var (findings, results, turn) = (RouteFindings(), [Result](), RouteClaims.Turn?.none)
+        // The gate can only refuse, but clients and jobs must try these again.
+        var postponed: [Int: RequestFailure] = [:]
         func judge(_ held: [RouteSurvey.Entry]) async {
             guard !held.isEmpty else { return }
             await claims.end(turn.take(), isUnknown: results.contains(where: \.isUnknown))
-            var contested: [Int: Refusal] = [:]
-            do {
+            do throws(RequestFailure) {
                 if isRouteRequired {
                     turn = try await claims.take(RouteScope(covering: held.compactMap { RouteScope($0.write) }))
                 }
             } catch {
                 for entry in held where RouteScope(entry.write) != nil {
-                    contested[entry.cause] = RouteClaims.contested
+                    postponed[entry.cause] = error
                 }
             }
             let verdict = await verdict(rule: { commands[$0].routeRule }) { refused in
-                held.filter { refused[$0.cause] == nil && contested[$0.cause] == nil }
+                held.filter { refused[$0.cause] == nil && postponed[$0.cause] == nil }
             }
-            gate.settle(held, refusing: verdict.refusals.merging(contested) { $1 })
+            for entry in held where !entry.write.isInherited && verdict.refusals[entry.cause] == Self.unlisted {
+                postponed[entry.cause] = .unavailable(.overloaded)
+            }
+            gate.settle(held, refusing: verdict.refusals.merging(postponed.mapValues { _ in Self.unlisted }) { $1 })
             let causes = Set(held.map(\.cause))
             findings = findings.filter { !causes.contains($0) }
             findings.add(verdict.findings)
@@ -80,6 +84,9 @@ struct RouteGuard {
             for (entry, result) in zip(held, await attempt(held.map { gated[$0.cause] })) {
                 results[entry.cause] = result
             }
+        }
+        for (cause, failure) in postponed where results[cause].refusal == Self.unlisted {
+            results[cause] = Result(failure)
         }
         if let turn { await claims.end(turn, isUnknown: results.contains(where: \.isUnknown)) }
         await report(gate, findings, of: commands) { results[$0].mayBeWritten }

@@ -19,18 +19,17 @@ struct RouteClaims: Sendable {
     /// How many milliseconds a claim outlasts a node that fails. That is well past the timeout of any write.
     private static let lifetime: Int64 = 120_000
 
-    static let contested: Refusal = .notYet(
-        "routing",
-        "is required in this registry, and another change to the same routes may still be running. Try again in a moment"
-    )
-
     let records: Records
 
-    func holding<Value>(_ scope: RouteScope?, _ work: () async throws -> Answer<Value>) async -> Answer<Value> {
+    /// `work` sets its argument if it leaves writes to the background, which rivals can't see yet.
+    func holding<Value>(_ scope: RouteScope?, _ work: (_ isUnfinished: inout Bool) async throws -> Answer<Value>) async
+        -> Answer<Value>
+    {
         await .of {
             let turn = try await take(scope)
-            let answer = await Answer.of(work)
-            await end(turn, isUnknown: answer.isUnknown)
+            var isUnfinished = false
+            let answer = await Answer.of { try await work(&isUnfinished) }
+            await end(turn, isUnknown: answer.isUnknown || isUnfinished)
             return answer
         }
     }
@@ -38,6 +37,7 @@ struct RouteClaims: Sendable {
     /// Waits until no conflicting change is in progress. Returns `nil` if there is nothing to `end`.
     func take(_ scope: RouteScope?) async throws(RequestFailure) -> Turn? {
         guard let scope, records.tables.policy.porting.requiresRoute else { return nil }
+        guard records.isTimeCertain else { throw .rejected(.clockOff) }
         let id = records.identifiers.bytes(8).reduce(0) { $0 << 8 | UInt64($1) }
         let claim = RouteClaim(id: id, scope: scope, renewedAt: records.now)
         do throws(RequestFailure) {
@@ -65,7 +65,7 @@ struct RouteClaims: Sendable {
             if rivals.isEmpty, isListed { return }
             isFirst = rivals.allSatisfy(claim.precedes)
             guard ContinuousClock.now < deadline, (try? await Task.sleep(for: .milliseconds(50))) != nil else {
-                throw .rejected(Self.contested)
+                throw .unavailable(.overloaded)
             }
         }
     }

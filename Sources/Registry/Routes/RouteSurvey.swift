@@ -9,7 +9,7 @@ struct RouteSurvey {
     typealias Entry = (cause: Int, write: RouteWrite)
 
     private(set) var findings = RouteFindings()
-    /// The writes whose numbers this node could not list in full.
+    /// The writes whose numbers this node could not check in full.
     private(set) var unlisted: Set<Int> = []
     private let routes: Routes
     private var records: Records { routes.records }
@@ -31,7 +31,8 @@ struct RouteSurvey {
     }
 
     mutating func compare(_ entries: [Entry]) async {
-        await refresh(entries.flatMap { sources(for: $0.write) })
+        let relying = entries.map { ($0.cause, sources(for: $0.write)) }.filter { !$1.isEmpty }
+        await refresh(relying.flatMap(\.1), for: relying.map(\.0))
         await catchUp(for: entries.filter(\.write.isInherited))
         var changedBlocks: [(cause: Int, block: BlockPrefix)] = []
         for (cause, write) in entries {
@@ -62,7 +63,7 @@ struct RouteSurvey {
         guard !entries.isEmpty else { return }
         let risky = entries.filter { withdrawsRoute($0.write) }
         let isCurrent = await records.catchUp(forWithdrawal: !risky.isEmpty)
-        if !isCurrent { (findings.mayHideLosses, unlisted) = (true, Set(risky.map(\.cause))) }
+        if !isCurrent { (findings.mayHideLosses, unlisted) = (true, unlisted.union(risky.map(\.cause))) }
     }
 
     /// Whether a write takes away an LRN or a block that a carrier may rely on. Other writes are too frequent to wait for a majority's logs.
@@ -88,11 +89,11 @@ struct RouteSurvey {
     /// Reads exposed numbers and what they inherit from a quorum, and notes those that have no route after all.
     mutating func recheck(_ exposed: [TelephoneNumber: Int]) async {
         guard let found = try? await routes.orderBook.latest(exposed.keys.sorted()) else {
-            findings.mayHideLosses = true
+            (findings.mayHideLosses, unlisted) = (true, unlisted.union(exposed.values))
             return
         }
         let latest = found.compactMap { $0.map(routes.settled) }
-        await refresh(latest.flatMap(sources))
+        await refresh(latest.flatMap(sources), for: Array(exposed.values))
         for record in latest where target(after: record)?.isReachable == false {
             findings.effects[record.number] = exposed[record.number].map {
                 .init(cause: $0, tally: .lost, warning: .noRoute, isForbidden: true)
@@ -100,8 +101,8 @@ struct RouteSurvey {
         }
     }
 
-    private mutating func refresh(_ keys: [RegisterKey]) async {
-        if case .impossible = await records.ask(for: Set(keys), isUrgent: true) { findings.mayHideLosses = true }
+    private mutating func refresh(_ keys: [RegisterKey], for causes: [Int]) async {
+        if await !routes.refresh(keys) { (findings.mayHideLosses, unlisted) = (true, unlisted.union(causes)) }
     }
 
     /// The records from which a number would have to get its route.
@@ -113,7 +114,8 @@ struct RouteSurvey {
     private func sources(for write: RouteWrite) -> [RegisterKey] {
         guard write.isDoubtful else { return [] }
         if case .number(_, let new) = write, !write.isPort { return sources(of: new) }
-        return isAfterward ? [] : write.receiver.map { routes.sources(of: write.numbers, at: $0) } ?? []
+        return isAfterward || RouteScope(write) == nil
+            ? [] : write.receiver.map { routes.sources(of: write.numbers, at: $0) } ?? []
     }
 
     // MARK: - Numbers and ports

@@ -87,7 +87,7 @@ extension Routes {
     ) async -> Refusal? {
         guard RouteGuard(records).isRouteRequired else { return nil }
         // The carrier may just have set its default at another node.
-        _ = await records.ask(for: Set(sources(of: numbers, at: gaining)), isUrgent: true)
+        guard await refresh(sources(of: numbers, at: gaining)) else { return RouteGuard.unlisted }
         return RouteGuard.refusal(porting: unrouted(numbers, portedTo: gaining, with: routing()), to: gaining)
     }
 
@@ -95,6 +95,16 @@ extension Routes {
     func sources(of numbers: [TelephoneNumber], at carrier: OCN) -> [RegisterKey] {
         [RegisterKeys.key(carrier)]
             + Set(numbers.flatMap { records.tables.blocks.enclosing($0) }).map { RegisterKeys.key($0) }
+            + Set(numbers.flatMap(\.planKeys))
+    }
+
+    /// Reads `sources` from a quorum, and returns whether that worked.
+    func refresh(_ sources: [RegisterKey]) async -> Bool {
+        if case .impossible = await records.ask(for: Set(sources), isUrgent: true) { return false }
+        // Under a plan of its own, a number doesn't reveal the key of a block that this node has not heard of.
+        guard records.tables.policy.porting.requiresRoute, sources.contains(where: { RegisterKeys.country($0) != nil })
+        else { return true }
+        return await records.catchUp(forWithdrawal: true)
     }
 
     /// Applies a port that is due.

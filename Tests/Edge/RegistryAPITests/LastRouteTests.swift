@@ -327,9 +327,9 @@ struct LastRouteTests {
             overlapping.withLock { $0 = status }
         }
         #expect(warnings(try await api.must(first.method, first.path, as: telnyx, first.body)).isEmpty)
-        #expect(overlapping.withLock { $0 } == 422)
+        #expect(overlapping.withLock { $0 } == 503)
         let later = try await api.ask(second.method, second.path, as: telnyx, second.body)
-        #expect(later.status == 422 && !later.text.contains("Try again"), "\(later.text)")
+        #expect(later.status == 422, "\(later.text)")
     }
 
     @Test("A change with an unknown outcome holds up its own carrier for two minutes")
@@ -338,7 +338,7 @@ struct LastRouteTests {
         try await require(true)
         api.core.registers.beforeNextWrite(prefix: "o073H") { api.core.registers.prepare(.unknown(isWritten: false)) }
         #expect(try await api.ask(.patch, "/v1/ocns/073H", as: telnyx, noLRN).status >= 500)
-        #expect(try await api.ask(.patch, path, as: telnyx, #"{"reachability": null}"#).text.contains("Try again"))
+        #expect(try await api.ask(.patch, path, as: telnyx, #"{"reachability": null}"#).status == 503)
         try await api.must(.patch, "/v1/ocns/9104", as: verizon, #"{"routingNumber": "+13129980000"}"#)
         api.core.clock.advance(milliseconds: 121_000)
         try await api.must(.patch, path, as: telnyx, #"{"reachability": null}"#)

@@ -34,8 +34,12 @@ extension ReplicaDriver {
         defer { tailPages.close(mailbox) }
         var keys: Set<RegisterKey> = []
         var asked: [NodeID: UInt64] = [:]
+        var resendAt = MonotonicClock.now
         let spare = barrier.tails.count - status.quorumSize
         while barrier.tails.count > spare {
+            if resendAt <= MonotonicClock.now {
+                (asked, resendAt) = ([:], MonotonicClock.now.advanced(by: .seconds(1)))
+            }
             for (voter, position) in barrier.tails where asked.updateValue(position, forKey: voter) != position {
                 guard voter == node else {
                     send(.mergePull(epoch: status.epoch, after: position), to: voter)
