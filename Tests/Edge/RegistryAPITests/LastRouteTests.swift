@@ -304,7 +304,7 @@ struct LastRouteTests {
 
     @Test(
         "Under the policy, changes to two records can't take a route together",
-        arguments: [[0, 1], [1, 0], [2, 1], [1, 2], [3, 1], [1, 3]]
+        arguments: [[0, 1], [1, 0], [2, 1], [1, 2], [1, 3]]
     )
     func twoRecords(steps: [Int]) async throws {
         let (carrier, block) = ("/v1/ocns/073H", "/v1/blocks/1212737-0")

@@ -1,5 +1,6 @@
 import Formats
 import Numbering
+import Wire
 
 /// A response tells the truth: about a failure, about a retry, and about what a real request would do.
 extension Oracle {
@@ -12,7 +13,9 @@ extension Oracle {
         if !reply.isSuccess, !isGuess {
             // A node may lease some of a carrier's quota and keep it for later.
             let isLease = request.uri.hasSuffix("/allocate") || request.uri.hasSuffix("/reserve")
-            for key in effects.keys where !(isLease && key.hasPrefix("o")) {
+            // A claim on routes is written before the change is judged, and removed afterward.
+            for key in effects.keys
+            where !(isLease && key.hasPrefix("o")) && !key.hasPrefix(RegisterKeys.routeClaimPrefix) {
                 report(.leftBehind("a write by \(request.route)"), key, about: exchange.subject)
             }
         }
