@@ -20,6 +20,9 @@ public protocol Registers: Sendable {
     /// Performs a linearizable read. The outcome is `.unchanged`, `.refused` or `.unknown`.
     func read(_ key: RegisterKey, timeout: Duration) async -> Outcome
 
+    /// Reads any number of registers concurrently, and returns the outcomes in the same order.
+    func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome]
+
     /// Stops this node from voting for proposals whose ballot round is at most `round`. Pass 0 to wait only for pending
     /// writes.
     ///
@@ -95,7 +98,6 @@ public protocol Registers: Sendable {
 extension Registers {
     public var mayLackOwnChoice: Bool { true }
 
-    /// Reads registers concurrently, and returns the outcomes in the same order.
     public func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
         await withTaskGroup(of: (Int, Outcome).self) { group in
             for (index, key) in keys.enumerated() { group.addTask { (index, await read(key, timeout: timeout)) } }
