@@ -15,7 +15,7 @@ package struct PortIn: Sendable {
     /// Whether a number that is ported on its own is a simple port.
     package var isSimple = true
 
-    /// The most ports and orders in one request. Each PIN takes a slow hash.
+    /// The most ports and orders in one request. Each PIN can take a slow hash.
     package static let maximumGroups = 100
 
     package init(_ draft: PortOrderDraft) { self.draft = draft }
@@ -53,7 +53,7 @@ package struct PortInPlan: Sendable {
         package var stage: Stage? { try? outcome.value() }
         package var isPlanned: Bool { if case .planned? = stage { true } else { false } }
         package var isPlaced: Bool { stage != nil && !isPlanned }
-        package var hasWrongPIN: Bool { if case .wrongPIN? = outcome.refusal { true } else { false } }
+        package var hasWrongPIN: Bool { outcome.isWrongPIN }
     }
 
     package let gaining: OCN

@@ -6,9 +6,6 @@ package struct PortIns: Sendable {
     var ports: Ports { orders.ports }
     var records: Records { orders.records }
 
-    /// A column of other codes must not use up the wrong PINs that a carrier has for an hour.
-    private static let wrongPINLimit = 5
-
     /// Says what would happen. This verifies the PIN of an order, and counts it if it is wrong.
     package func check(_ portIn: PortIn, _ request: RegistryRequest) async -> Answer<PortInPlan> {
         guard let gaining = portIn.draft.ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
@@ -37,7 +34,7 @@ package struct PortIns: Sendable {
             if !plan.groups.contains(where: \.isPlaced) {
                 try await ports.numbers.customers.checkExceptions(in: portIn.draft, at: gaining, for: caller)
             }
-            await eachGroup(of: &plan) { group, plan in
+            await checkGroups(of: &plan) { group, plan in
                 var draft = group.draft
                 if plan.newCustomer != nil { draft.routing.common.ignore(.customer) }
                 if case .order(let order)? = group.stage {
@@ -69,22 +66,10 @@ package struct PortIns: Sendable {
     package func place(_ checked: PortInPlan, _ request: RegistryRequest) async -> Answer<PortInPlan> {
         if let intake = checked.intake, await !intake.add(Array(intake.missing.keys)).failed.isEmpty { return .unknown }
         var plan = checked
-        await eachGroup(of: &plan) { group, plan in
-            let draft = group.draft
-            guard let own = group.orderRequest else {
-                let answer = await ports.request(
-                    of: group.numbers[0],
-                    to: plan.gaining,
-                    pin: draft.pin,
-                    isSimple: plan.isSimple,
-                    details: draft.details,
-                    routing: draft.routing.common,
-                    request
-                )
-                guard let port = try answer.value().record.port else { throw RequestFailure.unknown }
-                return group.note(port, isReplay: answer.isReplay)
-            }
-            let answer = await orders.place(draft, own)
+        async let singles = placeSingles(of: checked, request)
+        await update(plan.groups.indices.filter { plan.groups[$0].isOrder }, of: &plan) { group, plan in
+            guard let own = group.orderRequest else { return }
+            let answer = await orders.place(group.draft, own)
             let report = try answer.value()
             plan.obstacles.merge(report.obstacles) { $1 }
             guard let order = report.order?.record else {
@@ -92,29 +77,68 @@ package struct PortIns: Sendable {
             }
             group.note(order, isReplay: answer.isReplay)
         }
+        for (index, group) in await singles { plan.groups[index] = group }
         return .done(plan, isReplay: plan.groups.allSatisfy(\.outcome.isReplay))
     }
 
-    /// Takes a step for one group after the other, and notes a failure in its group.
-    private func eachGroup(
-        of plan: inout PortInPlan,
-        _ step: (inout PortInPlan.Group, inout PortInPlan) async throws -> Void
-    ) async {
-        for (index, var group) in plan.groups.enumerated() {
+    /// Requests the ports that are not orders, and returns their groups by position.
+    private func placeSingles(of plan: PortInPlan, _ request: RegistryRequest) async -> [Int: PortInPlan.Group] {
+        let singles = plan.groups.enumerated().filter { !$0.element.isOrder }
+        let list = singles.map(\.element).map {
+            SinglePort($0.numbers[0], pin: $0.draft.pin, details: $0.draft.details, routing: $0.draft.routing.common)
+        }
+        let answers = await ports.request(
+            list,
+            to: plan.gaining,
+            isSimple: plan.isSimple,
+            limit: plan.pinLimit,
+            request
+        )
+        var groups: [Int: PortInPlan.Group] = [:]
+        for ((index, var group), answer) in zip(singles, answers) {
+            do throws(RequestFailure) {
+                guard let port = try answer.value().record.port else { throw .unknown }
+                group.note(port, isReplay: answer.isReplay)
+            } catch {
+                group.outcome = Answer(error)
+            }
+            groups[index] = group
+        }
+        return groups
+    }
+
+    /// Work on one group. Of its changes to the plan, only obstacles are kept.
+    private typealias Step = @Sendable (inout PortInPlan.Group, inout PortInPlan) async throws -> Void
+
+    /// Checks all groups together, except that orders try only as many PINs at once as may still be wrong.
+    private func checkGroups(of plan: inout PortInPlan, _ step: @escaping Step) async {
+        var open = Array(plan.groups.indices)
+        while !open.isEmpty {
+            let (limit, pins) = (plan.pinLimit, plan.groups.map { $0.isOrder && !$0.isPlaced ? $0.draft.pin : nil })
+            for index in open {
+                if let refusal = pins[index].flatMap(limit.refusal) { plan.groups[index].outcome = .rejected(refusal) }
+            }
+            let next = limit.admitted(open) { pins[$0] }
+            await update(next, of: &plan, step)
+            open.removeAll { next.contains($0) || plan.groups[$0].stage == nil }
+        }
+    }
+
+    /// Takes a step for some groups together, and notes a failure in its group.
+    private func update(_ indices: [Int], of plan: inout PortInPlan, _ step: @escaping Step) async {
+        let results = await indices.concurrentMap { [plan] index in
+            var (group, own) = (plan.groups[index], plan)
+            own.obstacles = [:]
             let outcome = await Answer.of {
-                if let pin = group.draft.pin, !group.isPlaced {
-                    let wrong = plan.groups.filter(\.hasWrongPIN).map(\.draft.pin)
-                    let untried = { FieldError(field: "pin", value: "", rule: "was not tried, because " + $0) }
-                    if pin.kind == .chosen, wrong.contains(pin) { throw untried("it was wrong for another number") }
-                    if wrong.count >= Self.wrongPINLimit {
-                        throw untried("\(Self.wrongPINLimit) others in the list were wrong")
-                    }
-                }
-                try await step(&group, &plan)
+                try await step(&group, &own)
                 return group.outcome
             }
             group.outcome = outcome
+            return (group, own.obstacles)
+        }
+        for (index, (group, obstacles)) in zip(indices, results) {
             plan.groups[index] = group
+            plan.obstacles.merge(obstacles) { $1 }
         }
     }
 
@@ -175,6 +199,12 @@ package struct PortIns: Sendable {
             group.routing = routing
             group.unrouted = ports.routes.unrouted([number], portedTo: gaining, with: group.routing)
         }
+    }
+}
+
+extension PortInPlan {
+    fileprivate var pinLimit: WrongPINLimit {
+        WrongPINLimit(wrong: groups.filter(\.hasWrongPIN).compactMap(\.draft.pin))
     }
 }
 

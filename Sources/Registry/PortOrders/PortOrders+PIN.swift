@@ -4,20 +4,25 @@ import Wire
 
 /// Checks the PIN of a port order. One PIN covers all of the order's numbers and counts as one attempt.
 extension PortOrders {
-    /// Verifies a draft's PIN and returns the numbers to port.
+    /// Verifies a draft's PIN and returns the numbers to port. A wrong PIN counts against the carrier.
     func open(
         _ pin: PINText,
         _ listed: [TelephoneNumber]?,
         _ gaining: OCN,
         _ request: RegistryRequest
     ) async -> Answer<WantedNumbers> {
-        await ports.counting(gaining, request) {
+        do { try await ports.allowance.take(upTo: 1, for: gaining) } catch { return Answer(error) }
+        let start = ContinuousClock.now
+        let answer = await Answer<WantedNumbers>.of {
             let wanted =
                 if let listed { try await compare(pin, listed, gaining, request) } else {
                     try await numbers(by: pin, gaining)
                 }
             return .done(wanted, isReplay: false)
         }
+        await ports.allowance.count(wrong: answer.isWrongPIN ? 1 : 0, taken: 1, for: gaining, by: request.caller)
+        if answer.isWrongPIN { await ports.secrets.pause(since: start) }
+        return answer
     }
 
     /// Returns all numbers that a PIN covers. Nothing about the numbers is revealed without the PIN.
@@ -62,14 +67,24 @@ extension PortOrders {
         if let until = first?.portProtection.attempts.lockOut(at: now) {
             throw .rejected(.lockedOut(until: until))
         }
-        let isRight = try await ports.secrets.hasher.matches(pin.secret, first.flatMap(hash))
+        let isRight = try await ports.secrets.hasher.matches(pin: pin, first.flatMap(hash))
         // After a wrong PIN, a retry gets the same result, so a client cannot try many PINs as one request.
         let wasWrong =
             first?.requests.entry(for: request.id, of: Requester(request.caller))?.operation == .refusePIN
-        if isRight, !wasWrong, let right = first.flatMap(hash) {
+        if isRight, !wasWrong, let first, let right = hash(first) {
+            try await refuseLockOut(of: first.number)
             return WantedNumbers(numbers: numbers, records: present, pinHash: right)
         }
         throw .rejected(await countWrongPIN(at: first, gaining, request))
+    }
+
+    /// Makes a correct PIN take its turn behind the wrong ones that were compared at the same time. Otherwise, parallel
+    /// guesses would get around the number's limit.
+    private func refuseLockOut(of number: TelephoneNumber) async throws(RequestFailure) {
+        let record = try await records.read(RegisterKeys.key(number), as: NumberRecord.self)
+        if let until = record?.portProtection.attempts.lockOut(at: records.now) {
+            throw .rejected(.lockedOut(until: until))
+        }
     }
 
     private func countWrongPIN(
@@ -101,7 +116,6 @@ extension PortOrders {
 
     /// Returns how many more wrong PINs a carrier may submit in the current hour, after the current attempt.
     private func attemptsLeft(of gaining: OCN) -> Int {
-        let failures = records.tables.ocn(gaining)?.record.portAttempts?.failures ?? 0
-        return Int(PortAttempts.limit) - min(Int(failures) + 1, Int(PortAttempts.limit))
+        max(0, ports.allowance.remaining(for: gaining) - 1)
     }
 }

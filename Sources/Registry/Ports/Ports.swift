@@ -9,6 +9,7 @@ public final class Ports: Sendable {
     var orderBook: OrderBook { numbers.orderBook }
     let routes: Routes
     let secrets: Secrets
+    let allowance: PINAllowance
     let messenger: any Messenger
     public var policy: PortingPolicy { records.tables.policy.porting }
 
@@ -17,6 +18,7 @@ public final class Ports: Sendable {
         self.numbers = numbers
         self.routes = routes
         self.secrets = secrets
+        allowance = PINAllowance(records: records)
         self.messenger = messenger
     }
 
@@ -71,30 +73,8 @@ public final class Ports: Sendable {
         routing: PortRouting.Changes = .none,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        guard let gaining = ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
-        // The command uses the number's record to check whether the number belongs to the customer.
-        let resource = AuthorizationTable.Resource(ocn: gaining, number: number, customer: request.caller.customer)
-        if let denial = records.denial(of: .requestPort, caller: request.caller, resource: resource) {
-            return .rejected(denial)
-        }
-        return await records.deciding(for: gaining) {
-            // The carrier may just have changed whether it takes such ports.
-            if request.caller.role.isServed { _ = await records.ask(for: [RegisterKeys.key(gaining)]) }
-            var port = try await command(porting: number, to: gaining, isSimple: isSimple, details, routing, request)
-            guard let pin else {
-                port.unregistered = numbers.unregistered(number, for: request.caller)
-                let asked = port
-                return await records.run(RegisterKeys.key(number), asked.decide)
-            }
-            if port.gainingRecord == nil { return .rejected(.ocnUnknown(gaining)) }
-            let unrouted = await routes.refusal(
-                ofPorting: [number],
-                to: gaining,
-                with: .init(common: routing.applied(to: .none))
-            )
-            if let unrouted, !records.isRetry(request, on: number) { return .rejected(unrouted) }
-            return await counting(gaining, request) { try await tryPIN(pin, &port) }
-        }
+        let single = SinglePort(number, pin: pin, details: details, routing: routing)
+        return await self.request([single], to: ocn, isSimple: isSimple, request)[0]
     }
 
     func command(
@@ -118,68 +98,6 @@ public final class Ports: Sendable {
         )
         port.routing = try await prepared(routing, of: number, to: gaining, request)
         return port
-    }
-
-    /// Checks a PIN that a carrier submitted. A wrong PIN is counted against the carrier, and the response to a wrong
-    /// PIN is delayed.
-    func counting<Value>(
-        _ gaining: OCN,
-        _ request: RegistryRequest,
-        _ attempt: () async throws -> Answer<Value>
-    ) async -> Answer<Value> {
-        let begun = await count(.begins, gaining, request)
-        // The PIN has not been checked yet, so the client can safely retry.
-        if case .unknown = begun { return .unavailable(.noQuorum) }
-        do { try begun.value() } catch { return Answer(error) }
-        let start = ContinuousClock.now
-        let answer = await Answer.of(attempt)
-        switch answer {
-        case .rejected(.wrongPIN):
-            _ = await count(.endsWrong, gaining, request)
-            await secrets.pause(since: start)
-        // The PIN may have been wrong, so the attempt counts as in progress until the hour ends.
-        case .unknown: break
-        case .done, .rejected, .unavailable, .unreadable: _ = await count(.endsWell, gaining, request)
-        }
-        return answer
-    }
-
-    /// Verifies a PIN and proposes the port. If the PIN was replaced between these two steps, this method retries
-    /// without counting an attempt.
-    private func tryPIN(_ pin: PINText, _ port: inout RequestPort) async throws(RequestFailure) -> Answer<
-        Versioned<NumberRecord>
-    > {
-        let key = RegisterKeys.key(port.number)
-        for _ in 0..<3 {
-            let current = try await records.read(key, as: NumberRecord.self)
-            // A port that has become due may have consumed the PIN.
-            let hash = current?.settled(at: port.context.now).pin?.hash
-            port.proof = .init(comparedHash: hash, isCorrect: try await secrets.hasher.matches(pin.secret, hash))
-            port.policy = await numbers.customers.protecting([current], under: port.policy)
-            let attempt = port
-            let answer = await records.run(key, attempt.decide)
-            switch answer {
-            case .rejected(.secretReplaced): continue
-            // This case also covers retries, because a retry returns the version that the original request produced.
-            case .done(let entry, _) where entry.record.provenance.operation == .refusePIN:
-                let protection = entry.record.portProtection
-                let isLocked = protection.attempts.lockOut(at: records.now) != nil
-                return .rejected(.wrongPIN(attemptsLeft: isLocked ? 0 : protection.attemptsLeft))
-            default: return answer
-            }
-        }
-        return .unavailable(.overloaded)
-    }
-
-    private func count(
-        _ event: CountPortAttempt.Event,
-        _ ocn: OCN,
-        _ request: RegistryRequest
-    ) async -> Answer<Versioned<OCNRecord>> {
-        var context = records.context(request)
-        context.expectedVersion = nil
-        let count = CountPortAttempt(context: context, event: event)
-        return await records.run(RegisterKeys.key(ocn), count.decide)
     }
 
     /// Transfers a number to another carrier immediately. Only the number's current carrier or a system administrator

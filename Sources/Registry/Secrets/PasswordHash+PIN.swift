@@ -21,7 +21,8 @@ extension Secrets {
     ///
     /// All multi-number PINs in a cluster use the same secret salt, because a carrier can submit a PIN without listing
     /// the numbers that the PIN covers, and trying a separate salt for each PIN would be too slow. Each PIN has 60
-    /// random bits and expires within days.
+    /// random bits and expires within days. One guess tests all of these PINs at once, so they keep the cost of a
+    /// password.
     func lookUpHash(of pin: PINText) async throws(RequestFailure) -> [UInt8] {
         let bytes = try await SecretSeal(records: records).bytes(for: "PINs for many numbers").value()
         return try await hasher.hash(pin.secret, salt: PasswordHash.pinMark + bytes.prefix(PasswordHash.saltLength))

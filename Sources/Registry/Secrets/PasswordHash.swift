@@ -21,6 +21,12 @@ public struct ScryptCost: Hashable, Sendable {
     /// in an optimized build.
     public static let standard = ScryptCost(logRounds: 15, blockSize: 8, parallelism: 1)
 
+    /// The cost for a generated PIN with a salt of its own, if this is the cost for a password. It is 32 times lower:
+    /// see rule K1 of `docs/concepts/PORTING.md`.
+    var forGeneratedPIN: ScryptCost {
+        ScryptCost(logRounds: max(1, logRounds - 5), blockSize: blockSize, parallelism: parallelism)
+    }
+
     /// The bytes of memory that a computation needs.
     public var memory: Int { 128 * blockSize * parallelism << logRounds }
 

@@ -1,5 +1,6 @@
 import Dispatch
 import Foundation
+import Numbering
 import Paxos
 import Replication
 import Synchronization
@@ -20,6 +21,7 @@ public final class PasswordHasher: Sendable {
     private struct State {
         var outstanding = 0
         var begun = 0
+        var pinWork = 0
     }
 
     /// Creates a hasher.
@@ -61,6 +63,36 @@ public final class PasswordHasher: Sendable {
             return false
         }
         return try await run { hash.matches(password) }
+    }
+
+    /// Whether no computation is running or queued.
+    package var isIdle: Bool { state.withLock { $0.outstanding == 0 } }
+
+    /// The memory that all comparisons of PINs have filled so far, which is proportional to their time.
+    package var pinWork: Int { state.withLock { $0.pinWork } }
+
+    /// Hashes the PIN of one number.
+    func hash(pin: PINText) async throws(RequestFailure) -> [UInt8] {
+        let salt = identifiers.bytes(PasswordHash.saltLength)
+        let cost = pin.kind == .generated ? cost.forGeneratedPIN : cost
+        return try await run { PasswordHash(pin.secret, salt: salt, cost: cost).stored }
+    }
+
+    /// Returns whether a PIN matches a hash.
+    ///
+    /// A wrong PIN always takes one hash of each cost, in one turn, so that neither timing nor a full queue reveals
+    /// whether there is a PIN, or of which kind.
+    func matches(pin: PINText, _ stored: [UInt8]?) async throws(RequestFailure) -> Bool {
+        let hash = stored.flatMap { PasswordHash(stored: $0) }
+        return try await run { [self] in
+            state.withLock { $0.pinWork += hash?.cost.memory ?? 0 }
+            if hash?.matches(pin.secret) == true { return true }
+            for padding in [cost.forGeneratedPIN, cost] where padding != hash?.cost {
+                _ = PasswordHash(pin.secret, salt: Array(repeating: 0, count: PasswordHash.saltLength), cost: padding)
+                state.withLock { $0.pinWork += padding.memory }
+            }
+            return false
+        }
     }
 
     private func run<Value: Sendable>(_ body: @escaping @Sendable () -> Value) async throws(RequestFailure) -> Value {

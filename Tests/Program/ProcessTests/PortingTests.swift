@@ -118,7 +118,7 @@ struct PortingTests {
     }
 
     @Test(
-        "The coordinating node is killed in the middle: the port is done everywhere or nowhere",
+        "The coordinating node is killed in the middle: the port is done everywhere or nowhere, and blocks no others",
         .timeLimit(.minutes(5))
     )
     func killedCoordinator() async throws {
@@ -127,7 +127,7 @@ struct PortingTests {
         try await cluster.startAll()
         try await ContestTests.prepare(cluster)
         // The kill times range from before the PIN check to after the response.
-        for (round, delay) in [0, 100, 200, 350, 500, 700].enumerated() {
+        for (round, delay) in [0, 5, 10, 20, 50, 300].enumerated() {
             let number = "+1212736020\(round)"
             try await Self.allocate(cluster, number)
             let pin = try await Self.pin(cluster, 2, number)
@@ -146,6 +146,25 @@ struct PortingTests {
             var holders: Set<String> = []
             for node in 1...3 { holders.insert(try await Self.holder(cluster, node, number)) }
             #expect(holders == ["073H from 9104 3"], "killed after \(delay) ms: \(holders)")
+        }
+        try await Self.killDuringTwentyPorts(cluster)
+    }
+
+    /// A node is killed during 20 PIN ports of one carrier, and the next 20 succeed.
+    private static func killDuringTwentyPorts(_ cluster: TestCluster) async throws {
+        var pins: [(number: String, pin: String)] = []
+        for number in (400..<440).map({ "+12127360\($0)" }) {
+            try await allocate(cluster, number)
+            pins.append((number, try await pin(cluster, 2, number)))
+        }
+        await withTaskGroup(of: Void.self) { group in
+            for (number, pin) in pins[..<20] { group.addTask { _ = try? await port(cluster, 1, number, pin) } }
+            await group.next()
+            cluster.kill(1)
+        }
+        try await withThrowingTaskGroup(of: TestCluster.Answer.self) { group in
+            for (number, pin) in pins[20...] { group.addTask { try await port(cluster, 3, number, pin) } }
+            for try await answer in group { #expect(answer.status == 200, "\(answer.body)") }
         }
     }
 

@@ -1,9 +1,7 @@
 /// Counts a gaining carrier's PIN attempts in its OCN record: once before the PIN is compared, and again when the
 /// result is known.
 ///
-/// This command is not a client request, so it is not added to the record's list of recent requests. An attempt that
-/// never reports a result, for example because its node crashed, counts as in progress until the one-hour counting
-/// period ends. Rule K2 of `docs/concepts/PORTING.md` allows 20 wrong PINs per gaining OCN per hour.
+/// Nodes up to 0.5.0 count this way, and the released client library exports the type. Newer nodes use `CountWrongPINs`.
 public struct CountPortAttempt: Sendable {
     /// The stage of the attempt to count.
     public enum Event: Hashable, Sendable {
@@ -50,10 +48,7 @@ public struct CountPortAttempt: Sendable {
             attempts.inFlight -= min(attempts.inFlight, 1)
         case .endsWrong:
             attempts.inFlight -= min(attempts.inFlight, 1)
-            attempts.failures += 1
-            if attempts.failures >= PortAttempts.limit {
-                attempts = PortAttempts(since: time, lockedUntil: time.adding(milliseconds: PortAttempts.period))
-            }
+            attempts.fail(1, at: time)
         }
         var record = current
         record.portAttempts = attempts == PortAttempts(since: attempts.since) ? nil : attempts

@@ -40,13 +40,12 @@ public struct PortProtection: Hashable, Sendable {
 /// Counts the wrong PINs that a gaining carrier has submitted across all numbers. Twenty wrong PINs in one hour trigger
 /// a lockout.
 ///
-/// An attempt is counted as in progress before the PIN is compared, so concurrent attempts cannot exceed the limit,
-/// even on different nodes. The count is part of the OCN's record, so switching nodes does not reset the count. See
-/// rule K2 of `docs/concepts/PORTING.md`.
+/// The count is part of the OCN's record, so switching nodes does not reset it. See rule K2 of
+/// `docs/concepts/PORTING.md`.
 public struct PortAttempts: Hashable, Sendable {
     /// The number of wrong PINs in the current one-hour window.
     public var failures: UInt32
-    /// The number of attempts in the current one-hour window whose result is not known yet.
+    /// The unfinished attempts of nodes up to 0.5.0 in the current window. Newer nodes ignore them.
     public var inFlight: UInt32
     /// The start of the current one-hour window.
     public var since: Timestamp

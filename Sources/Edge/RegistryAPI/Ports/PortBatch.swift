@@ -27,9 +27,6 @@ struct PortBatch: Sendable {
         case problem(Problem)
     }
 
-    /// How many ports run concurrently. This number is well below a carrier's hourly limit on incorrect PINs.
-    private static let width = 8
-
     /// Requests every port and returns the results in the order of `items`.
     func run(
         _ items: [Item],
@@ -37,43 +34,22 @@ struct PortBatch: Sendable {
         isSimple: Bool,
         _ request: RegistryRequest
     ) async -> [Result] {
-        await withTaskGroup(of: (Int, Result).self) { group in
-            var results = [Result?](repeating: nil, count: items.count)
-            var seen: Set<TelephoneNumber> = []
-            var running = 0
-            for (index, item) in items.enumerated() {
-                let number: TelephoneNumber
-                let pin: PINText?
-                do throws(Problem) {
-                    number = try configuration.number(item.number)
-                    pin = try item.pin.map(PINText.init(asked:))
-                    guard seen.insert(number).inserted else {
-                        throw .field("number", "appears more than once in the list")
-                    }
-                } catch {
-                    results[index] = Result(number: item.number, outcome: .problem(error))
-                    continue
-                }
-                if running == Self.width, let (index, result) = await group.next() {
-                    results[index] = result
-                    running -= 1
-                }
-                running += 1
-                group.addTask {
-                    let answer = await ports.request(
-                        of: number,
-                        to: ocn,
-                        pin: pin,
-                        isSimple: isSimple,
-                        routing: item.routing,
-                        request
-                    )
-                    return (index, self.result(number, answer, request))
-                }
+        var results = [Result?](repeating: nil, count: items.count)
+        var seen: Set<TelephoneNumber> = []
+        var valid: [(index: Int, port: SinglePort)] = []
+        for (index, item) in items.enumerated() {
+            do throws(Problem) {
+                let number = try configuration.number(item.number)
+                let pin = try item.pin.map(PINText.init(asked:))
+                guard seen.insert(number).inserted else { throw .field("number", "appears more than once in the list") }
+                valid.append((index, SinglePort(number, pin: pin, routing: item.routing)))
+            } catch {
+                results[index] = Result(number: item.number, outcome: .problem(error))
             }
-            for await (index, result) in group { results[index] = result }
-            return results.compactMap(\.self)
         }
+        let answers = await ports.request(valid.map(\.port), to: ocn, isSimple: isSimple, request)
+        for ((index, port), answer) in zip(valid, answers) { results[index] = result(port.number, answer, request) }
+        return results.compactMap(\.self)
     }
 
     private func result(

@@ -42,7 +42,7 @@ extension Oracle {
         let (request, number) = (exchange.request, exchange.subject)
         let root = "POST /v1/numbers/{number}/port"
         switch request.route {
-        // An idempotent replay leaves the number as it is, but still counts the carrier's PIN attempt.
+        // An idempotent replay leaves the number as it is.
         case root where exchange.changed(number):
             requestPort(of: number, to: request["ocn"], pin: request["pin"])
         case "POST /v1/ports":

@@ -1,0 +1,79 @@
+import Numbering
+import Replication
+import Wire
+
+/// A request to port one number on its own.
+package struct SinglePort: Sendable {
+    package let number: TelephoneNumber
+    let pin: PINText?
+    let details: PortDetails
+    let routing: PortRouting.Changes
+
+    package init(_ number: TelephoneNumber, pin: PINText?, details: PortDetails = .none, routing: PortRouting.Changes) {
+        (self.number, self.pin, self.details, self.routing) = (number, pin, details, routing)
+    }
+}
+
+extension Ports {
+    /// Requests ports of different numbers together. Each succeeds or fails on its own.
+    package func request(_ list: [SinglePort], to ocn: OCN?, isSimple: Bool, _ request: RegistryRequest) async
+        -> [Answer<Versioned<NumberRecord>>]
+    {
+        guard let gaining = ocn ?? request.caller.carrier else {
+            return list.map { _ in .rejected(.field(.missingOCN)) }
+        }
+        return await self.request(list, to: gaining, isSimple: isSimple, limit: nil, request)
+    }
+
+    func request(
+        _ list: [SinglePort],
+        to gaining: OCN,
+        isSimple: Bool,
+        limit: WrongPINLimit?,
+        _ request: RegistryRequest
+    ) async -> [PortRun.Outcome] {
+        let denials = list.compactMap { denial(ofPorting: $0.number, to: gaining, request.caller) }
+        guard denials.count < list.count else { return denials.map { .rejected($0) } }
+        // The carrier may just have changed whether it takes ports from subscribers.
+        let doubtful = request.caller.role.isServed ? [RegisterKeys.key(gaining)] : records.grounds(against: gaining)
+        return await records.deciding(confirming: doubtful) {
+            let prepared = await list.concurrentMap { single in
+                await Answer.of {
+                    .done(try await self.attempt(single, to: gaining, isSimple: isSimple, request), isReplay: false)
+                }
+            }
+            var run = PortRun(prepared.compactMap { try? $0.value() }, to: gaining, limit: limit, self, request)
+            var finished = await run.finish()[...]
+            var outcomes: [PortRun.Outcome] = []
+            for attempt in prepared { outcomes.append(await attempt.flatMap { _ in finished.removeFirst() }) }
+            return outcomes
+        }
+    }
+
+    private func denial(ofPorting number: TelephoneNumber, to gaining: OCN, _ caller: Caller) -> Refusal? {
+        // The command uses the number's record to check whether the number belongs to the customer.
+        let resource = AuthorizationTable.Resource(ocn: gaining, number: number, customer: caller.customer)
+        return records.denial(of: .requestPort, caller: caller, resource: resource)
+    }
+
+    /// Checks what must be in order before a PIN is tried.
+    private func attempt(_ single: SinglePort, to gaining: OCN, isSimple: Bool, _ request: RegistryRequest)
+        async throws(RequestFailure) -> PortRun.Attempt
+    {
+        let (number, routing) = (single.number, single.routing)
+        if let denial = denial(ofPorting: number, to: gaining, request.caller) { throw .rejected(denial) }
+        var port = try await command(porting: number, to: gaining, isSimple: isSimple, single.details, routing, request)
+        guard let pin = single.pin else {
+            port.unregistered = numbers.unregistered(number, for: request.caller)
+            return .init(port, pin: nil)
+        }
+        if port.gainingRecord == nil { throw .rejected(.ocnUnknown(gaining)) }
+        let unrouted = await routes.refusal(
+            ofPorting: [number],
+            to: gaining,
+            with: .init(common: routing.applied(to: .none))
+        )
+        if let unrouted, !records.isRetry(request, on: number) { throw .rejected(unrouted) }
+        return .init(port, pin: pin)
+    }
+}
