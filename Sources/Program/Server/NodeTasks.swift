@@ -31,6 +31,7 @@ struct RegistryTasks: Service {
     private let registry: Registry
     private let administrators: AdministratorLog
     private let predecessor: PredecessorLog
+    private let staleness: StalenessLog
     private let firstKey: BootstrapKey?
     private let firstAccount: BootstrapAccount?
     private let file: NodeFile
@@ -39,6 +40,7 @@ struct RegistryTasks: Service {
         self.registry = registry
         administrators = AdministratorLog(registry, logger: logger)
         predecessor = PredecessorLog(registry: registry, logger: logger)
+        staleness = StalenessLog(registry: registry, logger: logger)
         firstKey = configuration.firstKey.flatMap { BootstrapKey($0) }
         firstAccount = configuration.firstAccount.flatMap { BootstrapAccount($0) }
         file = configuration.summary
@@ -50,6 +52,7 @@ struct RegistryTasks: Service {
             async let _ = administrators.noteIgnored(firstKey, firstAccount)
             async let _ = administrators.noteMembershipChanges()
             async let _ = predecessor.noteMissing(in: file)
+            async let _ = staleness.run()
             await registry.work(file: file)
         }
         // Returning from a service would shut down the node.

@@ -9,14 +9,15 @@ public struct Readiness: Hashable, Sendable {
     public let changes: Bool
     /// Whether the local replica keeps up with the cluster. If not, a follower can't take silence to mean that nothing
     /// has changed, and should move to another node.
-    public let isCurrent: Bool
+    public var isCurrent: Bool { staleness == nil }
+    /// Why the local replica, and so the node's routes, may lack changes, or `nil` if it is current.
+    package let staleness: String?
     /// An explanation for the operator, or `nil` if the node can serve both reads and changes.
     public let problem: String?
 
     init(_ status: ReplicaStatus, isLoaded: Bool, lastingProblem: String?) {
         reads = isLoaded && lastingProblem == nil && status.isQuorumReachable
         changes = reads && status.canChange
-        isCurrent = reads && status.isCaughtUp && status.storeTrouble == nil
         if let lastingProblem {
             problem = lastingProblem
         } else if isLoaded {
@@ -25,6 +26,11 @@ public struct Readiness: Hashable, Sendable {
             problem = "this node can't reach any other node yet"
         } else {
             problem = "this node is still loading its tables"
+        }
+        if reads, status.storeTrouble == nil {
+            staleness = status.isCaughtUp ? nil : "this node is still catching up"
+        } else {
+            staleness = problem
         }
     }
 

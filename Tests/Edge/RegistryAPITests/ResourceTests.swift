@@ -283,6 +283,28 @@ struct ResourceTests {
         #expect(cluster["serves"]?["changes"] == .bool(false))
     }
 
+    @Test(
+        "A node that is full or behind still answers with routes, and says that they may be old",
+        arguments: [true, false]
+    )
+    func oldRoutes(isFull: Bool) async throws {
+        let api = try await APIFixture()
+        for isOld in [true, false] {
+            if isFull { api.core.registers.setDiskFull(isOld) } else { api.core.registers.setBehind(isOld) }
+            let one = try await api.ask(.get, "/v1/numbers/+12127361000/route")
+            let list = try await api.ask(
+                .post,
+                "/v1/routes",
+                as: api.core.verizonToken,
+                #"{"numbers": ["+12127361000"]}"#
+            )
+            for reply in [one, list] {
+                #expect(reply.status == 200 && reply["isCurrent"]?.bool == (isOld ? false : nil))
+            }
+            #expect(try await api.ask(.get, "/metrics").text.contains("\ne164_replica_current \(isOld ? 0 : 1)"))
+        }
+    }
+
     @Test("A node that is catching up is ready for changes, but not for followers")
     func catchingUp() async throws {
         let api = try await APIFixture()

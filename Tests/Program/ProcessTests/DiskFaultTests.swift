@@ -91,6 +91,27 @@ struct DiskFaultTests {
         #expect(cluster.log(3).contains("a write to this store failed earlier"))
     }
 
+    @Test("A full node says that its routes are old, and a route server follows another", .timeLimit(.minutes(3)))
+    func oldRoutes() async throws {
+        let cluster = try await Self.started()
+        defer { cluster.stopAllAndRemove() }
+        let (server, path) = (try await TestRouteServer(cluster), "/v1/numbers/\(Self.number(0, 0))/route")
+        try server.start()
+        try await cluster.wait("the route server") { await server.call("/v1/health").status == 200 }
+        try await cluster.wait("its choice of a node") { server.log.contains("following") }
+        let health = await server.call("/v1/health").body
+        let full = try #require((1...3).first { health.contains(cluster.url($0)) })
+        try cluster.begin(.room, at: full, "\(100 << 20)")
+        try await cluster.wait("the warning") { cluster.log(full).contains("routes may be old") }
+        #expect(try await Self.claim(Self.number(0, 0), at: full % 3 + 1, cluster).status == 201)
+        try await cluster.wait("the new route") { await server.call(path).body.contains(#""ocn":"9104""#) }
+        let old = try await cluster.call(.GET, full, path)
+        #expect(old.status == 200 && old.body.contains(#""isCurrent":false"#))
+        #expect(try await cluster.run(["doctor"], at: [full]).text.contains("its routes may be old"))
+        cluster.end(.room, at: full)
+        try await cluster.wait("the recovery") { cluster.log(full).contains("routes are current again") }
+    }
+
     /// The last position of a node's feed, which rises with every acceptance.
     private static func position(of node: Int, _ cluster: TestCluster) async throws -> String {
         let lines = try await cluster.call(.GET, node, "/metrics").body.split(separator: "\n")

@@ -24,6 +24,7 @@ extension API {
             "rn", optional: .text, "If the LRN is a national routing prefix, its local form (RFC 4694).")
         public let routingContext = Member(
             "rnContext", optional: .text, "The country code in which rn is valid, such as +49.")
+        public let isCurrent: Member<Bool?> = .routesAreCurrent
     }
 
     public struct RouteList: RequestBody {
@@ -35,6 +36,7 @@ extension API {
         public static let shape = Shape(Self())
         public let items = Member("items", .list(.object(NumberRoute.self)), "In the same order as the request.")
         public let asOf = Member.asOf
+        public let isCurrent: Member<Bool?> = .routesAreCurrent
     }
 
     public struct RouteFeedQuery: RequestQuery {
@@ -68,4 +70,11 @@ extension API {
         public let company = Member("LEC", .text)
         public let lineType = Member("LINETYPE", .text)
     }
+}
+
+extension Member where Value == Bool? {
+    fileprivate static let routesAreCurrent: Member = Member(
+        "isCurrent", optional: .boolean,
+        "False if the node may lack recent changes, so prefer another. Otherwise omitted, as in the items of a list."
+    )
 }

@@ -31,7 +31,7 @@ struct OperationsController: Controller {
         guard query.work == .reads ? readiness.reads : readiness.changes, !isBehind else {
             throw Problem(
                 .notReady,
-                isBehind ? "this node is still catching up" : configuration.problem(of: records),
+                isBehind ? readiness.staleness : configuration.problem(of: records),
                 [.init("reads", .bool(readiness.reads)), .init("changes", .bool(readiness.changes))]
             )
         }
@@ -47,6 +47,7 @@ struct OperationsController: Controller {
             forks: registry.forks.count,
             clones: configuration.clones().count,
             isClone: configuration.isClone(),
+            now: configuration.moment?(),
             to: &text
         )
         text += CertificateTerm.metrics(configuration.certificates(), now: records.now)

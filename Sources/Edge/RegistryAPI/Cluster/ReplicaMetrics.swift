@@ -5,15 +5,21 @@ import Replication
 
 /// The replica's state as gauges in Prometheus text format.
 enum ReplicaMetrics {
+    /// How long a heartbeat counts as recent.
+    private static let silenceMicroseconds: UInt64 = 2_000_000
+
     static func write(
         _ status: ReplicaStatus,
         _ readiness: Readiness,
         forks: Int,
         clones: Int,
         isClone: Bool,
+        now: Moment?,
         to text: inout String
     ) {
         gauge("e164_ready", "1 when the node can commit writes, as reported by /readyz.", readiness.changes ? 1 : 0)
+        gauge("e164_replica_node", "This node's ID.", status.node.rawValue)
+        gauge("e164_replica_current", "0 when the node's routes may be old.", readiness.isCurrent ? 1 : 0)
         gauge(
             "e164_replica_quorum_reachable",
             "1 when a quorum of nodes is reachable.",
@@ -49,6 +55,11 @@ enum ReplicaMetrics {
         gauge("e164_replica_round", "Highest round used or seen.", status.round)
         let peers = status.memberPeers.sorted { $0.key < $1.key }
         peerGauge("e164_peer_linked", "1 while messages can be sent to the peer.") { $0.isLinked ? "1" : "0" }
+        peerGauge("e164_peer_heard", "1 while the peer's heartbeats arrive.") { peer in
+            now.map { now in
+                peer.lastHeard.map { now <= $0.advanced(byMicroseconds: silenceMicroseconds) } == true ? "1" : "0"
+            }
+        }
         peerGauge("e164_peer_lag_entries", "Peer's replication log entries not yet processed.") { "\($0.lag)" }
         peerGauge("e164_peer_round_trip_seconds", "Last measured round-trip time.") { peer in
             peer.roundTripMicroseconds.map { "\(Double($0) / 1e6)" }

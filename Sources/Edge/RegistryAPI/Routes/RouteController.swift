@@ -18,7 +18,7 @@ struct RouteController: Controller {
 
     private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.NumberRoute> {
         let entry = try entry(try call.number(), call.caller)
-        return .written { $0.value(json: entry.route.json) }
+        return .written { $0.value(json: markedIfOld(entry.route.json)) }
     }
 
     private func list(_ call: APIRequest, _ body: Model<API.RouteList>) async throws(Problem) -> Reply<API.NumberRoutes>
@@ -30,7 +30,7 @@ struct RouteController: Controller {
         for text in texts {
             routes.append(try entry(try configuration.number(toLookUp: text), caller).route)
         }
-        return .written { $0.value(json: NumberRoute.json(of: routes, asOf: asOf)) }
+        return .written { $0.value(json: markedIfOld(NumberRoute.json(of: routes, asOf: asOf))) }
     }
 
     private func showForYeti(
@@ -44,6 +44,11 @@ struct RouteController: Controller {
             throw Problem(.notAssigned)
         }
         return .written { $0.value(answer) }
+    }
+
+    /// Adds a member to a JSON object if the routes may be old. Refusing would fail calls when no node is better.
+    private func markedIfOld(_ object: [UInt8]) -> [UInt8] {
+        records.readiness.isCurrent ? object : Array(object.dropLast()) + Array(#","isCurrent":false}"#.utf8)
     }
 
     /// Returns a number's route. `caller` is `nil` for an anonymous request, which may read any route.

@@ -33,13 +33,27 @@ struct NumberRoute: AsyncParsableCommand {
         let numbers = try NumberArguments.expanded(numbers)
         try await client.run { client in
             let printer = RecordPrinter("number", columns: Self.columns, output)
-            if numbers.count == 1 { return printer.show(try await client.v1.routes.show(numbers[0])) }
+            var isOld = false
+            defer {
+                if isOld {
+                    Terminal.say("Warning: This node's routes may be old. Ask another node, or run e164 doctor.")
+                }
+            }
+            if numbers.count == 1 {
+                var route = try await client.v1.routes.show(numbers[0])
+                isOld = route.isCurrent == false
+                // Scripts rely on the columns of a CSV file.
+                if output.format != .json { route.isCurrent = nil }
+                return printer.show(route)
+            }
             try await printer.list { body in
                 var rest = numbers[...]
                 while !rest.isEmpty {
                     let texts = rest.prefix(RegistryClient.routeListSize)
                     rest = rest.dropFirst(texts.count)
-                    try body(try await client.v1.routes.lookUp { $0.numbers = Array(texts) }.items.map(\.json))
+                    let routes = try await client.v1.routes.lookUp { $0.numbers = Array(texts) }
+                    if routes.isCurrent == false { isOld = true }
+                    try body(routes.items.map(\.json))
                 }
             }
         }

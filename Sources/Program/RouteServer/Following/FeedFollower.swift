@@ -3,7 +3,7 @@ import NIOCore
 import Numbering
 import Synchronization
 
-/// Follows the route feed at one node, and moves to the next when that node fails or loses its majority.
+/// Follows the route feed at one node, and moves to the next when that node fails or says that its routes may be old.
 struct FeedFollower {
     private let nodes: [String]
     private let client: FeedClient
@@ -62,7 +62,7 @@ struct FeedFollower {
         keeper.apply(page, from: node)
         isBehind = page.hasMore
         guard page.hasMore || page.isCurrent else {
-            throw RouteServerError("the node can't reach a majority of the cluster or can't store changes")
+            throw RouteServerError("the node is behind, can't reach a majority of the cluster or can't store changes")
         }
     }
 

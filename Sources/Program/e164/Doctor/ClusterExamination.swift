@@ -55,11 +55,13 @@ enum ClusterExamination {
         var findings: [Finding] = []
         /// Adds findings about the whole cluster, which every node repeats.
         func note(_ common: [Finding]) { findings += common.filter { !findings.contains($0) } }
+        var suspected: [(node: Int, findings: [Finding])] = []
         for (index, address) in client.configuration.nodes.enumerated() {
             switch await client.metrics(of: index) {
             case .success(let metrics):
                 let signs = signs + (client.configuration.apiKey == nil ? signsWithoutKey : [])
                 findings += judged(metrics, by: signs, address) + WorkExamination.findings(metrics, address)
+                suspected.append((index, ReplicationExamination.findings(metrics, address)))
                 if client.configuration.apiKey == nil { note(PolicyExamination.findings(metrics)) }
             case .failure(let error):
                 findings.append(
@@ -71,6 +73,7 @@ enum ClusterExamination {
                 )
             }
         }
+        for finding in await confirmed(suspected, client) { note([finding]) }
         guard client.configuration.apiKey != nil else {
             return findings + [.notable("API key", "none, so some checks were skipped", "e164 login")]
         }
@@ -87,6 +90,23 @@ enum ClusterExamination {
             if let backups = BackupExamination.finding(status) { note([backups]) }
         }
         return findings
+    }
+
+    /// Looks a second time, because a node that has just started or stopped shows the same signs for a moment.
+    private static func confirmed(_ suspected: [(node: Int, findings: [Finding])], _ client: RegistryClient) async
+        -> [Finding]
+    {
+        let all = suspected.flatMap(\.findings)
+        guard all.contains(where: { $0.verdict == .wrong }) else { return all }
+        try? await Task.sleep(for: .seconds(3))
+        var lasting: [Finding] = []
+        for (node, first) in suspected where !first.isEmpty {
+            guard case .success(let metrics) = await client.metrics(of: node) else { continue }
+            lasting += ReplicationExamination.findings(metrics, client.configuration.nodes[node]).filter {
+                $0.verdict != .wrong || first.contains($0)
+            }
+        }
+        return lasting
     }
 
     private static func judged(_ metrics: [String: Double], by signs: [Sign], _ address: String) -> [Finding] {

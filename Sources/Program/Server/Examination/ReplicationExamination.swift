@@ -1,0 +1,38 @@
+/// Checks that changes reach a node, and that its links work in both directions.
+package enum ReplicationExamination {
+    /// Judges a node's public metrics. Both ends of a link describe it in the same words, so either is enough.
+    package static func findings(_ metrics: [String: Double], _ address: String) -> [Finding] {
+        // An earlier release has none of these metrics.
+        guard let node = metrics["e164_replica_node"].flatMap({ Int(exactly: $0) }) else { return [] }
+        let prefix = "e164_peer_heard{peer=\""
+        let peers = metrics.keys.filter { $0.hasPrefix(prefix) }.compactMap {
+            Int($0.dropFirst(prefix.count).dropLast(2))
+        }
+        let links = peers.sorted().compactMap { peer -> Finding? in
+            func isSet(_ name: String) -> Bool { metrics["e164_peer_\(name){peer=\"\(peer)\"}"] == 1 }
+            switch (isSet("linked"), isSet("heard")) {
+            case (true, true): return nil
+            case (false, true): return oneWay(from: node, to: peer)
+            case (true, false): return oneWay(from: peer, to: node)
+            case (false, false):
+                return .notable(
+                    "link",
+                    "nodes \(min(node, peer)) and \(max(node, peer)) are not connected in either direction",
+                    "Check that both are running, and the network between them."
+                )
+            }
+        }
+        guard metrics["e164_replica_current"] == 0 else { return links }
+        let advice = "Send switches to another node. For the reason, see \(address)/readyz?for=current"
+        return links + [.wrong("routes", "\(address) is not keeping up, so its routes may be old", advice)]
+    }
+
+    private static func oneWay(from sender: Int, to receiver: Int) -> Finding {
+        .wrong(
+            "link",
+            "node \(sender) can't reach node \(receiver), although the other direction works",
+            "Check the firewall of node \(receiver)'s peer port, and node \(sender)'s log. "
+                + "Until then, neither counts toward the other's majority."
+        )
+    }
+}
