@@ -96,6 +96,34 @@ struct FailOverTests {
         #expect(nodes.map(\.asked.count).reduce(0, +) == 1)
     }
 
+    @Test("Only a bulk request keeps waiting for an overloaded node", arguments: [true, false])
+    func overloaded(isBulk: Bool) async throws {
+        let node = FakeNode { _, count in count < 6 ? .problem(503, "overloaded") : .init() }
+        try await FakeNode.run([node]) { addresses in
+            try await withClient(addresses) { client in
+                var request = FailOverTests.write()
+                request.isBulk = isBulk
+                let response = try? await client.send(request)
+                #expect((response != nil) == isBulk)
+            }
+        }
+        #expect(node.asked.count == (isBulk ? 6 : 3) && Set(node.asked.map(\.requestID)).count == 1)
+    }
+
+    @Test("A bulk request outlasts its timeout at a slow node, but leaves a frozen one", arguments: [false, true])
+    func slowBulkRequest(isFrozen: Bool) async throws {
+        let slow = FakeNode(isFrozen: isFrozen) { _, _ in .init(delay: .seconds(isFrozen ? 600 : 4)) }
+        try await FakeNode.run([slow, FakeNode { _, _ in .init() }]) { addresses in
+            try await withClient(addresses) { client in
+                var request = FailOverTests.write()
+                (request.isBulk, request.attemptTimeout) = (true, .seconds(isFrozen ? 1 : 3))
+                if !isFrozen { request.timeout = request.attemptTimeout }
+                let response = try await client.send(request)
+                #expect(response.node == (isFrozen ? 1 : 0))
+            }
+        }
+    }
+
     @Test("A request with an unknown outcome is retried with the same ID until the outcome is known")
     func resolvesUnknown() async throws {
         let node = FakeNode { _, count in

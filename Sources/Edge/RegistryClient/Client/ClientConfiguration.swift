@@ -8,13 +8,15 @@ public struct ClientConfiguration: Sendable {
     public var userAgent = "e164"
     /// A PEM file of CA certificates to trust in addition to the system's, such as the cluster's own CA.
     public var authorityFile: String?
-    /// The time limit for one request, including all retries.
+    /// The time limit for one request, including all retries. A bulk request gets at least two minutes, and up to
+    /// twenty while the nodes are only busy.
     public var timeout: Duration = .seconds(15)
     /// The time limit for one attempt when there are other nodes to try. A node decides or gives up within 5 seconds.
     public var attemptTimeout: Duration = .seconds(6)
     public var connectTimeout: Duration = .seconds(2)
     /// The maximum number of passes through the node list when every node reports that it is unavailable. This limit
-    /// does not apply to a request with an unknown outcome, which is retried until `timeout`.
+    /// does not apply to a request with an unknown outcome, which is retried until `timeout`, or to a bulk request
+    /// that waits for an overloaded node.
     public var rounds = 3
     /// The delay between passes through the node list.
     public var pause: Duration = .milliseconds(300)

@@ -28,6 +28,8 @@ package struct ClientRequest: Sendable {
     package var timeout: Duration?
     /// The time limit for each attempt, or `nil` to use the client's configuration.
     package var attemptTimeout: Duration?
+    /// Whether the request waits for busy nodes beyond its time limits.
+    package var isBulk: Bool = false
 
     package struct Body: Sendable {
         package var contentType: String

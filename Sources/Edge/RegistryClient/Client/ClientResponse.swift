@@ -8,12 +8,20 @@ package struct ClientResponse: Sendable {
     package var version: Int?
     /// The node's index in the configuration.
     package var node: Int
+    /// The seconds in the `Retry-After` header.
+    var retryAfter: Int?
 
     package init(status: Int, body: [UInt8], version: Int? = nil, node: Int = 0) {
         self.status = status
         self.body = body
         self.version = version
         self.node = node
+    }
+
+    /// How long to wait if the node is overloaded, or else `nil`. The jitter keeps clients from returning together.
+    var overloadPause: Duration? {
+        guard status == 503, Problem(self).code == "overloaded" else { return nil }
+        return .seconds(min(max(retryAfter ?? 0, 0), 30)) * Double.random(in: 1...1.5)
     }
 
     package func json() throws(JSONError) -> JSONValue {

@@ -1,14 +1,14 @@
 /// Runs work with a time limit.
 enum Deadline {
-    /// Runs `body`. If the time runs out, cancels it and returns `nil`.
+    /// Runs `body`. If `expiry` returns first, cancels it and returns `nil`.
     static func run<Value: Sendable>(
-        for duration: Duration,
+        until expiry: @escaping @Sendable () async -> Void,
         _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value? {
         try await withThrowingTaskGroup(of: Value?.self) { group in
             group.addTask { try await body() }
             group.addTask {
-                try? await Task.sleep(for: duration)
+                await expiry()
                 return nil
             }
             defer { group.cancelAll() }

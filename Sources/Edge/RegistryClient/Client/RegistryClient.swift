@@ -55,15 +55,21 @@ public final class RegistryClient: Sendable {
         var request = request
         if configuration.isDryRun, request.requestID != nil, !request.saysDryRunInBody { request.askForDryRun() }
         if let notify = configuration.onNationalNumber, request.writesNationalNumber { await notify(self) }
-        let deadline = clock.now + (request.timeout ?? configuration.timeout)
+        let deadline = RequestDeadline(timeout: request.timeout ?? configuration.timeout)
         var unknownCause: String?
         var failures: [Int: (reason: String, problem: Problem?)] = [:]
         var round = 0
         while true {
+            var overloadPause: Duration?
             for node in order.withLock({ $0.nodes(preferring: request.preferredNode, now: clock.now) }) {
-                guard clock.now < deadline, !Task.isCancelled else { break }
+                guard deadline.left > .zero, !Task.isCancelled else { break }
                 let attempt = await checkedAttempt(request, at: node, by: deadline)
                 note(attempt, of: request, at: node)
+                if request.isBulk, case .answered(let response) = attempt, let pause = response.overloadPause,
+                    deadline.renewForAdmission()
+                {
+                    overloadPause = pause
+                }
                 switch Verdict(attempt, isWrite: request.requestID != nil) {
                 case .done(let response): return response
                 case .refused(let problem):
@@ -74,12 +80,13 @@ public final class RegistryClient: Sendable {
                     failures[node] = (reason, nil)
                 }
             }
-            round += 1
+            if overloadPause == nil { round += 1 }
+            let pause = max(configuration.pause, overloadPause ?? .zero)
             let mayTryAgain = unknownCause != nil || round < configuration.rounds
-            guard mayTryAgain, clock.now + configuration.pause < deadline, !Task.isCancelled,
+            guard mayTryAgain, pause < deadline.left, !Task.isCancelled,
                 !allRefuseKey(failures)
             else { break }
-            try? await Task.sleep(for: configuration.pause)
+            try? await Task.sleep(for: pause)
         }
         throw failure(of: request, unknownCause: unknownCause, failures)
     }
@@ -135,37 +142,57 @@ public final class RegistryClient: Sendable {
 
     /// Makes one attempt. A frozen node accepts connections and would hold a slow request for its whole timeout, so
     /// such a request first waits for a health check, unless the node has just answered or is the only one.
-    private func checkedAttempt(_ request: ClientRequest, at node: Int, by deadline: ContinuousClock.Instant) async
+    private func checkedAttempt(_ request: ClientRequest, at node: Int, by deadline: RequestDeadline) async
         -> Attempt
     {
         let isSlow = request.attemptTimeout.map { $0 > configuration.attemptTimeout } ?? false
         if isSlow, configuration.nodes.count > 1, !order.withLock({ $0.responsive.contains(node) }) {
-            switch await attempt(v1.cluster.health.request(()), at: node, within: deadline - clock.now) {
-            case .answered where clock.now < deadline: break
+            switch await attempt(v1.cluster.health.request(()), at: node, within: deadline.left) {
+            case .answered where deadline.left > .zero: break
             case .answered: return .notSent(reason: "not tried before the timeout")
             case .lost(let reason), .notSent(let reason): return .notSent(reason: reason)
             }
         }
-        return await attempt(request, at: node, within: deadline - clock.now)
+        return await attempt(request, at: node, within: deadline.left, renewing: request.isBulk ? deadline : nil)
+    }
+
+    /// Returns after `time`, which starts over with each health check that the node passes if there is a `deadline`.
+    /// Sending a slow bulk request to another node would double the load that makes it slow.
+    private func expire(after time: Duration, at node: Int, renewing deadline: RequestDeadline?) async {
+        var end = clock.now + time
+        while let deadline, (try? await Task.sleep(for: time / 4)) != nil, clock.now < end {
+            let check = await attempt(v1.cluster.health.request(()), at: node, within: end - clock.now)
+            guard case .answered(let response) = check, response.status == 200 else { continue }
+            if deadline.renewForAnswer() { end = clock.now + time }
+        }
+        try? await Task.sleep(until: end)
     }
 
     /// Makes one attempt on one node, without failover.
-    func attempt(_ request: ClientRequest, at node: Int, within left: Duration) async -> Attempt {
+    func attempt(
+        _ request: ClientRequest,
+        at node: Int,
+        within left: Duration,
+        renewing deadline: RequestDeadline? = nil
+    ) async -> Attempt {
         let limit = request.attemptTimeout ?? configuration.attemptTimeout
         // If there is no other node to try, give this node all the remaining time.
         let time = configuration.nodes.count == 1 ? left : min(limit, left)
         let outgoing = outgoing(request, node: node)
-        let http = http
+        let (http, longest) = (http, time + (deadline?.longest ?? .zero))
+        let expiry: @Sendable () async -> Void = { await self.expire(after: time, at: node, renewing: deadline) }
         do {
-            let answered = try await Deadline.run(for: time) { () throws -> ClientResponse in
-                let response = try await http.execute(outgoing, timeout: TimeAmount(time + .seconds(1)))
+            let answered = try await Deadline.run(until: expiry) { () throws -> ClientResponse in
+                let response = try await http.execute(outgoing, timeout: TimeAmount(longest + .seconds(1)))
                 let body = try await response.body.collect(upTo: RegistryClient.maximumAnswerLength)
-                return ClientResponse(
+                var answer = ClientResponse(
                     status: Int(response.status.code),
                     body: Array(body.readableBytesView),
                     version: RegistryClient.version(response.headers.first(name: "ETag")),
                     node: node
                 )
+                answer.retryAfter = response.headers.first(name: "Retry-After").flatMap { Int($0) }
+                return answer
             }
             return answered.map { .answered($0) } ?? .lost(reason: "no answer within \(time.plainText)")
         } catch {

@@ -25,7 +25,8 @@ extension ClientRequest {
         } else {
             query = (input.members ?? []).map { ($0.name, $0.value.text ?? String($0.value.bool ?? false)) }
         }
-        if endpoint.traits.contains(.bulk) {
+        isBulk = endpoint.traits.contains(.bulk)
+        if isBulk {
             timeout = max(configuration.timeout, RegistryClient.bulkTimeout)
             attemptTimeout = RegistryClient.bulkAttemptTimeout
         }

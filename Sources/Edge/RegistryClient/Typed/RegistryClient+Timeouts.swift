@@ -1,5 +1,7 @@
 extension RegistryClient {
-    /// The timeout for one attempt of a bulk request. A node works on a batch for at most 30 seconds.
+    /// How long an attempt of a bulk request waits for a node that answers no health check either.
     static var bulkAttemptTimeout: Duration { .seconds(35) }
     static var bulkTimeout: Duration { .seconds(120) }
+    /// How long a bulk request waits for overloaded nodes to admit it.
+    static var busyTimeout: Duration { .seconds(600) }
 }
