@@ -118,7 +118,7 @@ extension Records {
         guard !blocks.isEmpty else { return [:] }
         let reads = blocks.map { (key: RegisterKeys.key($0), change: Change.identity) }
         var found: [BlockPrefix: Versioned<BlockRecord>] = [:]
-        for outcome in await registers.propose(reads, timeout: limits.batchTimeout) {
+        for outcome in await propose(reads) {
             guard let entry: Versioned<BlockRecord> = try Self.record(in: outcome).value() else { continue }
             entry.record.enter(tables, version: entry.version)
             found[entry.record.prefix] = entry

@@ -160,7 +160,7 @@ extension Erasures {
             let changes = part.map { (key: RegisterKeys.key($0), change: Change.identity) }
             for (change, outcome) in zip(
                 changes,
-                await records.registers.propose(changes, timeout: records.limits.batchTimeout)
+                await records.propose(changes)
             ) {
                 switch outcome {
                 case .chosen(let accepted), .unchanged(.some(let accepted)):

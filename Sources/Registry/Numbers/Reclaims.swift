@@ -44,7 +44,7 @@ struct Reclaims {
 
     private func read(_ keys: [RegisterKey]) async -> [Outcome] {
         if keys.count == 1 { return [await records.registers.read(keys[0], timeout: records.limits.commandTimeout)] }
-        return await records.registers.propose(keys.map { ($0, .identity) }, timeout: records.limits.batchTimeout)
+        return await records.propose(keys.map { ($0, .identity) })
     }
 
     private func plan(_ number: TelephoneNumber, _ current: Version?) async throws -> Plan {

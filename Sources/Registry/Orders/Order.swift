@@ -129,6 +129,8 @@ public enum OrderError: Error, Hashable, Sendable {
     /// The outcome is unknown. Retry with the same request ID.
     case unknown
     case unavailable
+    /// The node is too busy to start the order.
+    case overloaded
 }
 
 extension Order.Selection {

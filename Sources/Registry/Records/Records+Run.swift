@@ -128,7 +128,7 @@ extension Records {
         guard !commands.isEmpty else { return [] }
         let isMixed = hasMembers(below: .fifth)
         let changes = commands.map { (key: $0.key, change: $0.observed.change(hasOlderMembers: isMixed)) }
-        let outcomes = await registers.propose(changes, timeout: limits.batchTimeout)
+        let outcomes = await propose(changes)
         await awaitOwn(zip(changes.lazy.map(\.key), outcomes))
         return outcomes
     }
@@ -137,7 +137,7 @@ extension Records {
     func dryRun<Record>(_ commands: [Command<Record>]) async -> [Answer<Record?>] {
         await guarding(commands, isTrial: true) { commands in
             let changes = commands.map { (key: $0.key, change: Change.identity) }
-            let outcomes = await registers.propose(changes, timeout: limits.batchTimeout)
+            let outcomes = await propose(changes)
             return zip(commands, outcomes).map { $0.observed.dryRun($1) }
         }
     }

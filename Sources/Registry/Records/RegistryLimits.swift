@@ -4,6 +4,8 @@ public struct RegistryLimits: Hashable, Sendable {
     public var commandTimeout: Duration = .seconds(5)
     /// The timeout for a batch of commands.
     public var batchTimeout: Duration = .seconds(30)
+    /// How long work that is under way waits for a busy node to admit its next batch.
+    package var admissionTimeout: Duration = .seconds(300)
     /// How long a request waits for a two-phase deactivation to finish before it reports that the deactivation is still
     /// in progress.
     public var deactivationTimeout: Duration = .seconds(3)
@@ -23,6 +25,8 @@ public struct RegistryLimits: Hashable, Sendable {
     public var jobSize = 1_000_000
     /// The time without a heartbeat after which another node takes over a job or merger, in milliseconds.
     public var jobSilence: Int64 = 30_000
+    /// The same for a node that is reachable and able to work, whose batch may only be waiting for its turn.
+    package var busyJobSilence: Int64 = 600_000
     /// The delay between successive nodes' turns at background work that is due, in milliseconds.
     public var takeoverDelay: Int64 = 1_500
     /// The maximum number of rows in one chunk of an import.

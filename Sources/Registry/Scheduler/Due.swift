@@ -8,8 +8,8 @@ package struct Due: Sendable {
         /// The nodes take turns, so that they rarely collide. The value selects the first node. Each further node acts
         /// `RegistryLimits.takeoverDelay` later, if the item is still due.
         case inTurn(UInt64)
-        /// The node that has been working on the item. The others take over after `RegistryLimits.jobSilence`, so `since`
-        /// is the time of the owner's last heartbeat.
+        /// The node that has been working on the item. The others take over after `RegistryLimits.jobSilence` or
+        /// `busyJobSilence`, so `since` is the time of the owner's last heartbeat.
         case owner(UInt16)
         /// Each node acts for itself.
         case everyNode
@@ -37,6 +37,8 @@ struct Turns {
     private let voters: [UInt16]
     /// The peers that were heard from before, but can't act now.
     private let absent: [UInt16]
+    /// The peers that nothing but load keeps from their work.
+    private let healthy: [UInt16]
 
     init(_ records: Records) {
         self.records = records
@@ -44,6 +46,7 @@ struct Turns {
         let status = records.status
         let working = status.workingPeers
         absent = status.peers.filter { $1.lastHeard != nil && !working.contains($0) }.map(\.key.rawValue)
+        healthy = working.filter { status.clocks[$0]?.isOff != true }.map(\.rawValue)
     }
 
     /// Returns `nil` if this node's turn has not come.
@@ -54,7 +57,8 @@ struct Turns {
         case .owner(let node):
             // The owner continues even if its clock has been set back.
             if node == records.node { return .own }
-            delay = records.limits.jobSilence
+            // Taking over from a busy node would only send the same batch twice.
+            delay = healthy.contains(node) ? records.limits.busyJobSilence : records.limits.jobSilence
         case .inTurn(let subject):
             guard let place = voters.firstIndex(of: records.node) else { break }
             let first = Int(subject % UInt64(voters.count))

@@ -129,6 +129,18 @@ struct SchedulerTests {
         }
     }
 
+    @Test("A job stays with a slow owner for ten minutes, as long as that node is reachable")
+    func busyOwner() async {
+        // This makes the node hear its peers.
+        fixture.registers.setBehind(true)
+        let task = task([keys[0]], by: { _ in .owner(2) })
+        for (seconds, expected) in [(599, []), (1, [keys[0]])] {
+            fixture.clock.advance(seconds: seconds)
+            await scheduler.runOnce(task)
+            #expect(probe.steps() == expected)
+        }
+    }
+
     @Test("A failing item backs off up to a limit, is logged once, and doesn't delay the others")
     func backoff() async {
         let (failing, other) = (keys[0], keys[1])

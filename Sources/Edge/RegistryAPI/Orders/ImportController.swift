@@ -31,6 +31,14 @@ struct ImportController: Controller {
         orders.noteLater { await $0.note(kind, report, unread: unread, command) }
     }
 
+    /// Imports a chunk of numbers, unless the node is too busy. Blocks wait instead, because they may add carriers first.
+    private func admitted<Report>(_ command: RegistryRequest, _ work: () async -> Answer<Report>) async throws(Problem)
+        -> Report
+    {
+        guard let answer = await BatchAdmission.unlessRefused(work) else { throw Problem(.overloaded) }
+        return try answer.get(command.id)
+    }
+
     private func importBlocks(_ call: APIRequest, _ query: Model<API.BlockImportQuery>) async throws(Problem) -> Reply<
         API.ImportReport
     > {
@@ -129,7 +137,9 @@ struct ImportController: Controller {
             at: records.now
         )
         let orders = query.dryRun ? dryRun.orders : orders
-        var report = try await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command).get(command.id)
+        var report = try await admitted(command) {
+            await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command)
+        }
         if !query.dryRun { note(.numbers, report, unread: parser.problems.count, command) }
         var unread = parser.problems
         for index in unread.indices { unread[index].line = table.records[unread[index].line].line }
@@ -186,8 +196,9 @@ struct ImportController: Controller {
             throw Problem(FieldError(unknownField: name))
         }
         let parser = InventoryParser(table, ocn: query.ocn, configuration: configuration.reading(in: plan))
-        let answer = await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)
-        let report = try answer.get(command.id)
+        let report = try await admitted(command) {
+            await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)
+        }
         if !query.dryRun { note(.migration, report.rows, unread: parser.problems.count, command) }
         let reply = try Reply(
             report.rows,

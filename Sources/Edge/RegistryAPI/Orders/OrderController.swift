@@ -39,9 +39,10 @@ struct OrderController: Controller {
         do throws(OrderError) {
             let isCounted = order.isDryRun && order.operation != .allocate
             let watch = RouteWatch(isCounting: isCounted || ChangePreview.current != nil)
-            let report = try await watch.observing { () async throws(OrderError) in
-                try await orders.place(order, command)
+            let report = try await BatchAdmission.unlessRefused { () async throws(OrderError) in
+                try await watch.observing { () async throws(OrderError) in try await orders.place(order, command) }
             }
+            guard let report else { throw .overloaded }
             try Self.check(report)
             orders.noteLater { [order] in await $0.note(order, report, command) }
             return reply(report, order, isCounted ? watch.impact : nil, unread: unread, command)
@@ -205,6 +206,7 @@ struct OrderController: Controller {
         case .refused(let refusal): Problem(refused: refusal)
         case .tooLarge(let count, let limit): tooLarge(count, limit: limit)
         case .unknown: .unknownOutcome(command.id)
+        case .overloaded: Problem(.overloaded)
         case .unavailable: Problem(.noQuorum, "Nothing was written. Retry on another node.")
         }
     }

@@ -41,6 +41,7 @@ struct OrderPages: Sendable {
         case .tooLarge(let count, let limit):
             Explanation.field("count", "is \(count), but the limit is \(limit)")
         case .unknown: Explanation(Problem(.unknownOutcome))
+        case .overloaded: Explanation(Problem(.overloaded))
         case .unavailable: Explanation(Problem(.noQuorum))
         }
     }

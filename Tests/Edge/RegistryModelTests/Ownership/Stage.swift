@@ -146,6 +146,8 @@ actor Stage {
         // Only one node looks for due work, so it is always that node's turn.
         var limits = RegistryFixture.limits
         limits.takeoverDelay = 0
+        // These nodes go on hearing one that has died.
+        limits.busyJobSilence = limits.jobSilence
         let registry = Registry(
             registers: registers,
             policy: Self.policy,

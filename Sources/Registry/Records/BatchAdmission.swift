@@ -1,0 +1,70 @@
+import Paxos
+import Replication
+import Synchronization
+
+/// Decides what happens when the node is too busy to admit a batch.
+///
+/// Work that is under way waits, because giving up would leave it half done. New orders and imports are turned away
+/// instead, which is what relieves the node.
+package final class BatchAdmission: Sendable {
+    private enum State {
+        case new, admitted, refused
+    }
+
+    @TaskLocal private static var current: BatchAdmission?
+
+    private let state: Mutex<State> = Mutex(.new)
+
+    /// Runs a request, and returns `nil` if the node refuses its first batch. None of its batches is proposed then.
+    package static func unlessRefused<Value, Failure>(_ request: () async throws(Failure) -> Value)
+        async throws(Failure) -> Value?
+    {
+        let admission = BatchAdmission()
+        do throws(Failure) {
+            let value = try await $current.binding(admission, request)
+            return admission.end() == .refused ? nil : value
+        } catch {
+            guard admission.end() == .refused else { throw error }
+            return nil
+        }
+    }
+
+    /// Offers a batch of `count` items to the node until it is admitted, for up to `limit`.
+    static func offer(_ count: Int, upTo limit: Duration, _ batch: () async -> [Outcome]) async -> [Outcome] {
+        guard count > 0 else { return [] }
+        guard current?.state.withLock({ $0 }) != .refused else {
+            return Array(repeating: .refused(.overloaded), count: count)
+        }
+        let deadline = ContinuousClock.now + limit
+        var pause = Duration.milliseconds(20)
+        while true {
+            let outcomes = await batch()
+            let isRefused = outcomes.allSatisfy { if case .refused(.overloaded) = $0 { true } else { false } }
+            guard current?.settle(isRefused ? .refused : .admitted) != .refused, isRefused,
+                ContinuousClock.now < deadline, (try? await Task.sleep(for: pause)) != nil
+            else { return outcomes }
+            // Refused clients come back after a second, and this work should get in before them.
+            pause = min(pause * 2, .milliseconds(250))
+        }
+    }
+
+    /// Batches can run concurrently, and a request that got one of them in must not be reported as refused.
+    private func settle(_ result: State) -> State {
+        state.withLock { state in
+            if state != .admitted { state = result }
+            return state
+        }
+    }
+
+    /// Background work that the request has started inherits this object, and must never be turned away.
+    private func end() -> State { state.withLock { exchange(&$0, with: .admitted) } }
+}
+
+extension Records {
+    /// Proposes changes as one batch, under the rules of `BatchAdmission`.
+    func propose(_ changes: [(key: RegisterKey, change: Change)]) async -> [Outcome] {
+        await BatchAdmission.offer(changes.count, upTo: limits.admissionTimeout) {
+            await registers.propose(changes, timeout: limits.batchTimeout)
+        }
+    }
+}
