@@ -79,12 +79,17 @@ extension PortOrders {
     }
 
     /// Makes a correct PIN take its turn behind the wrong ones that were compared at the same time. Otherwise, parallel
-    /// guesses would get around the number's limit.
+    /// guesses would get around the number's limit. A read would not wait for their writes, so this is a command.
     private func refuseLockOut(of number: TelephoneNumber) async throws(RequestFailure) {
-        let record = try await records.read(RegisterKeys.key(number), as: NumberRecord.self)
-        if let until = record?.portProtection.attempts.lockOut(at: records.now) {
-            throw .rejected(.lockedOut(until: until))
+        let check = Command<NumberRecord>(key: RegisterKeys.key(number)) { [now = records.now] current, _ in
+            guard let current else { return .refuse(.notAssigned) }
+            return current.portProtection.attempts.lockOut(at: now).map { .refuse(.lockedOut(until: $0)) }
+                ?? .repeated(current)
         }
+        let answer = await records.attempt(check)
+        // The command writes nothing, so the client can safely retry.
+        if answer.isUnknown { throw .unavailable(.noQuorum) }
+        try answer.value()
     }
 
     private func countWrongPIN(

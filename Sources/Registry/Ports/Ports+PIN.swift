@@ -39,7 +39,7 @@ extension Ports {
             if let refusal = records.earlyDenial(of: .setPIN, number, request.caller) { return .rejected(refusal) }
             if let chosen, let error = chosen.refusalAsChoice(for: number) { return .rejected(.field(error)) }
             let pin = chosen ?? newPIN()
-            let hash = try await secrets.hasher.hash(pin: pin)
+            let hash = try await secrets.hash(of: pin)
             let kind: PortingPIN.Kind = chosen == nil ? .generated : .chosen
             let set = SetPIN(
                 context: records.context(request),

@@ -17,6 +17,20 @@ extension PasswordHash {
 }
 
 extension Secrets {
+    /// Returns the hash of one number's PIN.
+    func hash(of pin: PINText) async throws(RequestFailure) -> [UInt8] {
+        let isCheap = pin.kind == .generated && allMembersHideCost
+        return try await hasher.hash(pin.secret, cost: isCheap ? hasher.cost.forGeneratedPIN : hasher.cost)
+    }
+
+    /// Nodes up to 0.5.0 can verify a cheap hash, but their quick refusal would reveal that the number has a PIN.
+    private var allMembersHideCost: Bool {
+        let roster = records.roster
+        return roster.members.compactMap(roster.program).allSatisfy {
+            $0.level >= .fifth && $0.version?.hasPrefix("0.5.") != true
+        }
+    }
+
     /// Returns the hash of a PIN that covers many numbers.
     ///
     /// All multi-number PINs in a cluster use the same secret salt, because a carrier can submit a PIN without listing

@@ -47,9 +47,11 @@ public final class PasswordHasher: Sendable {
     public var computationCount: Int { state.withLock { $0.begun } }
 
     /// Hashes a password. If `salt` is `nil`, a random salt is generated.
-    package func hash(_ password: String, salt: [UInt8]? = nil) async throws(RequestFailure) -> [UInt8] {
+    package func hash(_ password: String, salt: [UInt8]? = nil, cost: ScryptCost? = nil) async throws(RequestFailure)
+        -> [UInt8]
+    {
         let salt = salt ?? identifiers.bytes(PasswordHash.saltLength)
-        let cost = cost
+        let cost = cost ?? self.cost
         return try await run { PasswordHash(password, salt: salt, cost: cost).stored }
     }
 
@@ -70,13 +72,6 @@ public final class PasswordHasher: Sendable {
 
     /// The memory that all comparisons of PINs have filled so far, which is proportional to their time.
     package var pinWork: Int { state.withLock { $0.pinWork } }
-
-    /// Hashes the PIN of one number.
-    func hash(pin: PINText) async throws(RequestFailure) -> [UInt8] {
-        let salt = identifiers.bytes(PasswordHash.saltLength)
-        let cost = pin.kind == .generated ? cost.forGeneratedPIN : cost
-        return try await run { PasswordHash(pin.secret, salt: salt, cost: cost).stored }
-    }
 
     /// Returns whether a PIN matches a hash.
     ///

@@ -4,6 +4,7 @@ import Registry
 import RegistryTestSupport
 import Synchronization
 import Testing
+import Wire
 
 @Suite("Features that an older member can't read")
 struct FeatureLevelTests {
@@ -53,6 +54,18 @@ struct FeatureLevelTests {
         var draft = CustomerDraft()
         draft.name = id
         return refusal(await registry.customers.add(draft, RegistryFixture.request(id, core.verizonCaller)))
+    }
+
+    @Test(
+        "A generated PIN's hash is cheap only if no member's timing would reveal it",
+        arguments: [("0.5.0", 15), ("0.6.0", 10)]
+    )
+    func pinCost(version: String, logRounds: Int) async throws {
+        peers.connected.withLock { $0[NodeID(1)] = NodeProgram(version: version, level: .fifth) }
+        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("new"))
+        _ = try await registry.ports.setPIN(of: number, chosen: nil, request("pin")).done()
+        let content = try #require(core.registers.local(RegisterKeys.key(number))).version.content
+        #expect(String(decoding: content, as: UTF8.self).contains("$scrypt$ln=\(logRounds),"))
     }
 
     @Test("Custom fields wait for every member, and then rule out a downgrade")

@@ -3,6 +3,7 @@ import Paxos
 import Registry
 import RegistryTestSupport
 import Replication
+import Synchronization
 import Testing
 import Wire
 
@@ -127,6 +128,27 @@ struct PINGuessingTests {
         #expect(await port(numbers[20], wrong) == "locked-out")
         fixture.clock.advance(seconds: 3_600)
         #expect(await port(numbers[20], try await pin(of: numbers[20])) == "done")
+    }
+
+    @Test("An order's correct PIN doesn't get ahead of five wrong ones")
+    func orderInTurn() async throws {
+        let number = try await allocate(1)[0]
+        let (pin, key) = (try await pin(of: number), RegisterKeys.key(number))
+        let hasher = PasswordHasher(cost: fixture.hasher.cost)
+        let isPaused = Atomic(false)
+        // The node stops at its first command after the comparison.
+        let clock: @Sendable () -> Timestamp = {
+            if hasher.pinWork > 0, !isPaused.exchange(true, ordering: .relaxed) { fixture.registers.pause(key) }
+            return fixture.clock.now
+        }
+        let node = Registry(registers: fixture.registers, limits: RegistryFixture.limits, clock: clock, hasher: hasher)
+        await node.start()
+        async let order = port(number, pin, at: node, asOrder: true)
+        await fixture.registers.arrival(key)
+        fixture.registers.admitNewChanges(of: key)
+        for index in 0..<5 { #expect(await port(number, wrong, id: "guess-\(index)") == "wrong-pin") }
+        fixture.registers.resume(key)
+        #expect(await order == "locked-out")
     }
 
     @Test("A lagging node learns of the lockout from its first wrong PIN")
