@@ -69,7 +69,7 @@ final class BlockClaims: Sendable {
                 Change(remembered: 1) { $0 == nil ? content : nil },
                 timeout: records.limits.commandTimeout
             )
-            guard let chosen = try outcome.claimVersion()?.content else { throw .unavailable(.noQuorum) }
+            guard let chosen = try outcome.agreedVersion()?.content else { throw .unavailable(.noQuorum) }
             if chosen == content {
                 rest = rest.dropFirst(Self.size)
             } else if !Self.part(of: Self.claim(in: chosen), touching: blocks).isEmpty {
@@ -87,7 +87,7 @@ final class BlockClaims: Sendable {
     private func read(at place: Int) async throws(RequestFailure) -> Claim? {
         let key = RegisterKeys.key(blockClaim: place)
         if let known = records.registers.local(key) { return Self.claim(in: known.version.content) }
-        return try await records.registers.read(key, timeout: records.limits.commandTimeout).claimVersion().map {
+        return try await records.registers.read(key, timeout: records.limits.commandTimeout).agreedVersion().map {
             Self.claim(in: $0.content)
         }
     }
@@ -115,10 +115,8 @@ final class BlockClaims: Sendable {
 extension Records {
     /// Reads blocks from a quorum, and enters them in the directory.
     func latest(blocks: [BlockPrefix]) async throws(RequestFailure) -> [BlockPrefix: Versioned<BlockRecord>] {
-        guard !blocks.isEmpty else { return [:] }
-        let reads = blocks.map { (key: RegisterKeys.key($0), change: Change.identity) }
         var found: [BlockPrefix: Versioned<BlockRecord>] = [:]
-        for outcome in await propose(reads) {
+        for outcome in await outcomes(ofReading: blocks.map { RegisterKeys.key($0) }) {
             guard let entry: Versioned<BlockRecord> = try Self.record(in: outcome).value() else { continue }
             entry.record.enter(tables, version: entry.version)
             found[entry.record.prefix] = entry
@@ -128,8 +126,8 @@ extension Records {
 }
 
 extension Outcome {
-    /// The register's version. A claim changes nothing by itself, so an unknown outcome counts as a failure.
-    func claimVersion() throws(RequestFailure) -> Version? {
+    /// The register's version. A read or a claim changes nothing by itself, so an unknown outcome counts as a failure.
+    func agreedVersion() throws(RequestFailure) -> Version? {
         switch self {
         case .chosen(let accepted): return accepted.version
         case .unchanged(let accepted): return accepted?.version

@@ -21,44 +21,20 @@ extension Blocks {
             return .rejected(denial)
         }
         let context = records.context(request)
-        var report = ImportReport()
-        var holders = ListedHolders(records, country: country, context: context)
-        let mergers = await CarrierMergers(records: records).known()
-        var taken = BlockMap<Int>()
-        var rows: [BlockPrefix: Row] = [:]
-        for (line, row) in listed {
-            if let first = taken.entries[row.prefix]?.value ?? taken.values(in: row.prefix.numbers).first {
-                let overlap = RuleViolation(.blockExtent, "\(row.prefix.written) overlaps the block of line \(first)")
-                report.problems.append(
-                    .init(
-                        line: line,
-                        reason: taken.entries[row.prefix] == nil ? .rejected(.rule(overlap)) : .duplicate(of: first)
-                    )
-                )
-                continue
+        var (rows, report): ([BlockPrefix: Row], ImportReport)
+        do throws(RequestFailure) {
+            let refusals = try await records.refusals(about: listed.map(\.entry.prefix.numbers.lowerBound)) {
+                refusal(of: listed[$0].entry, context)
             }
-            let checked = await records.deciding(about: row.prefix.numbers.lowerBound) {
-                await check(row, isMoveRefused: !movesInService && addsOCNs && holders.isNew(row), context)
-            }
-            switch await checked.flatMap({ await holders.holder(of: row, adding: addsOCNs) }) {
-            case .done(let named, _):
-                taken.note(
-                    row.prefix,
-                    line,
-                    version: 1,
-                    occupies: !row.isFree || show(row.prefix)?.record.isFree == false
-                )
-                let holder = named.map { self.holder(listedAs: $0, of: row.prefix, after: mergers) }
-                for part in parts(of: row, heldBy: holder) {
-                    var block = row
-                    block.prefix = part
-                    rows[part] = (line, block, holder, part != row.prefix)
-                }
-            case .rejected(let refusal): report.problems.append(.init(line: line, reason: .rejected(refusal)))
+            let unknown = listed.compactMap(\.entry.ocn).filter { records.tables.ocn($0) == nil }
+            _ = await records.ask(for: Set(unknown.map { RegisterKeys.key($0) }))
+            var holders = ListedHolders(records, country: country, isAdding: addsOCNs, context: context)
+            repeat {
+                (rows, report) = await accept(listed, unless: refusals, &holders, movesInService: movesInService)
+            } while try await !holders.store()
+        } catch {
             // No block has been written yet, so the client can send the whole list again.
-            case .unavailable(let reason): return .unavailable(reason)
-            case .unknown, .unreadable: return .unavailable(.noQuorum)
-            }
+            return Answer(error)
         }
         return await records.deciding {
             let change = try await RangeChange(rows.keys.sorted(), in: self) { blocks, around in
@@ -86,6 +62,52 @@ extension Blocks {
         }
     }
 
+    /// Returns the rows to write, with their holders, and a report of the others.
+    private func accept(
+        _ listed: [(line: Int, entry: ListedBlock)],
+        unless refusals: [Refusal?],
+        _ holders: inout ListedHolders,
+        movesInService: Bool
+    ) async -> ([BlockPrefix: Row], ImportReport) {
+        var report = ImportReport()
+        let mergers = await CarrierMergers(records: records).known()
+        var taken = BlockMap<Int>()
+        var rows: [BlockPrefix: Row] = [:]
+        for ((line, row), var refusal) in zip(listed, refusals) {
+            if let first = taken.entries[row.prefix]?.value ?? taken.values(in: row.prefix.numbers).first {
+                let overlap = RuleViolation(.blockExtent, "\(row.prefix.written) overlaps the block of line \(first)")
+                report.problems.append(
+                    .init(
+                        line: line,
+                        reason: taken.entries[row.prefix] == nil ? .rejected(.rule(overlap)) : .duplicate(of: first)
+                    )
+                )
+                continue
+            }
+            if refusal == nil, !movesInService, holders.adds(row) {
+                let olds = records.tables.blocks.occupying(row.prefix.numbers).compactMap { show($0.prefix)?.record }
+                refusal = await self.refusal(ofMoving: row.prefix, from: olds, to: nil)
+            }
+            switch refusal.map({ .failure($0) }) ?? holders.holder(of: row) {
+            case .success(let named):
+                taken.note(
+                    row.prefix,
+                    line,
+                    version: 1,
+                    occupies: !row.isFree || show(row.prefix)?.record.isFree == false
+                )
+                let holder = named.map { self.holder(listedAs: $0, of: row.prefix, after: mergers) }
+                for part in parts(of: row, heldBy: holder) {
+                    var block = row
+                    block.prefix = part
+                    rows[part] = (line, block, holder, part != row.prefix)
+                }
+            case .failure(let refusal): report.problems.append(.init(line: line, reason: .rejected(refusal)))
+            }
+        }
+        return (rows, report)
+    }
+
     /// Returns a row's block, or else its parts: a block has one LRN, so those that their holder routes differently stay apart.
     private func parts(of row: ListedBlock, heldBy holder: OCN?) -> [BlockPrefix] {
         let own = records.tables.blocks.occupying(row.prefix.numbers).filter { $0.holder != nil && $0.holder == holder }
@@ -99,22 +121,14 @@ extension Blocks {
     }
 
     /// Checks what doesn't depend on a row's holder, so that no carrier is added for a row that will be rejected.
-    private func check(_ row: ListedBlock, isMoveRefused: Bool, _ context: CommandContext) async -> Answer<Void> {
+    private func refusal(of row: ListedBlock, _ context: CommandContext) -> Refusal? {
         let current = show(row.prefix)?.record
-        var refusal = row.prefix.refusal(ofListed: row.routingNumber, after: current, records.tables.policy)
-        guard !row.isFree else { return refusal.map { .rejected($0) } ?? .done((), isReplay: false) }
+        let refusal = row.prefix.refusal(ofListed: row.routingNumber, after: current, records.tables.policy)
+        guard !row.isFree else { return refusal }
         let put = blockPut(row.prefix, holder: nil, context: context)
         let olds = records.tables.blocks.occupying(row.prefix.numbers)
         let isGrant = row.isHeld && !olds.contains { $0.holder != nil && $0.prefix.encloses(row.prefix) }
-        refusal = put.refusalOfExtent(after: current) ?? (isGrant ? put.refusalToAnyHolder : nil) ?? refusal
-        if refusal == nil, isMoveRefused {
-            refusal = await self.refusal(
-                ofMoving: row.prefix,
-                from: olds.compactMap { show($0.prefix)?.record },
-                to: nil
-            )
-        }
-        return refusal.map { .rejected($0) } ?? .done((), isReplay: false)
+        return put.refusalOfExtent(after: current) ?? (isGrant ? put.refusalToAnyHolder : nil) ?? refusal
     }
 
     private func put(

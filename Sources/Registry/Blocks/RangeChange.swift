@@ -129,8 +129,7 @@ struct RangeChange {
                 return decision
             }
         }
-        // Only a command that runs alone gives a retry its first answer.
-        let answers = commands.count == 1 ? [await records.run(commands[0])] : await records.run(commands)
+        let answers = await records.run(oneOrMore: commands)
         let results = Dictionary(zip(writes.map(\.0), answers)) { $1 }
         stale.formUnion(results.filter { (try? $1.value()) == nil }.keys)
         return results

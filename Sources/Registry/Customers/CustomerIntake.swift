@@ -13,6 +13,8 @@ struct CustomerIntake {
     private let ocn: OCN
     private let secret: SymmetricKey
     private var found: [ListedCustomer: CustomerID] = [:]
+    /// Whether the customers that rows name by ID exist.
+    private var confirmed: [CustomerID: Result<CustomerID, FieldError>] = [:]
     /// The account numbers that rows give to stored customers.
     private var adopted: [CustomerID: String] = [:]
     /// The customers that have an ID but no record yet.
@@ -28,6 +30,12 @@ struct CustomerIntake {
         secret = SymmetricKey(
             data: try await SecretSeal(records: records).bytes(for: "IDs of the customers of \(ocn)").value()
         )
+    }
+
+    /// Looks up together the customers that are listed by ID, each of which could need a quorum read.
+    mutating func confirm(_ listed: [ListedCustomer]) async {
+        let ids = listed.compactMap { CustomerID($0.reference ?? $0.name) }.filter { $0.ocn == ocn }.withoutRepeats
+        confirmed = Dictionary(uniqueKeysWithValues: zip(ids, await customers.confirmed(ids)))
     }
 
     /// Returns the ID that a customer has, or that `add` will give it. With `mayRename`, its account number is enough.
@@ -72,7 +80,11 @@ struct CustomerIntake {
         if case .id(let id) = name {
             // Comparing the name would tell a rival what the customer is called.
             guard id.ocn == ocn else { throw Self.problem(customer, "has the ID of another carrier's customer") }
-            ids = [try await customers.id(of: name, at: ocn)]
+            if let known = confirmed[id] {
+                ids = [try known.get()]
+            } else {
+                ids = [try await customers.id(of: name, at: ocn)]
+            }
         } else {
             // This applies to a known customer too, so that a second import rejects the same rows as the first.
             try Self.validate(customer)

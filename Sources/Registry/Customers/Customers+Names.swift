@@ -41,26 +41,37 @@ extension Customers {
     /// Returns the ID of an existing customer. A reference takes precedence over a name.
     ///
     /// Names are easy to guess, so they count only for a `caller` that may list the customers of `ocn`.
-    func id(of name: CustomerName, at ocn: OCN?, for caller: Caller? = nil, isPatient: Bool = true)
+    func id(of name: CustomerName, at ocn: OCN?, for caller: Caller? = nil) async throws(FieldError) -> CustomerID {
+        try await confirmed([candidate(for: name, at: ocn, for: caller, isPatient: true)])[0].get()
+    }
+
+    /// Returns each ID if its customer exists.
+    func confirmed(_ ids: [CustomerID]) async -> [Result<CustomerID, FieldError>] {
+        // If a customer has just been removed at another node, the removal is taken back.
+        var existing = Set(ids.filter { local($0)?.record.isRemoved == false })
+        // The local replica may not have a customer yet, so read from a quorum.
+        let doubtful = (records.isBehind ? ids : ids.filter { !existing.contains($0) }).withoutRepeats
+        let answers = await records.latest(doubtful.map { RegisterKeys.key($0) }, as: CustomerRecord.self)
+        for case (let id, .done(let latest, _)) in zip(doubtful, answers) {
+            if latest?.record.isRemoved == false { existing.insert(id) } else { existing.remove(id) }
+        }
+        return ids.map {
+            existing.contains($0) ? .success($0) : .failure(problem(.id($0), "is not the ID of an existing customer"))
+        }
+    }
+
+    /// Returns the ID that a name stands for in the local replica.
+    private func candidate(for name: CustomerName, at ocn: OCN?, for caller: Caller?, isPatient: Bool)
         async throws(FieldError) -> CustomerID
     {
         switch name {
-        case .id(let id):
-            // If the customer has just been removed at another node, the removal is taken back.
-            if let known = local(id), !known.record.isRemoved, !records.isBehind { return id }
-            // The local replica may not have the customer yet, so read from a quorum.
-            var entry = local(id)
-            if case .done(let latest, _) = await records.latest(RegisterKeys.key(id), as: CustomerRecord.self) {
-                entry = latest
-            }
-            if entry?.record.isRemoved == false { return id }
-            throw problem(name, "is not the ID of an existing customer")
+        case .id(let id): return id
         case .reference(let reference):
             guard let ocn else { throw problem(name, CustomerID.rule) }
             // A reference that was just moved can still name its previous customer, who belongs to the same carrier. A
             // client that moves references between customers should use IDs.
             let found = await matches(of: reference, at: ocn, for: caller, isPatient: isPatient)
-            if found.count == 1 { return try await id(of: .id(found[0]), at: ocn) }
+            if found.count == 1 { return found[0] }
             if let first = found.first {
                 let kind = local(first)?.record.reference == reference ? "reference" : "name"
                 throw problem(name, "is the \(kind) of several customers; use a unique reference or the customer's ID")
@@ -99,15 +110,21 @@ extension Customers {
         for caller: Caller
     ) async -> [CarriersCustomer: Result<CustomerID, FieldError>] {
         var ids: [CarriersCustomer: Result<CustomerID, FieldError>] = [:]
+        var candidates: [(customer: CarriersCustomer, id: CustomerID)] = []
         var hasWaited = false
         for case (let name?, let ocn) in names {
             let customer = CarriersCustomer(name: name, ocn: ocn)
             guard ids[customer] == nil else { continue }
             do throws(FieldError) {
-                ids[customer] = .success(try await id(of: name, at: ocn, for: caller, isPatient: !hasWaited))
+                let id = try await candidate(for: name, at: ocn, for: caller, isPatient: !hasWaited)
+                candidates.append((customer, id))
+                ids[customer] = .success(id)
             } catch {
                 (ids[customer], hasWaited) = (.failure(error), true)
             }
+        }
+        for (candidate, result) in zip(candidates, await confirmed(candidates.map(\.id))) {
+            ids[candidate.customer] = result
         }
         return ids
     }

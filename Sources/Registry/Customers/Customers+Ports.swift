@@ -73,12 +73,12 @@ extension Customers {
         at gaining: OCN,
         for caller: Caller
     ) async throws(FieldError) -> PortOrderRouting.Changes {
-        var ids: [CustomerName: CustomerID] = [:]
-        for case let name? in ([changes.common] + changes.numbers.values).map(\.changes.customer)
-        where ids[name] == nil {
-            if case .id(let id) = name, id.ocn != gaining { continue }
-            ids[name] = try await id(of: name, at: gaining, for: caller)
+        let names = ([changes.common] + changes.numbers.values).compactMap(\.changes.customer).filter {
+            if case .id(let id) = $0 { id.ocn == gaining } else { true }
         }
+        let found = await self.ids(of: names.map { ($0, gaining) }, for: caller)
+        var ids: [CustomerName: CustomerID] = [:]
+        for name in names { ids[name] = try found[CarriersCustomer(name: name, ocn: gaining)]?.get() }
         guard !ids.isEmpty else { return changes }
         func named(_ edits: PortRouting.Changes) -> PortRouting.Changes {
             edits.changes.customer.flatMap { ids[$0] }.map { edits.naming($0) } ?? edits

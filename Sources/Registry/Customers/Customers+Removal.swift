@@ -84,12 +84,19 @@ extension Customers {
         let refusal = try await obstacle(toRemoving: removed.id)
         // This ID marks the accounts that the removal has disabled.
         let mark = RequestID("removal-\(removed.updatedAt.millisecondsSinceEpoch)") ?? removed.provenance.requestID
-        for user in records.tables.accounts.map(\.record) where user.customer == removed.id {
-            if refusal == nil, !user.isDisabled {
-                try await change(user, isDisabled: true, RegistryRequest(id: mark, caller: caller))
-            } else if refusal != nil, user.isDisabled, user.provenance.requestID == mark {
-                try await change(user, isDisabled: false, records.ownRequest)
-            }
+        let users = records.tables.accounts.map(\.record).filter { $0.customer == removed.id }
+        if refusal == nil {
+            try await change(
+                users.filter { !$0.isDisabled },
+                isDisabled: true,
+                RegistryRequest(id: mark, caller: caller)
+            )
+        } else {
+            try await change(
+                users.filter { $0.isDisabled && $0.provenance.requestID == mark },
+                isDisabled: false,
+                records.ownRequest
+            )
         }
         guard let refusal else { return nil }
         let restore = RestoreCustomer(context: records.context(records.ownRequest))
@@ -100,8 +107,10 @@ extension Customers {
     private func obstacle(toRemoving id: CustomerID) async throws(RequestFailure) -> Refusal? {
         for await rows in records.registers.indexPages(prefix: RegistryIndex.numbers(of: id, digits: "")) {
             // A row appears when this node votes for a change, which is before the local replica shows it.
-            for row in rows.compactMap(RegistryIndex.read) {
-                if try await records.read(RegisterKeys.key(row.number), as: NumberRecord.self)?.customer == id {
+            let keys = rows.compactMap(RegistryIndex.read).map { RegisterKeys.key($0.number) }
+            // The first number nearly always decides.
+            for part in [keys.prefix(1), keys.dropFirst()] {
+                if try await records.read(Array(part), as: NumberRecord.self).contains(where: { $0?.customer == id }) {
                     return .hasNumbers
                 }
             }
@@ -110,23 +119,29 @@ extension Customers {
         return .notYet("customer", "gets numbers from a pending port; change the port's routing first")
     }
 
-    /// Disables or enables a customer's user. The user of a split customer moves to the other carrier instead.
-    private func change(_ user: AccountRecord, isDisabled: Bool, _ request: RegistryRequest)
+    /// Disables or enables a customer's users. The user of a split customer moves to the other carrier instead.
+    private func change(_ users: [AccountRecord], isDisabled: Bool, _ request: RegistryRequest)
         async throws(RequestFailure)
     {
-        guard let id = user.customer else { return }
+        let linked = isDisabled ? users.flatMap(\.linkedCustomers).withoutRepeats : []
+        let heirs = try await records.read(linked.map { RegisterKeys.key($0) }, as: CustomerRecord.self)
+            .compactMap { $0?.isRemoved == false ? $0?.id : nil }
+        let commands = users.compactMap {
+            command(for: $0, heir: $0.linkedCustomers.first(where: heirs.contains), isDisabled: isDisabled, request)
+        }
+        for answer in await records.run(oneOrMore: commands) where answer.refusal != .notFound { try answer.value() }
+    }
+
+    private func command(for user: AccountRecord, heir: CustomerID?, isDisabled: Bool, _ request: RegistryRequest)
+        -> Command<AccountRecord>?
+    {
+        guard let id = user.customer else { return nil }
         let context = records.context(request)
         let carrier = records.tables.ocn(id.ocn)?.record
-        var heir: CustomerID?
-        for other in user.linkedCustomers where heir == nil && isDisabled {
-            if try await records.read(RegisterKeys.key(other), as: CustomerRecord.self)?.isRemoved == false {
-                heir = other
-            }
-        }
         let move = heir.map {
             MergerStep(splitCustomer: id, movingTo: $0.ocn, context: records.context(records.ownRequest))
         }
-        let command = Command<AccountRecord>(key: RegisterKeys.key(user.mail)) { current, version in
+        return Command<AccountRecord>(key: RegisterKeys.key(user.mail)) { current, version in
             // The account may have been erased or moved to another customer in the meantime.
             guard let current, current.customer == id else { return .refuse(.notFound) }
             if let move { return move.move(current, of: id) }
@@ -141,8 +156,6 @@ extension Customers {
                 isDisabled: isDisabled
             ).decide(current: current, version: version)
         }
-        let answer = await records.run(command)
-        if answer.refusal != .notFound { try answer.value() }
     }
 
     /// Returns what to tell a carrier that removes a customer, if a port could still give that customer a number.

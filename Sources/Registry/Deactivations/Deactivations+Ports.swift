@@ -18,6 +18,7 @@ extension Deactivations {
         let prefix = RegistryIndex.ports(.gaining, isEnded: false, of: ocn)
         var isDone = await stopPortOrders(to: ocn)
         for await rows in records.registers.indexPages(prefix: prefix) {
+            var stops: [Command<NumberRecord>] = []
             for row in rows {
                 guard let number = RegistryIndex.portNumber(of: row) else { continue }
                 let key = RegisterKeys.key(number)
@@ -25,7 +26,10 @@ extension Deactivations {
                     port.gaining == ocn
                 else { continue }
                 let stop = StopPort(context: records.context(records.ownRequest), gaining: ocn)
-                do { _ = try await records.run(key, stop.decide).finalRefusal() } catch { isDone = false }
+                stops.append(Command(key: key, decide: stop.decide))
+            }
+            for answer in await records.run(oneOrMore: stops) {
+                do { _ = try answer.finalRefusal() } catch { isDone = false }
             }
         }
         return isDone
@@ -35,11 +39,14 @@ extension Deactivations {
     /// within a minute cannot be stopped, so the deactivation waits for that order to complete.
     private func stopPortOrders(to ocn: OCN) async -> Bool {
         let prefix = RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn)
-        var isDone = true
+        var stops: [Command<PortOrderRecord>] = []
         for row in await records.registers.scanIndex(prefix: prefix, after: nil, limit: .max) {
             guard let id = RegistryIndex.portOrder(of: row) else { continue }
             let stop = AdvancePortOrder(context: records.context(records.ownRequest), step: .stop)
-            let answer = await records.run(RegisterKeys.key(portOrder: id), stop.decide)
+            stops.append(Command(key: RegisterKeys.key(portOrder: id), decide: stop.decide))
+        }
+        var isDone = true
+        for answer in await records.run(oneOrMore: stops) {
             do { _ = try answer.finalRefusal() } catch { isDone = false }
             if let order = try? answer.value().record, order.state == .moving, order.dueAt > records.now {
                 isDone = false

@@ -5,9 +5,6 @@ import Synchronization
 import Wire
 
 extension Erasures {
-    /// The maximum number of records from which an email address is erased concurrently.
-    private static let concurrency = 32
-
     /// Erases a closed account, and replaces its email address in every record that the account changed or owned.
     public func erase(account mail: MailAddress, _ request: RegistryRequest) async -> Answer<ErasureReport> {
         await .of {
@@ -39,22 +36,24 @@ extension Erasures {
         var total = ErasureReport()
         let own = Set(addresses.map { RegisterKeys.key($0) })
         let others = keys.filter { !own.contains($0) }
-        for start in stride(from: 0, to: others.count, by: Self.concurrency) {
-            let batch = others[start...].prefix(Self.concurrency)
-            for answer in await remove(addresses, from: batch, caller) {
+        let kinds = Dictionary(grouping: others) { Redaction.recordType(of: $0).map { ObjectIdentifier($0) } }
+        for batch in kinds.values.sorted(by: { $0[0] < $1[0] }).flatMap({ $0.parts(of: Records.batchSize) }) {
+            // The search can also find a value that was accepted but never chosen. A value that was never chosen has no
+            // record to erase, so the resulting refusal is ignored.
+            for answer in await remove(addresses, from: Array(batch), caller) where answer.refusal == nil {
                 guard case .done(let report, _) = answer else { return answer }
                 total.subjects.formUnion(report.subjects)
                 if !report.subjects.isEmpty { total.otherRecords += 1 }
             }
         }
-        for mail in addresses {
-            let answer = await eraseRecord(RegisterKeys.key(mail), records.ownRequest(of: caller)) {
-                (account: AccountRecord, current) in
-                // One of these accounts may have changed another, so also erase each email address where it appears as
-                // the author of a change.
-                let actors = addresses.map { ErasureRule(address: $0, through: current.number) }
-                return scope(of: account, current.number, caller).map { ErasureScope(rules: $0.rules + actors) }
-            }
+        let answers = await eraseRecords(addresses.map { RegisterKeys.key($0) }, records.ownRequest(of: caller)) {
+            (account: AccountRecord, current) in
+            // One of these accounts may have changed another, so also erase each email address where it appears as
+            // the author of a change.
+            let actors = addresses.map { ErasureRule(address: $0, through: current.number) }
+            return scope(of: account, current.number, caller).map { ErasureScope(rules: $0.rules + actors) }
+        }
+        for answer in answers {
             guard case .done(let report, _) = answer else { return answer }
             total.subjects.formUnion(report.subjects)
             total.versions += report.versions
@@ -74,41 +73,22 @@ extension Erasures {
         return .success(ErasureScope(rules: [ErasureRule(.account, through: version)]))
     }
 
-    private func remove(
-        _ addresses: [MailAddress],
-        from keys: ArraySlice<RegisterKey>,
-        _ caller: Caller
-    ) async -> [Answer<ErasureReport>] {
-        await withTaskGroup(of: Answer<ErasureReport>?.self) { group in
-            for key in keys {
-                group.addTask {
-                    guard let type = Redaction.recordType(of: key) else {
-                        return await self.eraseJob(key, orderedBy: addresses)
-                    }
-                    return await self.remove(addresses, from: key, type, caller)
-                }
-            }
-            var answers: [Answer<ErasureReport>] = []
-            // The search can also find a value that was accepted but never chosen. A value that was never chosen has no
-            // record to erase, so the resulting refusal is ignored.
-            for await case let answer? in group where answer.refusal == nil { answers.append(answer) }
-            return answers
-        }
-    }
-
-    private func eraseJob(_ key: RegisterKey, orderedBy addresses: [MailAddress]) async -> Answer<ErasureReport>? {
-        guard let version = records.registers.local(key)?.version else { return nil }
-        let answer = await eraseJob(key, version) { job in addresses.contains { $0.text == job.actor } }
-        return answer?.map { _ in ErasureReport(subjects: [.emailAddress]) }
+    /// Erases email addresses from records of one kind.
+    private func remove(_ addresses: [MailAddress], from keys: [RegisterKey], _ caller: Caller) async -> [Answer<
+        ErasureReport
+    >] {
+        if let type = Redaction.recordType(of: keys[0]) { return await remove(addresses, from: keys, type, caller) }
+        let erased = await eraseJobs(keys) { job in addresses.contains { $0.text == job.actor } }
+        return erased.map { $0.answer.map { _ in ErasureReport(subjects: [.emailAddress]) } }
     }
 
     private func remove<Record: StoredRecord & ErasableRecord>(
         _ addresses: [MailAddress],
-        from key: RegisterKey,
+        from keys: [RegisterKey],
         _ type: Record.Type,
         _ caller: Caller
-    ) async -> Answer<ErasureReport> {
-        await eraseRecord(key, records.ownRequest(of: caller)) { (_: Record, current) in
+    ) async -> [Answer<ErasureReport>] {
+        await eraseRecords(keys, records.ownRequest(of: caller)) { (_: Record, current) in
             .success(ErasureScope(rules: addresses.map { ErasureRule(address: $0, through: current.number) }))
         }
     }

@@ -14,7 +14,7 @@ extension Erasures {
             "old-jobs",
             on: records,
             // Wait a day before the first pass, so that an upgrade can still be rolled back.
-            .init(every: .seconds(86_400), after: .seconds(86_400)),
+            .init(every: .seconds(86_400), after: .seconds(86_400), batchSize: WorkList.pageSize),
             list: .sweep { [records] in records.upgradeNeeded(for: .third) == nil ? [OrderJob.keyPrefix] : [] },
             due: { item in
                 guard let job = item.version.flatMap({ JobSummary(content: $0.content) }), job.step.isEnd else {
@@ -22,26 +22,34 @@ extension Erasures {
                 }
                 return Due(since: job.updatedAt.adding(days: Self.jobDays), by: .everyNode)
             },
-            step: { [self] item in
-                guard let version = item.version else { return nil }
-                return await eraseJob(item.key, version, if: { _ in true })?.setback
+            batch: { [self] items in
+                await eraseJobs(items.map(\.key), if: { _ in true }).reduce(into: [:]) {
+                    $0[$1.key] = $1.answer.setback
+                }
             }
         )
     }
 
-    /// Erases a finished job if it meets the given condition. Returns `nil` if the version is not a finished job that
-    /// meets the condition.
+    /// Erases those of the registers that are finished jobs and meet a condition.
     ///
     /// A finished job never changes, so this node's copy is enough to decide whether to erase the job.
-    func eraseJob(_ key: RegisterKey, _ version: Version, if isDue: (JobSummary) -> Bool) async -> Answer<Void>? {
-        guard let job = JobSummary(content: version.content), job.step.isEnd, isDue(job) else { return nil }
-        if let refusal = records.upgradeNeeded(for: .third) { return .rejected(refusal) }
-        guard !records.isDryRun else { return .done((), isReplay: false) }
-        let change = Change(remembered: nil) { $0 == version ? Redaction.erasedContent : nil }
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen, .unchanged: return .done((), isReplay: false)
-        case .refused(let reason): return .unavailable(reason)
-        case .unknown: return .unknown
+    func eraseJobs(_ keys: [RegisterKey], if isDue: (JobSummary) -> Bool) async -> [(
+        key: RegisterKey, answer: Answer<Void>
+    )] {
+        let changes = keys.compactMap { key -> (key: RegisterKey, change: Change)? in
+            guard let version = records.registers.local(key)?.version, let job = JobSummary(content: version.content),
+                job.step.isEnd, isDue(job)
+            else { return nil }
+            return (key, Change(remembered: nil) { $0 == version ? Redaction.erasedContent : nil })
+        }
+        if let refusal = records.upgradeNeeded(for: .third) { return changes.map { ($0.key, .rejected(refusal)) } }
+        guard !records.isDryRun else { return changes.map { ($0.key, .done((), isReplay: false)) } }
+        return zip(changes.map(\.key), await records.outcomes(ofProposing: changes)).map { key, outcome in
+            switch outcome {
+            case .chosen, .unchanged: (key, .done((), isReplay: false))
+            case .refused(let reason): (key, .unavailable(reason))
+            case .unknown: (key, .unknown)
+            }
         }
     }
 }

@@ -11,7 +11,27 @@ struct ErasureScope: Sendable {
     var plan: NumberErasurePlan?
 }
 
-/// Erases data from a single record of any kind.
+/// The erasure of one version of a record.
+private struct PlannedErasure: Sendable {
+    let report: ErasureReport
+    let base: Version
+    /// The next version, or `nil` if nothing is to be written.
+    var content: [UInt8]?
+
+    var change: Change { Change(remembered: nil) { $0 == base ? content : nil } }
+
+    /// Returns `nil` if the record has changed, so that the erasure has to start over.
+    func answer(_ outcome: Outcome) -> Answer<ErasureReport>? {
+        switch outcome {
+        case .chosen: .done(report, isReplay: false)
+        case .unchanged(let found): found?.version.content == content ? .done(report, isReplay: false) : nil
+        case .refused(let reason): .unavailable(reason)
+        case .unknown: .unknown
+        }
+    }
+}
+
+/// Erases data from records of any kind.
 extension Erasures {
     /// The maximum number of attempts at an erasure. An erasure starts over if the record changed or this node's
     /// replica is behind.
@@ -33,61 +53,92 @@ extension Erasures {
         _ request: RegistryRequest,
         scope: (Record, Version) async -> Result<ErasureScope, Refusal>
     ) async -> Answer<ErasureReport> {
-        var isPrepared = false
+        await eraseRecords([key], request, scope: scope)[0]
+    }
+
+    /// Erases data from many records together, and returns the answers in the same order.
+    func eraseRecords<Record: StoredRecord & ErasableRecord>(
+        _ keys: [RegisterKey],
+        _ request: RegistryRequest,
+        scope: (Record, Version) async -> Result<ErasureScope, Refusal>
+    ) async -> [Answer<ErasureReport>] {
+        var answers = [Answer<ErasureReport>?](repeating: nil, count: keys.count)
+        var isPrepared = [Bool](repeating: false, count: keys.count)
         for attempt in 0..<Self.erasureAttempts {
+            let open = keys.indices.filter { answers[$0] == nil }
+            guard !open.isEmpty else { break }
             if attempt > 0 { try? await Task.sleep(for: .milliseconds(50 * attempt)) }
-            let current: Version
-            switch await records.registers.read(key, timeout: records.limits.commandTimeout) {
-            case .chosen(let accepted), .unchanged(.some(let accepted)): current = accepted.version
-            case .unchanged(nil): return .rejected(Record.self == NumberRecord.self ? .notAssigned : .notFound)
-            case .refused(let reason): return .unavailable(reason)
-            case .unknown: return .unavailable(.noQuorum)
+            var writes: [(index: Int, erasure: PlannedErasure)] = []
+            for (index, outcome) in zip(open, await records.outcomes(ofReading: open.map { keys[$0] })) {
+                do throws(RequestFailure) {
+                    guard let current = try outcome.agreedVersion() else {
+                        throw .rejected(Record.self == NumberRecord.self ? .notAssigned : .notFound)
+                    }
+                    // This node can read the history only up to its local version, so that version must be current.
+                    guard records.has(keys[index], version: current.number) else { continue }
+                    let erasure = try await erasure(
+                        of: keys[index],
+                        current,
+                        isPrepared: &isPrepared[index],
+                        request,
+                        scope
+                    )
+                    if erasure.content == nil {
+                        answers[index] = .done(erasure.report, isReplay: false)
+                    } else {
+                        writes.append((index, erasure))
+                    }
+                } catch {
+                    answers[index] = Answer(error)
+                }
             }
-            // This node can read the history only up to its local version, so that version must be current.
-            guard records.has(key, version: current.number) else { continue }
-            guard let record = Record(content: current.content) else { return .unreadable }
-            let chosen: ErasureScope
-            switch await scope(record, current) {
-            case .success(let found): chosen = found
-            case .failure(let refusal): return .rejected(refusal)
-            }
-            if let expected = request.expectedVersion, expected != current.number {
-                return .rejected(.versionMismatch(current: current.number))
-            }
-            if let refusal = records.upgradeNeeded(for: .third) { return .rejected(refusal) }
-            let (report, rules) = await survey(key, current, chosen, as: Record.self)
-            guard !rules.isEmpty, !records.isDryRun else { return .done(report, isReplay: false) }
-            // Preparing can take a second, so doing it in every attempt would never let a busy record be erased.
-            if !isPrepared, record is NumberRecord || record is PortOrderRecord {
-                isPrepared = true
-                await noticeSources.prepareErasure(
-                    of: key,
-                    current,
-                    writtenAt: lastEvent(of: record, chosen.plan),
-                    records
-                )
-            }
-            var next = record.successor(ordering: rules, version: current.number, records.context(request))
-            if report.isOnHold { next.provenance.source = "legal hold overridden" }
-            next.follow(record, version: current.number, hasOlderMembers: records.hasMembers(below: .fifth))
-            let earlier = ErasureCodec.rules(in: current.content)
-            let content = ErasureCodec.content(
-                next.content(over: current.content),
-                rules: ErasureRule.merging(rules, into: earlier, orderedIn: current.number + 1)
-            )
-            guard content.count <= RecordCodec.byteLimit else { return .unreadable }
-            // Accounts too, which a fork doesn't freeze: the displaced value would keep the data.
-            guard records.forks.entries(of: key).isEmpty else { return .rejected(.forked) }
-            let change = Change(remembered: nil) { $0 == current ? content : nil }
-            switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-            case .chosen: return .done(report, isReplay: false)
-            case .unchanged(let base):
-                if base?.version.content == content { return .done(report, isReplay: false) }
-            case .refused(let reason): return .unavailable(reason)
-            case .unknown: return .unknown
-            }
+            let outcomes = await records.outcomes(ofProposing: writes.map { (keys[$0], $1.change) })
+            for (write, outcome) in zip(writes, outcomes) { answers[write.index] = write.erasure.answer(outcome) }
         }
-        return .unavailable(.overloaded)
+        return answers.map { $0 ?? .unavailable(.overloaded) }
+    }
+
+    private func erasure<Record: StoredRecord & ErasableRecord>(
+        of key: RegisterKey,
+        _ current: Version,
+        isPrepared: inout Bool,
+        _ request: RegistryRequest,
+        _ scope: (Record, Version) async -> Result<ErasureScope, Refusal>
+    ) async throws(RequestFailure) -> PlannedErasure {
+        guard let record = Record(content: current.content) else { throw .unreadable }
+        let chosen: ErasureScope
+        switch await scope(record, current) {
+        case .success(let found): chosen = found
+        case .failure(let refusal): throw .rejected(refusal)
+        }
+        if let expected = request.expectedVersion, expected != current.number {
+            throw .rejected(.versionMismatch(current: current.number))
+        }
+        if let refusal = records.upgradeNeeded(for: .third) { throw .rejected(refusal) }
+        let (report, rules) = await survey(key, current, chosen, as: Record.self)
+        guard !rules.isEmpty, !records.isDryRun else { return PlannedErasure(report: report, base: current) }
+        // Preparing can take a second, so doing it in every attempt would never let a busy record be erased.
+        if !isPrepared, record is NumberRecord || record is PortOrderRecord {
+            isPrepared = true
+            await noticeSources.prepareErasure(
+                of: key,
+                current,
+                writtenAt: lastEvent(of: record, chosen.plan),
+                records
+            )
+        }
+        var next = record.successor(ordering: rules, version: current.number, records.context(request))
+        if report.isOnHold { next.provenance.source = "legal hold overridden" }
+        next.follow(record, version: current.number, hasOlderMembers: records.hasMembers(below: .fifth))
+        let earlier = ErasureCodec.rules(in: current.content)
+        let content = ErasureCodec.content(
+            next.content(over: current.content),
+            rules: ErasureRule.merging(rules, into: earlier, orderedIn: current.number + 1)
+        )
+        guard content.count <= RecordCodec.byteLimit else { throw .unreadable }
+        // Accounts too, which a fork doesn't freeze: the displaced value would keep the data.
+        guard records.forks.entries(of: key).isEmpty else { throw .rejected(.forked) }
+        return PlannedErasure(report: report, base: current, content: content)
     }
 
     /// The latest time at which a notice can have been addressed from a record. Orders and reversals tell their numbers'
@@ -153,30 +204,28 @@ extension Erasures {
         }
     }
 
-    /// Refuses if one of the numbers is under a legal hold. The numbers are read from a quorum, because an erasure
-    /// can't be undone and this node may not have heard of a hold yet.
-    func checkHolds(on numbers: [TelephoneNumber]) async throws(RequestFailure) {
-        for part in numbers.parts(of: OrderBook.partSize) {
-            let changes = part.map { (key: RegisterKeys.key($0), change: Change.identity) }
-            for (change, outcome) in zip(
-                changes,
-                await records.propose(changes)
-            ) {
-                switch outcome {
-                case .chosen(let accepted), .unchanged(.some(let accepted)):
-                    guard NumberRecord(content: accepted.version.content) != nil else { throw .unreadable }
-                    // This node can read the history only up to its local version, and a gap could hide a hold.
-                    guard records.has(change.key, version: accepted.version.number - 1) else {
-                        throw .unavailable(.overloaded)
-                    }
-                    if await Tenures.read(change.key, in: records, through: accepted.version).isOnHold {
-                        throw .rejected(.locked(.holds))
-                    }
-                case .unchanged(nil): break
-                case .refused(let reason): throw .unavailable(reason)
-                case .unknown: throw .unavailable(.noQuorum)
+    /// Returns for each group of numbers a failure unless it is free of legal holds. The numbers are read from a quorum,
+    /// because an erasure can't be undone and this node may not have heard of a hold yet.
+    func checkHolds(onEach groups: [[TelephoneNumber]]) async -> [RequestFailure?] {
+        var failures = [RequestFailure?](repeating: nil, count: groups.count)
+        let numbers = groups.indices.flatMap { group in groups[group].map { (group: group, number: $0) } }
+        for part in numbers.parts(of: Records.batchSize) {
+            let open = part.filter { failures[$0.group] == nil }.map { (group: $0, key: RegisterKeys.key($1)) }
+            for ((group, key), outcome) in zip(open, await records.outcomes(ofReading: open.map(\.key)))
+            where failures[group] == nil {
+                do throws(RequestFailure) { try await checkHold(on: key, outcome.agreedVersion()) } catch {
+                    failures[group] = error
                 }
             }
         }
+        return failures
+    }
+
+    private func checkHold(on key: RegisterKey, _ current: Version?) async throws(RequestFailure) {
+        guard let current else { return }
+        guard NumberRecord(content: current.content) != nil else { throw .unreadable }
+        // This node can read the history only up to its local version, and a gap could hide a hold.
+        guard records.has(key, version: current.number - 1) else { throw .unavailable(.overloaded) }
+        if await Tenures.read(key, in: records, through: current).isOnHold { throw .rejected(.locked(.holds)) }
     }
 }

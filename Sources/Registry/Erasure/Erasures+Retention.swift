@@ -52,10 +52,9 @@ extension Erasures {
             return await eraseAccounts(closedBy: cutoff) ? [:] : all(.temporary("an account could not be erased yet"))
         }
         var setbacks: [RegisterKey: Setback] = [:]
-        for item in items {
+        for (key, answer) in await eraseDue(among: items, cutoff) {
             // A rule that keeps the data, such as a legal hold, is no setback.
-            guard let version = item.version, let answer = await eraseIfDue(item.key, version, cutoff) else { continue }
-            setbacks[item.key] = await Setback.of { _ = try answer.finalRefusal() }
+            setbacks[key] = await Setback.of { _ = try answer.finalRefusal() }
         }
         return setbacks
     }

@@ -31,21 +31,23 @@ public final class Erasures: Sendable {
     /// A carrier can erase only the versions in which it held the number, and the ports in which it was the gaining or
     /// losing carrier.
     public func erase(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<ErasureReport> {
-        await erase(number, before: nil, request)
+        await erase([number], before: nil, request)[0]
     }
 
-    /// Erases a number's past personal data. `cutoff` is the end of the retention period, or `nil` if a caller
+    /// Erases the past personal data of numbers. `cutoff` is the end of the retention period, or `nil` if a caller
     /// requested the erasure.
-    func erase(
-        _ number: TelephoneNumber,
-        before cutoff: Timestamp?,
-        _ request: RegistryRequest
-    ) async -> Answer<ErasureReport> {
+    func erase(_ numbers: [TelephoneNumber], before cutoff: Timestamp?, _ request: RegistryRequest) async -> [Answer<
+        ErasureReport
+    >] {
         let caller = request.caller
-        if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
-        let key = RegisterKeys.key(number)
-        return await eraseRecord(key, request) { (_: NumberRecord, current) in
-            let plan = await plan(key, current, before: cutoff ?? .latest, for: caller.carrier)
+        if let denial = denial(of: caller, for: caller.carrier) { return numbers.map { _ in .rejected(denial) } }
+        return await eraseRecords(numbers.map { RegisterKeys.key($0) }, request) { (record: NumberRecord, current) in
+            let plan = await plan(
+                RegisterKeys.key(record.number),
+                current,
+                before: cutoff ?? .latest,
+                for: caller.carrier
+            )
             if let carrier = caller.carrier, !plan.involves(carrier) { return .failure(.notHolder) }
             if plan.tenures.isOnHold, request.respectsHolds { return .failure(.locked(.holds)) }
             return .success(ErasureScope(rules: plan.rules(for: caller.carrier), plan: plan))
@@ -83,27 +85,36 @@ public final class Erasures: Sendable {
             if !records.isDryRun { _ = await PortOrderRecord.latest(id, in: records) }
             let key = RegisterKeys.key(portOrder: id)
             var numbers: [TelephoneNumber] = []
-            func scope(_ order: PortOrderRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
-                guard [order.gaining, order.losing].contains(where: { denial(of: caller, for: $0) == nil }) else {
-                    return .failure(.notFound)
-                }
-                guard !order.state.isOpen else {
-                    return .failure(.notYet("order", "is still open: cancel it or wait until it is finished"))
-                }
+            try await check(key, request) { (order: PortOrderRecord, version) in
                 numbers = order.numbers + order.removals.flatMap(\.numbers)
-                return .success(ErasureScope(rules: [ErasureRule(.portOrder, through: version)]))
+                return scope(of: order, version, caller)
             }
-            try await check(key, request, scope)
-            if request.respectsHolds { try await checkHolds(on: numbers) }
-            return await eraseRecord(key, request) { (order: PortOrderRecord, current) in
-                guard await RevivablePorts(records: records).needsRouting(order, despite: caller.carrier) else {
-                    return scope(order, current.number)
-                }
-                let rule =
-                    "has routing that its gaining carrier can still resubmit, so only that carrier can erase it within \(records.tables.policy.porting.resubmissionDays) days"
-                return .failure(.notYet("order", rule))
-            }
+            if request.respectsHolds, let failure = await checkHolds(onEach: [numbers])[0] { throw failure }
+            return await erase(unheldOrders: [key], request)[0]
         }
+    }
+
+    /// Erases port orders whose numbers have been checked for legal holds.
+    func erase(unheldOrders keys: [RegisterKey], _ request: RegistryRequest) async -> [Answer<ErasureReport>] {
+        await eraseRecords(keys, request) { (order: PortOrderRecord, current) in
+            guard await RevivablePorts(records: records).needsRouting(order, despite: request.caller.carrier) else {
+                return scope(of: order, current.number, request.caller)
+            }
+            let rule =
+                "has routing that its gaining carrier can still resubmit, so only that carrier can erase it within \(records.tables.policy.porting.resubmissionDays) days"
+            return .failure(.notYet("order", rule))
+        }
+    }
+
+    private func scope(of order: PortOrderRecord, _ version: UInt64, _ caller: Caller) -> Result<ErasureScope, Refusal>
+    {
+        guard [order.gaining, order.losing].contains(where: { denial(of: caller, for: $0) == nil }) else {
+            return .failure(.notFound)
+        }
+        guard !order.state.isOpen else {
+            return .failure(.notYet("order", "is still open: cancel it or wait until it is finished"))
+        }
+        return .success(ErasureScope(rules: [ErasureRule(.portOrder, through: version)]))
     }
 
     // MARK: - Customers
@@ -117,32 +128,60 @@ public final class Erasures: Sendable {
                 return .rejected(.notFound)
             }
             let key = RegisterKeys.key(id)
-            func scope(_ customer: CustomerRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
-                guard customer.isRemoved else {
-                    return .failure(.notYet("customer", "must be removed before its data can be erased"))
-                }
-                return .success(ErasureScope(rules: [ErasureRule(.customer, through: version)]))
-            }
-            try await check(key, request, scope)
+            try await check(key, request, scope(ofCustomer:_:))
             // Erase the customer's own record last, so that a request that fails halfway can be repeated with the same
             // customer reference.
-            var users: [AccountRecord] = []
-            for account in records.tables.accounts.map(\.record) where account.customer == id {
-                // This node may not have heard yet that the account was disabled, enabled or moved.
-                if let user = try await records.read(RegisterKeys.key(account.mail), as: AccountRecord.self),
-                    user.customer == id, user.isDisabled
-                {
-                    users.append(user)
-                }
-            }
+            let users = try await closedAccounts(of: [id])
             try await checkHolds(naming: [id.code] + users.map(\.mail.text), request)
             let people = try await erase(accounts: users.map(\.mail), caller).value()
             var report = try await eraseRecord(key, RegistryRequest(id: request.id, caller: caller)) {
-                scope($0, $1.number)
+                scope(ofCustomer: $0, $1.number)
             }.value()
             report.subjects.formUnion(people.subjects)
             (report.accounts, report.otherRecords) = (people.accounts, people.otherRecords)
             return .done(report, isReplay: false)
+        }
+    }
+
+    /// Erases many removed customers and their users' closed accounts, as the node's own work. It leaves out those that
+    /// a rule keeps, such as a legal hold.
+    func erase(customers ids: [CustomerID], _ request: RegistryRequest) async -> [RegisterKey: Answer<ErasureReport>] {
+        guard !ids.isEmpty else { return [:] }
+        do throws(RequestFailure) {
+            let users = Dictionary(grouping: try await closedAccounts(of: Set(ids)), by: \.customer).mapValues {
+                $0.map(\.mail)
+            }
+            let held = request.respectsHolds ? try await holds.people() : []
+            let free = ids.filter { held.isDisjoint(with: [$0.code] + users[$0, default: []].map(\.text)) }
+            // The accounts come first, and stay if their customer's removal was taken back.
+            let owners = try await records.read(
+                free.filter { users[$0] != nil }.map { RegisterKeys.key($0) },
+                as: CustomerRecord.self
+            )
+            let removed = owners.compactMap { $0?.isRemoved == true ? $0?.id : nil }
+            let people = await erase(accounts: removed.flatMap { users[$0] ?? [] }, request.caller)
+            let ready = free.filter { users[$0] == nil } + ((try? people.value()) == nil ? [] : removed)
+            let keys = ready.map { RegisterKeys.key($0) }
+            let answers = await eraseRecords(keys, request) { scope(ofCustomer: $0, $1.number) }
+            return Dictionary(removed.map { (RegisterKeys.key($0), people) } + zip(keys, answers)) { $1 }
+        } catch {
+            return Dictionary(ids.map { (RegisterKeys.key($0), Answer(error)) }) { $1 }
+        }
+    }
+
+    private func scope(ofCustomer customer: CustomerRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
+        guard customer.isRemoved else {
+            return .failure(.notYet("customer", "must be removed before its data can be erased"))
+        }
+        return .success(ErasureScope(rules: [ErasureRule(.customer, through: version)]))
+    }
+
+    private func closedAccounts(of customers: Set<CustomerID>) async throws(RequestFailure) -> [AccountRecord] {
+        func isUser(_ account: AccountRecord) -> Bool { account.customer.map(customers.contains) ?? false }
+        let keys = records.tables.accounts.map(\.record).filter(isUser).map { RegisterKeys.key($0.mail) }
+        // This node may not have heard yet that an account was disabled, enabled or moved.
+        return try await records.read(keys, as: AccountRecord.self).compactMap(\.self).filter {
+            isUser($0) && $0.isDisabled
         }
     }
 

@@ -28,6 +28,7 @@ struct ImportedCustomers {
             + rows.filter { $0.customer != nil && $0.state == .aging }
         guard !listed.isEmpty else { return }
         var intake = try await CustomerIntake(customers, request)
+        await intake.confirm(listed.compactMap(\.customer))
         var strangers: [Int: CustomerRecord] = [:]
         for row in listed {
             guard let customer = row.customer, let owner = owner(of: row.number) else { continue }

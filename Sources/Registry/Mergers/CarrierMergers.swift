@@ -16,9 +16,10 @@ struct CarrierMergers {
     /// Claims both carriers for a merger, or returns the running merger that excludes it.
     func claim(for merger: MergerRecord) async throws -> Versioned<MergerRecord>? {
         // With a fixed order, one of two opposite mergers always wins.
-        carriers: for ocn in [merger.scope.source, merger.scope.target].sorted() {
-            for _ in 0..<Self.attempts {
-                let ids = try await claims(on: ocn)
+        let carriers = [merger.scope.source, merger.scope.target].sorted()
+        carriers: for (ocn, seen) in zip(carriers, try await claims(on: carriers)) {
+            for attempt in 0..<Self.attempts {
+                let ids = attempt == 0 ? seen : try await claims(on: [ocn])[0]
                 if ids.contains(merger.id) { continue carriers }
                 let others = try await read(ids)
                 if let rival = others.first(where: { $0.record.excludes(merger.scope) }) { return rival }
@@ -40,10 +41,7 @@ struct CarrierMergers {
 
     /// Returns a running merger that would keep a new one from starting.
     func rival(of scope: MergerScope) async throws -> Versioned<MergerRecord>? {
-        for ocn in [scope.source, scope.target] {
-            if let rival = try await all(of: ocn).first(where: { $0.record.excludes(scope) }) { return rival }
-        }
-        return nil
+        try await all(of: scope.source, scope.target).first { $0.record.excludes(scope) }
     }
 
     /// Whether a later merger has given the old carrier of a completed merger something again.
@@ -104,28 +102,27 @@ struct CarrierMergers {
         var restored = formers.map { (record: $0, hasCustomer: false) }
         for group in Dictionary(grouping: formers.indices, by: { chains[$0].map(\.id) }).values {
             let chain = chains[group[0]]
-            var known: [CustomerID: Bool] = [:]
-            for (index, record) in zip(group, try await follow(chain, with: group.map { formers[$0] }, isTrial)) {
-                if let id = record.customer, known[id] == nil {
-                    // A trial has copied no customer, so a seller's record stands for the copy.
-                    let sellers = isTrial ? chain.map(\.scope.source) : []
-                    known[id] = try await exists(id, orAt: sellers, isTrial)
-                }
-                restored[index] = (record, record.customer.flatMap { known[$0] } ?? false)
+            let numbers = try await follow(chain, with: group.map { formers[$0] }, isTrial)
+            // A trial has copied no customer, so a seller's record stands for the copy.
+            let sellers = isTrial ? chain.map(\.scope.source) : []
+            let customers = try await existing(numbers.compactMap(\.customer).withoutRepeats, orAt: sellers, isTrial)
+            for (index, record) in zip(group, numbers) {
+                restored[index] = (record, record.customer.map(customers.contains) ?? false)
             }
         }
         return restored
     }
 
-    private func exists(_ id: CustomerID, orAt sellers: [OCN], _ isTrial: Bool) async throws -> Bool {
-        for seller in sellers {
-            let key = RegisterKeys.key(MergerScope(source: id.ocn, target: seller).successor(of: id))
-            if try await records.read(key, as: CustomerRecord.self)?.isRemoved == false { return true }
+    private func existing(_ ids: [CustomerID], orAt sellers: [OCN], _ isTrial: Bool) async throws -> Set<CustomerID> {
+        let copies = ids.flatMap { id in
+            sellers.map { (id: id, copy: MergerScope(source: id.ocn, target: $0).successor(of: id)) }
         }
-        guard let customer = try await records.latest(RegisterKeys.key(id), as: CustomerRecord.self).value() else {
-            return false
-        }
-        return customer.record.isRemoved ? try await restore(customer, isTrial) : true
+        let sold = try await records.read(copies.map { RegisterKeys.key($0.copy) }, as: CustomerRecord.self)
+        let found = Set(zip(copies, sold).compactMap { $1?.isRemoved == false ? $0.id : nil })
+        let keys = ids.filter { !found.contains($0) }.map { RegisterKeys.key($0) }
+        let own = try await records.latest(keys, as: CustomerRecord.self).compactMap { try $0.value() }
+        return found.union(own.filter { !$0.record.isRemoved }.map(\.record.id))
+            .union(try await restore(own.filter(\.record.isRemoved), isTrial))
     }
 
     private func follow(_ chain: [MergerRecord], with formers: [NumberRecord], _ isTrial: Bool) async throws
@@ -152,8 +149,27 @@ struct CarrierMergers {
         return numbers
     }
 
-    /// Gives a carrier its record of a customer back if a merger has moved it, and returns whether it did.
-    private func restore(_ removed: Versioned<CustomerRecord>, _ isTrial: Bool) async throws -> Bool {
+    /// Gives carriers their records of the customers back that a merger has moved, and returns those customers.
+    private func restore(_ removed: [Versioned<CustomerRecord>], _ isTrial: Bool) async throws -> [CustomerID] {
+        let mergers = removed.isEmpty ? [] : await known()
+        var returns: [(back: MergerInventory, moved: CustomerID)] = []
+        for customer in removed {
+            if let found = await wayBack(for: customer, after: mergers) { returns.append(found) }
+        }
+        var restored: [CustomerID] = []
+        for scope in returns.map(\.back.scope).withoutRepeats {
+            let group = returns.filter { $0.back.scope == scope }
+            let moved = Set(group.map(\.moved))
+            let copied = isTrial ? moved : Set(try await group[0].back.copy(moved, known: [:]).keys)
+            restored += copied.map(scope.successor)
+        }
+        return restored
+    }
+
+    /// Returns the record that a merger has moved a customer to, and what copies it back.
+    private func wayBack(for removed: Versioned<CustomerRecord>, after mergers: [MergerRecord]) async -> (
+        back: MergerInventory, moved: CustomerID
+    )? {
         let id = removed.record.id
         let versions = await records.registers.history(
             RegisterKeys.key(id),
@@ -162,23 +178,20 @@ struct CarrierMergers {
         let removal = versions.compactMap { CustomerRecord(content: $0.content)?.provenance }.last {
             $0.operation != .eraseData
         }
-        let mergers = await known()
         guard removal?.operation == .mergeCarriers, let merger = mergers.first(where: { $0.scope.source == id.ocn })
-        else { return false }
+        else { return nil }
         for buyer in mergers.buyers(of: [id.ocn]) {
             let back = MergerInventory(records: records, id: merger.id, scope: .init(source: buyer, target: id.ocn))
             let moved = MergerScope(source: id.ocn, target: buyer).successor(of: id)
-            if back.customer(moved)?.isRemoved == false {
-                return isTrial ? true : try await !back.copy([moved], known: [:]).isEmpty
-            }
+            if back.customer(moved)?.isRemoved == false { return (back, moved) }
         }
-        return false
+        return nil
     }
 
     /// Returns the earliest time at which a merger can count as ended. Mergers that share a carrier are ordered by their
     /// ends, and the clocks of the nodes that ran them can differ.
     func earliestEnd(of scope: MergerScope) async throws -> Timestamp? {
-        let others = try await all(of: scope.source) + all(of: scope.target)
+        let others = try await all(of: scope.source, scope.target)
         return others.filter { $0.record.state != .running }.map(\.record.end).max()?.adding(milliseconds: 1)
     }
 
@@ -195,35 +208,32 @@ struct CarrierMergers {
         .filter(isWanted).compactMap(RegistryIndex.trailingID).compactMap { local($0)?.record }
     }
 
-    private func claims(on ocn: OCN) async throws -> [Identifier] {
-        try await records.latest(RegisterKeys.key(ocn), as: OCNRecord.self).value()?.record.mergers ?? []
+    private func claims(on carriers: [OCN]) async throws -> [[Identifier]] {
+        try await records.read(carriers.map { RegisterKeys.key($0) }, as: OCNRecord.self).map { $0?.mergers ?? [] }
     }
 
-    /// Returns a carrier's mergers in the order in which they ended. Its record names only the latest ones, and none that
+    /// Returns the carriers' mergers in the order in which they ended. A record names only the latest ones, and none that
     /// an earlier release ran, so the local replica adds the others.
-    private func all(of ocn: OCN) async throws -> [Versioned<MergerRecord>] {
-        let claimed = try await claims(on: ocn)
+    private func all(of carriers: OCN...) async throws -> [Versioned<MergerRecord>] {
+        let claimed = try await claims(on: carriers).joined().withoutRepeats
         let limit = records.limits.pageSize
         let listed = await records.registers.scanIndex(prefix: RegistryIndex.mergers, after: nil, limit: limit)
             .compactMap(RegistryIndex.trailingID).filter { id in
                 guard !claimed.contains(id), let scope = local(id)?.record.scope else { return false }
-                return scope.source == ocn || scope.target == ocn
+                return carriers.contains(scope.source) || carriers.contains(scope.target)
             }
         return try await read(listed.reversed() + claimed).sorted { $0.record.end < $1.record.end }
     }
 
     private func read(_ ids: [Identifier]) async throws -> [Versioned<MergerRecord>] {
-        var found: [Versioned<MergerRecord>] = []
-        for id in ids {
-            // A merger that has ended never runs again.
-            if let known = local(id), known.record.state != .running {
-                found.append(known)
-            } else if let latest = try await records.latest(RegisterKeys.key(merger: id), as: MergerRecord.self).value()
-            {
-                found.append(latest)
-            }
+        var found = ids.map(local)
+        // A merger that has ended never runs again.
+        let open = ids.indices.filter { found[$0]?.record.state ?? .running == .running }
+        let keys = open.map { RegisterKeys.key(merger: ids[$0]) }
+        for (index, answer) in zip(open, await records.latest(keys, as: MergerRecord.self)) {
+            found[index] = try answer.value()
         }
-        return found
+        return found.compactMap(\.self)
     }
 
     private func local(_ id: Identifier) -> Versioned<MergerRecord>? { records.local(RegisterKeys.key(merger: id)) }

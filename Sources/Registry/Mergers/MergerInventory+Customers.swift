@@ -64,16 +64,11 @@ extension MergerInventory {
     ///
     /// - Returns: The versions that the receiving carrier now has. `known` is the result of earlier calls.
     func copy(_ ids: Set<CustomerID>, known: [CustomerID: Provenance]) async throws -> [CustomerID: Provenance] {
-        let reads = ids.sorted { $0.code < $1.code }.map { id in
-            Command<CustomerRecord>(key: RegisterKeys.key(id)) { current, _ in
-                current.map { .repeated($0) } ?? .refuse(.notFound)
-            }
-        }
+        let keys = ids.sorted { $0.code < $1.code }.map { RegisterKeys.key($0) }
         let step = step
         var copied: [CustomerID: Provenance] = [:]
         var copies: [Command<CustomerRecord>] = []
-        for answer in await records.dryRun(reads) where answer.refusal != .notFound {
-            guard let customer = try answer.value() else { continue }
+        for case let customer? in try await records.read(keys, as: CustomerRecord.self) {
             let successor = scope.successor(of: customer.id)
             if !customer.isRemoved || self.customer(successor) != nil { copied[customer.id] = customer.provenance }
             guard !customer.isRemoved, known[customer.id] != customer.provenance else { continue }

@@ -12,9 +12,6 @@ struct MergerInventory {
     /// When the merger completed, if it has. The inventory then has only what was left behind.
     var completedAt: Timestamp?
 
-    /// How many records are read, and changed, at once.
-    static let pageSize = 500
-
     /// The merger's commands, as of the current time.
     var step: MergerStep { MergerStep(context: records.context(records.ownRequest), id: id, scope: scope) }
 
@@ -48,9 +45,25 @@ struct MergerInventory {
 
     /// Visits the numbers that the old carrier holds in the merger's scope, a page at a time.
     func forSourceNumbers(_ body: ([NumberRecord]) async throws -> Void) async throws {
-        for block in scope.isWhole ? [nil] : scope.blocks as [BlockPrefix?] {
-            try await forNumbers(of: scope.source, in: block) { try await body($0.filter(takes)) }
+        try await forNumbers(of: scope.source, inAll: scope.isWhole ? [nil] : scope.blocks) {
+            try await body($0.filter(takes))
         }
+    }
+
+    /// Visits a carrier's numbers in many blocks. Small blocks share a page, because each page costs round trips.
+    func forNumbers(of ocn: OCN, inAll blocks: [BlockPrefix?], _ body: ([NumberRecord]) async throws -> Void)
+        async throws
+    {
+        var page: [NumberRecord] = []
+        for block in blocks {
+            try await forNumbers(of: ocn, in: block) { found in
+                page += found
+                guard page.count > Records.batchSize / 2 else { return }
+                try await body(page)
+                page = []
+            }
+        }
+        if !page.isEmpty { try await body(page) }
     }
 
     /// Visits the numbers that a carrier holds in any state, a page at a time.
@@ -231,7 +244,7 @@ struct MergerInventory {
     }
 
     func forRows(_ prefix: [UInt8], _ body: ([[UInt8]]) async throws -> Void) async throws {
-        for await rows in records.registers.indexPages(prefix: prefix, size: Self.pageSize) {
+        for await rows in records.registers.indexPages(prefix: prefix, size: Records.batchSize) {
             try Task.checkCancellation()
             try await body(rows)
         }

@@ -4,9 +4,6 @@ import Wire
 
 /// Moves customers and their users.
 extension MergerRun {
-    /// How many customers are finished concurrently.
-    private static let customersAtOnce = 32
-
     func copy(_ customers: Set<CustomerID>) async throws {
         try await heartbeat()
         copied.merge(try await inventory.copy(customers, known: copied)) { _, latest in latest }
@@ -18,7 +15,7 @@ extension MergerRun {
     func finish(_ customers: [CustomerID]) async throws {
         await awaitOwnWrites()
         let users = inventory.users
-        for part in customers.parts(of: Self.customersAtOnce) {
+        for part in customers.parts(of: Records.batchSize) {
             try await copy(Set(part))
             var leaving: [CustomerID] = []
             for id in part where try await !inventory.hasNumber(id, where: { _ in true }) {
@@ -40,15 +37,12 @@ extension MergerRun {
                 }
             )
             merger.moved[.customers] += fresh.count
-            await withDiscardingTaskGroup { [erasures, records] group in
-                // The next survey finds a record whose erasure failed.
-                for id in leaving {
-                    var request = records.ownRequest
-                    // The receiving carrier's record has all that a legal hold needs.
-                    request.overridesHold = true
-                    group.addTask { [request] in _ = await erasures.erase(.id(id), request) }
-                }
-            }
+            var request = records.ownRequest
+            // The receiving carrier's record has all that a legal hold needs.
+            request.overridesHold = true
+            try await heartbeat()
+            // The next survey finds a record whose erasure failed.
+            _ = await erasures.erase(customers: leaving, request)
             try await save()
         }
     }

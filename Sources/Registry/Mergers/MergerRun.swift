@@ -26,7 +26,6 @@ final class MergerRun {
 
     /// The maximum number of passes, so that a carrier that keeps allocating cannot keep a merger running.
     private static let passLimit = 10
-    private static let heartbeatInterval = Duration.seconds(2)
 
     var scope: MergerScope { merger.scope }
 
@@ -149,7 +148,7 @@ final class MergerRun {
     }
 
     func heartbeat() async throws {
-        if ContinuousClock.now > savedAt + Self.heartbeatInterval { try await save() }
+        if ContinuousClock.now > savedAt + records.limits.mergerHeartbeat { try await save() }
     }
 
     func save() async throws {

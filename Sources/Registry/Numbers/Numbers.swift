@@ -279,12 +279,12 @@ public final class Numbers: Sendable {
         guard entry.record.settled(at: records.now) != entry.record,
             !records.forks.freezes(RegisterKeys.key(entry.record.number))
         else { return .done(entry, isReplay: false) }
-        return await completePort(of: entry.record.number)
+        return await records.run(portCompletion(of: entry.record.number))
     }
 
-    /// Writes a number's port transitions whose time has come.
-    func completePort(of number: TelephoneNumber) async -> Answer<Versioned<NumberRecord>> {
+    /// Returns the command that writes a number's port transitions whose time has come.
+    func portCompletion(of number: TelephoneNumber) -> Command<NumberRecord> {
         let complete = CompletePort(context: records.context(records.ownRequest))
-        return await records.run(RegisterKeys.key(number), complete.decide)
+        return Command(key: RegisterKeys.key(number), decide: complete.decide)
     }
 }

@@ -22,7 +22,7 @@ struct Reclaims {
         var reclaim: ReclaimNumber
         /// The version that the plan rests on. An erasure is a new version, so erased data never comes back.
         var seen: UInt64?
-        var holders: [NumberRecord] = []
+        var release: LastRelease?
         /// Why the number would come back incomplete.
         var obstacle: String?
     }
@@ -30,7 +30,7 @@ struct Reclaims {
     /// - Throws: An error if this node can't tell yet what to restore.
     func commands(for list: [TelephoneNumber]) async throws -> [Command<NumberRecord>] {
         var plans: [Plan] = []
-        for (number, outcome) in zip(list, await read(list.map { RegisterKeys.key($0) })) {
+        for (number, outcome) in zip(list, await records.outcomes(ofReading: list.map { RegisterKeys.key($0) })) {
             switch outcome {
             case .chosen(let accepted): plans.append(try await plan(number, accepted.version))
             case .unchanged(let accepted): plans.append(try await plan(number, accepted?.version))
@@ -38,13 +38,9 @@ struct Reclaims {
             case .unknown: throw RequestFailure.unavailable(.noQuorum)
             }
         }
+        try await findFormers(&plans)
         do { try await followMergers(&plans) } catch { throw RequestFailure.unavailable(.noQuorum) }
         return plans.map(command)
-    }
-
-    private func read(_ keys: [RegisterKey]) async -> [Outcome] {
-        if keys.count == 1 { return [await records.registers.read(keys[0], timeout: records.limits.commandTimeout)] }
-        return await records.propose(keys.map { ($0, .identity) })
     }
 
     private func plan(_ number: TelephoneNumber, _ current: Version?) async throws -> Plan {
@@ -61,12 +57,7 @@ struct Reclaims {
 
         let release = try await lastRelease(RegisterKeys.key(number), current)
         let isErased = release.isErased(by: ErasureCodec.rules(in: current.content), carrier: record?.ocn)
-        var order: PortOrderRecord?
-        if let id = release.former?.record.boundOrder {
-            order = try await records.read(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)
-        }
-        (plan.reclaim.former, plan.reclaim.isErased) = (release.restorable(order: order, isErased: isErased), isErased)
-        (plan.seen, plan.holders) = (current.number, release.holders)
+        (plan.seen, plan.release, plan.reclaim.isErased) = (current.number, release, isErased)
         if !release.isKnown, !isErased {
             plan.obstacle =
                 "can't be restored, because no reachable node has its version from before the release; "
@@ -108,12 +99,24 @@ struct Reclaims {
         return release
     }
 
+    /// A number's version from before its release can depend on the port order that it was in.
+    private func findFormers(_ plans: inout [Plan]) async throws {
+        let ids = plans.compactMap { $0.release?.former?.record.boundOrder }.withoutRepeats
+        let found = try await records.read(ids.map { RegisterKeys.key(portOrder: $0) }, as: PortOrderRecord.self)
+        let orders = Dictionary(uniqueKeysWithValues: zip(ids, found)).compactMapValues(\.self)
+        for index in plans.indices {
+            guard let release = plans[index].release else { continue }
+            let order = release.former?.record.boundOrder.flatMap { orders[$0] }
+            plans[index].reclaim.former = release.restorable(order: order, isErased: plans[index].reclaim.isErased)
+        }
+    }
+
     private func followMergers(_ plans: inout [Plan]) async throws {
         let restoring = plans.indices.filter { plans[$0].reclaim.former != nil }
         var known: [String?: MergerRecord] = [:]
         var chains: [[MergerRecord]] = []
         for index in restoring {
-            let holders = plans[index].holders
+            let holders = plans[index].release?.holders ?? []
             var chain: [MergerRecord] = []
             for (seller, move) in zip(holders.compactMap(\.ocn), holders.dropFirst().map(\.provenance)) {
                 if known[move.source] == nil {

@@ -79,7 +79,10 @@ extension Orders {
             UndoAllocation(context: context, notBefore: earliest, gusi: records.identifiers.gusi())
         }
         // Ask a quorum, because this node may have taken over a job before it received the job's allocations.
-        let trial = await records.dryRun(zip(list, undos).map { Command(key: RegisterKeys.key($0), decide: $1.decide) })
+        let trial = await records.dryRun(
+            zip(list, undos).map { Command(key: RegisterKeys.key($0), decide: $1.decide) },
+            isPreempting: true
+        )
         var outcomes: [TelephoneNumber: OrderReport.Outcome] = [:]
         var ready: [(number: TelephoneNumber, command: Command<NumberRecord>)] = []
         for (index, number) in list.enumerated() where trial[index].refusal == nil {

@@ -6,11 +6,20 @@ import Wire
 extension NumberRecord {
     static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self> { command.under(nil, at: now) }
 
-    static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>? {
-        guard case .portOrderUnread(let id) = refusal else { return nil }
-        return await PortOrderRecord.latest(id, in: records).map { order in
-            { @Sendable in $0.under(order.record, at: records.now) }
+    static func dependencies(of refusals: [Refusal], in records: Records) async -> [Refusal: Answer<
+        Command<Self>.Variant
+    >] {
+        let ids = refusals.compactMap { refusal -> Identifier? in
+            if case .portOrderUnread(let id) = refusal { id } else { nil }
+        }.withoutRepeats
+        guard !ids.isEmpty else { return [:] }
+        var variants: [Refusal: Answer<Command<Self>.Variant>] = [:]
+        for (id, answer) in zip(ids, await PortOrderRecord.latest(ids, in: records)) {
+            variants[.portOrderUnread(id)] = answer.map { order in
+                { @Sendable in $0.under(order.record, at: records.now) }
+            }
         }
+        return variants
     }
 }
 
@@ -36,16 +45,33 @@ extension PortOrderRecord: StoredRecord {
     /// Returns an order from a quorum read. Any time-based transitions that are due are written first, because they
     /// take effect only after they are written.
     static func latest(_ id: Identifier, in records: Records) async -> Answer<Versioned<PortOrderRecord>> {
-        let key = RegisterKeys.key(portOrder: id)
-        return await records.existing(key).flatMap { (entry: Versioned<PortOrderRecord>) in
-            let isDue = entry.record.isOvertaken(by: records.now)
-            // A node with a skewed clock cannot tell whether the numbers have been ported yet.
-            guard records.isTimeCertain || !isDue && entry.record.state != .moving else { return .rejected(.clockOff) }
-            guard isDue, !records.forks.freezes(key) else { return .done(entry, isReplay: false) }
-            return await records.run(
-                key,
-                AdvancePortOrder(context: records.context(records.ownRequest), step: .settle).decide
+        await latest([id], in: records)[0]
+    }
+
+    static func latest(_ ids: [Identifier], in records: Records) async -> [Answer<Versioned<PortOrderRecord>>] {
+        let keys = ids.map { RegisterKeys.key(portOrder: $0) }
+        var answers: [Answer<Versioned<PortOrderRecord>>] = []
+        var due: [Int] = []
+        for (index, read) in await records.latest(keys, as: Self.self).enumerated() {
+            let answer: Answer<Versioned<PortOrderRecord>> = await read.flatMap { entry in
+                guard let entry else { return .rejected(.notFound) }
+                let isDue = entry.record.isOvertaken(by: records.now)
+                // A node with a skewed clock cannot tell whether the numbers have been ported yet.
+                guard records.isTimeCertain || !isDue && entry.record.state != .moving else {
+                    return .rejected(.clockOff)
+                }
+                if isDue, !records.forks.freezes(keys[index]) { due.append(index) }
+                return .done(entry, isReplay: false)
+            }
+            answers.append(answer)
+        }
+        let steps = due.map {
+            Command(
+                key: keys[$0],
+                decide: AdvancePortOrder(context: records.context(records.ownRequest), step: .settle).decide
             )
         }
+        for (index, answer) in zip(due, await records.run(oneOrMore: steps)) { answers[index] = answer }
+        return answers
     }
 }

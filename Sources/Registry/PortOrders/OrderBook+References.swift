@@ -27,12 +27,10 @@ extension OrderBook {
     /// Reads the numbers' orders from a quorum if they have not reached this node yet. A version in the change feed or
     /// a webhook event is delivered only once, so it must not lack its reference.
     func fetchReferences(of numbers: [NumberRecord]) async {
-        for id in Set(numbers.compactMap { $0.port?.order }) where references[id] == nil {
-            let key = RegisterKeys.key(portOrder: id)
-            guard records.registers.local(key) == nil,
-                case .done(let order?, _) = await records.latest(key, as: PortOrderRecord.self)
-            else { continue }
-            references[id] = (order.version, order.record.reference)
+        let keys = numbers.compactMap { $0.port?.order }.withoutRepeats.filter { references[$0] == nil }
+            .map { RegisterKeys.key(portOrder: $0) }.filter { records.registers.local($0) == nil }
+        for case .done(let order?, _) in await records.latest(keys, as: PortOrderRecord.self) {
+            references[order.record.id] = (order.version, order.record.reference)
         }
     }
 }

@@ -4,8 +4,8 @@ import Wire
 
 /// Resolves the state of numbers that are bound to port orders.
 public final class OrderBook: Sendable {
-    /// How many of an order's numbers are changed concurrently.
-    static let partSize = 500
+    /// How many of an order's numbers get its latest step while the caller waits.
+    private static let firstCount: Int = 500
 
     let records: Records
     let references = KnownOrderReferences()
@@ -38,7 +38,7 @@ public final class OrderBook: Sendable {
     func latest(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> [NumberRecord?] {
         var found: [NumberRecord?] = []
         found.reserveCapacity(numbers.count)
-        for part in numbers.parts(of: OrderBook.partSize) {
+        for part in numbers.parts(of: Records.batchSize) {
             let commands = part.map { number in
                 Command<NumberRecord>(key: RegisterKeys.key(number)) { current, _ in
                     current.map { .repeated($0) } ?? .refuse(.notAssigned)
@@ -54,9 +54,9 @@ public final class OrderBook: Sendable {
     /// Returns the caller's customer if all of the numbers belong to it, and `nil` otherwise.
     func customer(of numbers: [TelephoneNumber]?, for caller: Caller) async -> CustomerID? {
         guard caller.role == .customer, let numbers, !numbers.isEmpty else { return nil }
-        for number in numbers {
-            guard case .done(let entry?, _) = await records.latest(RegisterKeys.key(number), as: NumberRecord.self),
-                caller.isServed(with: entry.record)
+        for part in numbers.parts(of: Records.batchSize) {
+            guard let found = try? await records.read(part.map { RegisterKeys.key($0) }, as: NumberRecord.self),
+                found.allSatisfy({ $0.map { caller.isServed(with: $0) } ?? false })
             else { return nil }
         }
         return caller.customer
@@ -69,14 +69,22 @@ public final class OrderBook: Sendable {
     ///
     /// - Returns: Whether all the numbers are now up to date.
     func settle(_ numbers: [TelephoneNumber], under order: PortOrderRecord) async -> Bool {
-        let settle = SettleNumber(context: records.context(records.ownRequest), order: order)
+        await settle([(numbers, order)])
+    }
+
+    private func settle(_ orders: [(numbers: [TelephoneNumber], order: PortOrderRecord)]) async -> Bool {
+        let steps = orders.map { SettleNumber(context: records.context(records.ownRequest), order: $0.order) }
+        let numbers = orders.indices.flatMap { index in orders[index].numbers.map { (number: $0, step: index) } }
         let start = numbers.count * (records.voters.firstIndex(of: records.node) ?? 0) / max(records.voters.count, 1)
         let rotated = numbers[start...] + numbers[..<start]
-        for part in rotated.parts(of: Self.partSize) {
-            let open = part.map { RegisterKeys.key($0) }.filter { key in
-                records.local(key, as: NumberRecord.self).map { !settle.isDone(for: $0.record) } ?? true
+        for part in rotated.parts(of: Records.batchSize) {
+            let commands = part.compactMap { number, step -> Command<NumberRecord>? in
+                let (key, settle) = (RegisterKeys.key(number), steps[step])
+                if let known = records.local(key, as: NumberRecord.self), settle.isDone(for: known.record) {
+                    return nil
+                }
+                return records.forks.guarding(Command(key: key, decide: settle.decide))
             }
-            let commands = open.map { records.forks.guarding(Command(key: $0, decide: settle.decide)) }
             for (command, outcome) in zip(commands, await records.outcomes(of: commands)) {
                 if case .chosen = outcome { continue }
                 do { _ = try command.answer(outcome).finalRefusal() } catch { return false }
@@ -88,8 +96,11 @@ public final class OrderBook: Sendable {
     /// Writes a step that was just taken to the first of the numbers that it affects, so that the caller's next list
     /// shows the step. Background work updates the remaining numbers.
     func settleFirst(_ numbers: some Sequence<TelephoneNumber>, under order: PortOrderRecord) async {
-        guard order.hasLooseEnds else { return }
-        _ = await settle(Array(numbers.prefix(Self.partSize)), under: order)
+        await settleFirst([(Array(numbers), order)])
+    }
+
+    func settleFirst(_ orders: [(numbers: [TelephoneNumber], order: PortOrderRecord)]) async {
+        _ = await settle(orders.filter(\.order.hasLooseEnds).map { (Array($0.prefix(Self.firstCount)), $1) })
     }
 
     // MARK: - Local reads

@@ -39,61 +39,57 @@ final class PortOrderExit: Sendable {
         _ commands: [Command<NumberRecord>],
         blockedIn results: [OrderReport.Result]
     ) async -> [OrderReport.Result] {
-        await resolve(results) { removal, indices in
-            await records.run(removal).flatMap { order in
-                var outcomes: [OrderReport.Outcome] = []
-                for part in indices.parts(of: OrderBook.partSize) {
-                    let retries = part.map { retry(commands[$0], after: order.record) }
-                    for (command, outcome) in zip(retries, await records.outcomes(of: retries)) {
-                        outcomes.append(Orders.outcome(.other(command.answer(outcome))))
-                    }
-                }
-                return .done(outcomes, isReplay: false)
+        var results = results
+        let retries = await remove(blockedIn: &results) { await records.run(oneOrMore: $0) }.flatMap { indices, order in
+            indices.map { (index: $0, command: retry(commands[$0], after: order.record)) }
+        }
+        for part in retries.parts(of: Records.batchSize) {
+            for ((index, command), outcome) in zip(part, await records.outcomes(of: part.map(\.command))) {
+                results[index].outcome = Orders.outcome(.other(command.answer(outcome)))
             }
         }
+        return results
     }
 
     /// Reports what `rerun` would do, and writes nothing.
     func dryRun(blockedIn results: [OrderReport.Result]) async -> [OrderReport.Result] {
-        await resolve(results) { removal, indices in
-            let answer = await records.dryRun([removal]).first ?? .unavailable(.noQuorum)
-            return answer.map { _ in indices.map { _ in OrderReport.Outcome.done(version: 0) } }
-        }
+        var results = results
+        _ = await remove(blockedIn: &results) { await records.dryRun($0) }
+        return results
     }
 
     /// Completes cancellations that a port order blocked. A cancellation only has to remove the number from the order.
     func cancel(blockedIn results: [OrderReport.Result]) async -> [OrderReport.Result] {
-        await resolve(results) { removal, indices in
-            await records.run(removal).flatMap { order in
-                await orderBook.settleFirst(indices.map { results[$0].number }, under: order.record)
-                return .done(indices.map { _ in OrderReport.Outcome.done(version: 0) }, isReplay: false)
-            }
-        }
+        var results = results
+        let removed = await remove(blockedIn: &results) { await records.run(oneOrMore: $0) }
+        await orderBook.settleFirst(
+            removed.map { indices, order in (indices.map { results[$0].number }, order.record) }
+        )
+        return results
     }
 
-    /// Replaces the results of the commands that port orders blocked, processing one port order at a time.
+    /// Has `run` remove the blocked numbers from all of their port orders, and gives each number its removal's outcome.
     ///
-    /// `finish` receives the command that removes the numbers from one order, and the indices of those numbers.
-    /// `finish` returns the outcome for each number.
-    private func resolve(
-        _ results: [OrderReport.Result],
-        _ finish: (Command<PortOrderRecord>, [Int]) async -> Answer<[OrderReport.Outcome]>
-    ) async -> [OrderReport.Result] {
+    /// - Returns: The orders that have let their numbers go, each with the indices of those numbers.
+    private func remove<Changed>(
+        blockedIn results: inout [OrderReport.Result],
+        _ run: ([Command<PortOrderRecord>]) async -> [Answer<Changed>]
+    ) async -> [(indices: [Int], order: Changed)] {
         var blocked: [Identifier: [Int]] = [:]
         for (index, result) in results.enumerated() {
             if case .rejected(.portOrdered(let id)) = result.outcome { blocked[id, default: []].append(index) }
         }
-        var resolved = results
-        for (id, indices) in blocked.sorted(by: { $0.value[0] < $1.value[0] }) {
-            let answer = await finish(removal(of: indices.map { results[$0].number }, from: id), indices)
-            do {
-                for (index, outcome) in zip(indices, try answer.value()) { resolved[index].outcome = outcome }
-            } catch {
-                let failure = Orders.outcome(.other(Answer(error)))
-                for index in indices { resolved[index].outcome = failure }
+        let groups = blocked.sorted { $0.value[0] < $1.value[0] }
+        let answers = await run(groups.map { id, indices in removal(of: indices.map { results[$0].number }, from: id) })
+        var removed: [(indices: [Int], order: Changed)] = []
+        for (indices, answer) in zip(groups.map(\.value), answers) {
+            var outcome = OrderReport.Outcome.done(version: 0)
+            do { removed.append((indices, try answer.value())) } catch {
+                outcome = Orders.outcome(.other(Answer(error)))
             }
+            for index in indices { results[index].outcome = outcome }
         }
-        return resolved
+        return removed
     }
 
     // MARK: - Commands

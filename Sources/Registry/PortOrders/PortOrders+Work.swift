@@ -70,7 +70,7 @@ extension PortOrders {
         )
         bind.plan = order.asked.first.flatMap(records.tables.policy.plan(of:))
         var unbound: [String: [TelephoneNumber]] = [:]
-        for part in order.asked.parts(of: OrderBook.partSize) {
+        for part in order.asked.parts(of: Records.batchSize) {
             let commands = part.map { number in
                 if order.hasIdleNumbers { bind.unregistered = records.unregistered(number, wantedBy: order.gaining) }
                 return Command<NumberRecord>(key: RegisterKeys.key(number)) { [bind] in

@@ -30,7 +30,7 @@ extension PortReversals {
         return await records.deciding(for: entry.record.port.losing) {
             var skipped: [String: [TelephoneNumber]] = [:]
             var receivers: Set<OCN> = []
-            for part in entry.record.numbers.parts(of: OrderBook.partSize) {
+            for part in entry.record.numbers.parts(of: Records.batchSize) {
                 guard
                     let refusals = try? await giveBack(
                         Array(part),
@@ -158,12 +158,14 @@ extension PortReversals {
         let prefix = RegistryIndex.openReversals(of: port.losing)
         let unexpired = prefix + RegistryIndex.text(of: records.now.millisecondsSinceEpoch)
         let rows = await records.registers.scanIndex(prefix: prefix, after: unexpired, limit: records.limits.pageSize)
+        var endings: [Command<PortReversalRecord>] = []
         requests: for request in entries(rows).map(\.record) where request.port == port {
             for number in request.numbers where await !isBack(number, from: port) { continue requests }
             var finish = FinishReversal(context: records.context(records.ownRequest), skipped: [:])
             finish.isObsolete = true
-            _ = await records.run(RegisterKeys.key(portReversal: request.id), finish.decide)
+            endings.append(Command(key: RegisterKeys.key(portReversal: request.id), decide: finish.decide))
         }
+        _ = await records.run(oneOrMore: endings)
     }
 
     /// Whether the local replica shows that a number went back.

@@ -8,7 +8,7 @@ extension Ports {
         BackgroundTask(
             "ports",
             on: records,
-            .init(every: .milliseconds(500), concurrency: 16),
+            .init(every: .milliseconds(500), concurrency: 4, batchSize: WorkList.pageSize),
             list: .index(RegistryIndex.timedPorts, through: { RegistryIndex.timedPorts(through: $0) }) { row in
                 RegistryIndex.portNumber(of: row).map { RegisterKeys.key($0) }
             },
@@ -18,9 +18,11 @@ extension Ports {
                 }
                 return Due(since: time, by: .inTurn(record.number.value))
             },
-            step: { [numbers] item in
-                guard let number = RegisterKeys.number(item.key) else { return nil }
-                return await numbers.completePort(of: number).setback
+            batch: { [numbers, records] items in
+                let commands = items.compactMap { RegisterKeys.number($0.key) }.map(numbers.portCompletion)
+                return zip(commands, await records.run(oneOrMore: commands)).reduce(into: [:]) {
+                    $0[$1.0.key] = $1.1.setback
+                }
             }
         )
     }

@@ -5,9 +5,6 @@ import Wire
 
 /// Registers for dry runs. These registers evaluate a change against a quorum read and write nothing.
 struct DryRunRegisters: Registers {
-    /// Each read takes a round trip to other nodes, so a preview of thousands of rows reads many at a time.
-    private static let concurrentReads = 64
-
     private let registers: any Registers
 
     init(_ registers: any Registers) {
@@ -15,8 +12,18 @@ struct DryRunRegisters: Registers {
     }
 
     func propose(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Outcome {
+        Self.outcome(of: change, after: await registers.read(key, timeout: timeout))
+    }
+
+    func propose(_ changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [Outcome] {
+        zip(changes, await registers.read(changes.map(\.key), timeout: timeout)).map {
+            Self.outcome(of: $0.change, after: $1)
+        }
+    }
+
+    private static func outcome(of change: Change, after read: Outcome) -> Outcome {
         let base: Version?
-        switch await registers.read(key, timeout: timeout) {
+        switch read {
         case .chosen(let accepted): base = accepted.version
         case .unchanged(let accepted): base = accepted?.version
         case .refused(let reason): return .refused(reason)
@@ -35,18 +42,6 @@ struct DryRunRegisters: Registers {
             hash: VersionHash.hash(number: number, base: hash, content: content)
         )
         return .chosen(Accepted(ballot: .zero, version: version))
-    }
-
-    func propose(_ changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [Outcome] {
-        await withTaskGroup(of: (Int, Outcome).self) { group in
-            var outcomes = [Outcome](repeating: .unknown, count: changes.count)
-            for (index, entry) in changes.enumerated() {
-                if index >= Self.concurrentReads, let (done, outcome) = await group.next() { outcomes[done] = outcome }
-                group.addTask { (index, await propose(entry.key, entry.change, timeout: timeout)) }
-            }
-            for await (done, outcome) in group { outcomes[done] = outcome }
-            return outcomes
-        }
     }
 
     /// A dry run never needs to fence off older proposals.
@@ -73,6 +68,10 @@ struct DryRunRegisters: Registers {
 
     func read(_ key: RegisterKey, timeout: Duration) async -> Outcome {
         await registers.read(key, timeout: timeout)
+    }
+
+    func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
+        await registers.read(keys, timeout: timeout)
     }
 
     func catchUpWithMajority(timeout: Duration) async -> Bool { await registers.catchUpWithMajority(timeout: timeout) }

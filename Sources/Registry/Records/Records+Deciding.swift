@@ -27,6 +27,22 @@ extension Records {
         }
     }
 
+    /// Checks many numbers, by their positions, and checks again if any was refused because of stale data.
+    func refusals(about numbers: [TelephoneNumber], _ check: (Int) -> Refusal?) async throws(RequestFailure)
+        -> [Refusal?]
+    {
+        if isBehind { _ = await ask(for: Set(numbers.flatMap(tables.blockKeys))) }
+        var refusals = numbers.indices.map(check)
+        for _ in 1..<Self.attempts {
+            switch await ask(for: Set(zip(numbers, refusals).flatMap { $1?.grounds($0, tables) ?? [] })) {
+            case .news: refusals = numbers.indices.map(check)
+            case .nothingNew: return refusals
+            case .impossible(let reason): throw .unavailable(reason)
+            }
+        }
+        return refusals
+    }
+
     /// Runs work that needs a carrier to be active. It runs only once, because it can count an attempt at a PIN.
     func deciding<Value>(for carrier: OCN? = nil, _ work: () async throws -> Answer<Value>) async -> Answer<Value> {
         await deciding(confirming: carrier.map(grounds) ?? []) { await Answer.of(work) }

@@ -14,9 +14,6 @@ extension Records {
         case impossible(Outcome.Refusal)
     }
 
-    /// The maximum number of records to read concurrently.
-    private static let questions = 256
-
     /// Returns an OCN's record, using a quorum read if this node has none.
     public func ocn(_ ocn: OCN) async -> Versioned<OCNRecord>? {
         if tables.ocn(ocn) == nil { _ = await ask(for: [RegisterKeys.key(ocn)]) }
@@ -45,21 +42,17 @@ extension Records {
     /// Unless `isUrgent`, a recent read stands in for a new one.
     func ask(for keys: Set<RegisterKey>, isUrgent: Bool = false) async -> Inquiry {
         let now = ContinuousClock.now
-        var open = keys.filter { isUrgent || !majority.isFresh($0, at: now) }.sorted()[...]
+        let open = keys.filter { isUrgent || !majority.isFresh($0, at: now) }.sorted()
         var inquiry = Inquiry.nothingNew
-        while !open.isEmpty {
-            let part = open.prefix(Self.questions)
-            open = open.dropFirst(Self.questions)
-            for (key, outcome) in zip(part, await registers.read(Array(part), timeout: limits.commandTimeout)) {
-                switch outcome {
-                case .chosen(let accepted), .unchanged(.some(let accepted)):
-                    if knownVersion(of: key) < accepted.version.number { inquiry = .news }
-                    tables.note(key, accepted.version)
-                    majority.note(key, accepted.version, at: now)
-                case .unchanged(nil): majority.note(key, nil, at: now)
-                case .refused(let reason): return .impossible(reason)
-                case .unknown: return .impossible(.noQuorum)
-                }
+        for (key, outcome) in zip(open, await outcomes(ofReading: open)) {
+            switch outcome {
+            case .chosen(let accepted), .unchanged(.some(let accepted)):
+                if knownVersion(of: key) < accepted.version.number { inquiry = .news }
+                tables.note(key, accepted.version)
+                majority.note(key, accepted.version, at: now)
+            case .unchanged(nil): majority.note(key, nil, at: now)
+            case .refused(let reason): return .impossible(reason)
+            case .unknown: return .impossible(.noQuorum)
             }
         }
         return inquiry

@@ -30,7 +30,9 @@ extension Records {
         var answer = await attempt(Record.guarding(command, at: now))
         // The record can come to depend on another one between attempts.
         for _ in 0..<3 {
-            guard let refusal = answer.refusal, let dependency = await Record.dependency(of: refusal, in: self) else {
+            guard let refusal = answer.refusal,
+                let dependency = await Record.dependencies(of: [refusal], in: self)[refusal]
+            else {
                 break
             }
             answer = await dependency.flatMap { await attempt($0(command)) }
@@ -53,11 +55,10 @@ extension Records {
     ) async -> [Result] {
         let (commands, start) = (restricted(asked), now)
         var results = await attempt(commands.map { Record.guarding($0, at: start) })
-        var known: [Refusal: Answer<Command<Record>.Variant>] = [:]
+        let known = await Record.dependencies(of: results.compactMap(\.refusal), in: self)
         var open: [(index: Int, command: Command<Record>)] = []
         for (index, result) in results.enumerated() {
             guard let refusal = result.refusal else { continue }
-            if known[refusal] == nil { known[refusal] = await Record.dependency(of: refusal, in: self) }
             if case .done(let variant, _) = known[refusal] { open.append((index, variant(commands[index]))) }
         }
         guard !open.isEmpty else { return results }
@@ -134,11 +135,13 @@ extension Records {
     }
 
     /// Returns the result that a command would have, based on a quorum read. Nothing is written.
-    func dryRun<Record>(_ commands: [Command<Record>]) async -> [Answer<Record?>] {
+    ///
+    /// If it `isPreempting`, it runs phase 1 where no record exists, which stops earlier proposals that are still on their way.
+    func dryRun<Record>(_ commands: [Command<Record>], isPreempting: Bool = false) async -> [Answer<Record?>] {
         await guarding(commands, isTrial: true) { commands in
-            let changes = commands.map { (key: $0.key, change: Change.identity) }
-            let outcomes = await propose(changes)
-            return zip(commands, outcomes).map { $0.observed.dryRun($1) }
+            let keys = commands.map(\.key)
+            let found = isPreempting ? await propose(keys.map { ($0, .identity) }) : await outcomes(ofReading: keys)
+            return zip(commands, found).map { $0.observed.dryRun($1) }
         }
     }
 
@@ -161,14 +164,18 @@ extension Records {
         _ key: RegisterKey,
         as type: Record.Type = Record.self
     ) async -> Answer<Versioned<Record>?> {
-        if !LocalFallback.takes(if: !status.isQuorumReachable) {
-            let outcome = await registers.read(key, timeout: limits.commandTimeout)
-            switch outcome {
-            case .chosen, .unchanged: return Self.record(in: outcome)
-            case .refused, .unknown: if !LocalFallback.takes(if: true) { return Self.record(in: outcome) }
-            }
+        if LocalFallback.takes(if: !status.isQuorumReachable) {
+            return Self.record(in: .unchanged(registers.local(key)))
         }
-        return Self.record(in: .unchanged(registers.local(key)))
+        return Self.record(in: fallingBack(from: await registers.read(key, timeout: limits.commandTimeout), of: key))
+    }
+
+    /// Replaces a failed read with the local version, if `LocalFallback` applies.
+    func fallingBack(from outcome: Outcome, of key: RegisterKey) -> Outcome {
+        switch outcome {
+        case .chosen, .unchanged: outcome
+        case .refused, .unknown: LocalFallback.takes(if: true) ? .unchanged(registers.local(key)) : outcome
+        }
     }
 
     /// Like `latest`, as a step of a request.

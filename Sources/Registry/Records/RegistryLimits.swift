@@ -27,6 +27,8 @@ public struct RegistryLimits: Hashable, Sendable {
     public var jobSilence: Int64 = 30_000
     /// The same for a node that is reachable and able to work, whose batch may only be waiting for its turn.
     package var busyJobSilence: Int64 = 600_000
+    /// How long a merger works before it saves its progress, to show that its node is alive.
+    package var mergerHeartbeat: Duration = .seconds(2)
     /// The delay between successive nodes' turns at background work that is due, in milliseconds.
     public var takeoverDelay: Int64 = 1_500
     /// The maximum number of rows in one chunk of an import.

@@ -20,11 +20,13 @@ protocol StoredRecord: RegistryRecord {
     /// Completes a decided record with what follows from the version that it replaces, whichever command decided it.
     mutating func follow(_ former: Self, version: UInt64, hasOlderMembers: Bool)
 
-    /// Adds what every command on this kind of record must heed, such as another record that `dependency` then reads.
+    /// Adds what every command on this kind of record must heed, such as another record that `dependencies` then reads.
     static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self>
 
-    /// Reads the record that a refusal asks for, and returns what gives it to a command. Most refusals ask for none.
-    static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>?
+    /// Reads the records that refusals ask for, and returns what gives each to a command. Most refusals ask for none.
+    static func dependencies(of refusals: [Refusal], in records: Records) async -> [Refusal: Answer<
+        Command<Self>.Variant
+    >]
 
     /// Whether routes depend on this kind of record, so that its writes must pass `RouteGuard`.
     static var affectsRoutes: Bool { get }
@@ -38,7 +40,9 @@ extension StoredRecord {
     func isOvertaken(by time: Timestamp) -> Bool { false }
     mutating func follow(_ former: Self, version: UInt64, hasOlderMembers: Bool) {}
     static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self> { command }
-    static func dependency(of refusal: Refusal, in records: Records) async -> Answer<Command<Self>.Variant>? { nil }
+    static func dependencies(of refusals: [Refusal], in records: Records) async -> [Refusal: Answer<
+        Command<Self>.Variant
+    >] { [:] }
     static var affectsRoutes: Bool { false }
     func routeWrite(replacing old: Self?) -> RouteWrite? { nil }
 }

@@ -91,13 +91,13 @@ struct RouteClaims: Sendable {
             return content == base?.content ? nil : content
         }
         let key = Self.keys[Int(id % UInt64(Self.keys.count))]
-        _ = try await records.registers.propose(key, change, timeout: records.limits.commandTimeout).claimVersion()
+        _ = try await records.registers.propose(key, change, timeout: records.limits.commandTimeout).agreedVersion()
     }
 
     private func all() async throws(RequestFailure) -> [RouteClaim] {
         var claims: [RouteClaim] = []
         for outcome in await records.registers.read(Self.keys, timeout: records.limits.commandTimeout) {
-            claims += Self.open(in: try outcome.claimVersion(), at: records.now)
+            claims += Self.open(in: try outcome.agreedVersion(), at: records.now)
         }
         return claims
     }

@@ -49,8 +49,13 @@ struct OverloadTests {
 
     @Test("A dry run is turned away")
     func dryRun() async throws {
-        refuseBatch()
-        let body = #"{"operation": "lock", "range": {"first": "+12127361000", "count": 3}, "dryRun": true}"#
+        for line in 1_000..<1_100 {
+            api.core.registers.refuseReads(
+                of: RegisterKeys.key(RegistryFixture.number("+1212736\(line)")),
+                as: .overloaded
+            )
+        }
+        let body = #"{"operation": "lock", "range": {"first": "+12127361000", "count": 100}, "dryRun": true}"#
         expectOverloaded(try await api.ask(.post, "/v1/orders", as: api.core.verizonToken, body))
     }
 

@@ -79,7 +79,7 @@ final class Supervisor: RegisterSupervisor {
     func admits(_ node: NodeID, to key: RegisterKey) async -> Bool {
         guard state.withLock({ $0.racers.count > 1 }) else { return !isDead(node) }
         await waitForTurn(of: node)
-        // A node works on several carriers or customers in parallel tasks, whose order no seed controls.
+        // A node can reach carriers and customers in an order that no seed controls.
         if let kind = RegisterKeys.kind(of: key), kind == .ocn || kind == .customer { return true }
         state.withLock { state in
             guard state.random.next() % state.odds == 0 else { return }

@@ -1,0 +1,53 @@
+import Numbering
+import Paxos
+import Replication
+
+/// Waits for a quorum once for many records. A loop over single reads or commands takes a round trip for each.
+extension Records {
+    /// How many records long work changes in one step. A step has one timeout, and is held in memory.
+    static let batchSize: Int = 2_000
+    /// The most reads that count as a single request, and not as bulk work.
+    private static let fewReads: Int = 16
+
+    /// Reads registers from a quorum, and returns the outcomes in the same order.
+    func outcomes(ofReading keys: [RegisterKey]) async -> [Outcome] {
+        guard !keys.isEmpty else { return [] }
+        if keys.count == 1 { return [await registers.read(keys[0], timeout: limits.commandTimeout)] }
+        if keys.count <= Self.fewReads { return await registers.read(keys, timeout: limits.commandTimeout) }
+        return await BatchAdmission.offer(keys.count, upTo: limits.admissionTimeout) {
+            await registers.read(keys, timeout: limits.batchTimeout)
+        }
+    }
+
+    /// Proposes changes that are no commands. A lone change doesn't wait behind bulk work.
+    func outcomes(ofProposing changes: [(key: RegisterKey, change: Change)]) async -> [Outcome] {
+        if changes.count == 1 {
+            return [await registers.propose(changes[0].key, changes[0].change, timeout: limits.commandTimeout)]
+        }
+        return await propose(changes)
+    }
+
+    /// Runs commands together. A lone command doesn't wait behind bulk work, and gives a retry its first answer.
+    func run<Record>(oneOrMore commands: [Command<Record>]) async -> [Answer<Versioned<Record>>] {
+        if commands.count == 1 { return [await run(commands[0])] }
+        return commands.isEmpty ? [] : await run(commands)
+    }
+
+    /// Reads records from a quorum, unless `LocalFallback` applies. A value is `nil` if its record does not exist.
+    func latest<Record: StoredRecord>(_ keys: [RegisterKey], as type: Record.Type) async -> [Answer<Versioned<Record>?>]
+    {
+        if keys.isEmpty || LocalFallback.takes(if: !status.isQuorumReachable) {
+            return keys.map { Self.record(in: .unchanged(registers.local($0))) }
+        }
+        return zip(keys, await outcomes(ofReading: keys)).map { Self.record(in: fallingBack(from: $1, of: $0)) }
+    }
+
+    /// Like `latest`, as a step of a request.
+    func read<Record: StoredRecord>(_ keys: [RegisterKey], as type: Record.Type) async throws(RequestFailure)
+        -> [Record?]
+    {
+        var found: [Record?] = []
+        for answer in await latest(keys, as: type) { found.append(try answer.value()?.record) }
+        return found
+    }
+}
