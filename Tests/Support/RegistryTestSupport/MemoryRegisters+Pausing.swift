@@ -3,7 +3,7 @@ import Replication
 
 /// Holds changes back, so that a test can run others meanwhile.
 extension MemoryRegisters {
-    /// Changes of this register wait until `resume`.
+    /// Changes of this register wait until `resume`. For a number, so does a batch of reads, such as an order's check.
     public func pause(_ key: RegisterKey) {
         state.withLock { _ = $0.paused.insert(key) }
     }

@@ -40,7 +40,7 @@ public final class MemoryRegisters: Registers {
         var arrivals: [(key: RegisterKey, continuation: CheckedContinuation<Void, Never>)] = []
         var interruption: (prefix: String, run: @Sendable () async -> Void)?
         var mishaps: [Mishap] = []
-        var unreadable: Set<RegisterKey> = []
+        var unreadable: [RegisterKey: Outcome.Refusal] = [:]
         var isUnannounced: @Sendable (Version) -> Bool = { _ in false }
         var isRetrying = false
         var isQuorumReachable = true
@@ -50,6 +50,7 @@ public final class MemoryRegisters: Registers {
         var isBehind = false
         var learners: Set<NodeID> = []
         var displaced: [NodeID: [DisplacedValue]] = [:]
+        var counter: RoundTripCounter?
         var proposals = 0
         var lookUps = 0
         var reads = 0
@@ -100,8 +101,8 @@ public final class MemoryRegisters: Registers {
     }
 
     /// From now on, quorum reads of this register are refused.
-    public func refuseReads(of key: RegisterKey) {
-        state.withLock { _ = $0.unreadable.insert(key) }
+    public func refuseReads(of key: RegisterKey, as reason: Outcome.Refusal = .noQuorum) {
+        state.withLock { $0.unreadable[key] = reason }
     }
 
     /// From now on, these versions reach the store, but neither observers nor their proposer hear of them. On a real
@@ -242,6 +243,10 @@ public final class MemoryRegisters: Registers {
     }
 
     public func propose(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Outcome {
+        await propose([(key, change)], timeout: timeout)[0]
+    }
+
+    private func decide(_ key: RegisterKey, _ change: Change) async -> Outcome {
         await waitWhilePaused(key)
         await interrupt(key, change)
         guard await supervisor?.admits(node, to: key) ?? true else { return .refused(.noQuorum) }
@@ -280,8 +285,9 @@ public final class MemoryRegisters: Registers {
     }
 
     public func propose(_ changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [Outcome] {
+        await travel(with: changes)
         var outcomes: [Outcome] = []
-        for entry in changes { outcomes.append(await propose(entry.key, entry.change, timeout: timeout)) }
+        for entry in changes { outcomes.append(await decide(entry.key, entry.change)) }
         return outcomes
     }
 
@@ -334,11 +340,28 @@ public final class MemoryRegisters: Registers {
     }
 
     public func read(_ key: RegisterKey, timeout: Duration) async -> Outcome {
+        await counter?.wait(trips: 1)
+        return await agreed(key)
+    }
+
+    /// Reads in order, so that a supervisor's seed decides every race.
+    public func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
+        if !keys.isEmpty { await counter?.wait(trips: 1) }
+        var outcomes: [Outcome] = []
+        for key in keys {
+            if RegisterKeys.kind(of: key) == .number { await waitWhilePaused(key) }
+            outcomes.append(await agreed(key))
+        }
+        return outcomes
+    }
+
+    private func agreed(_ key: RegisterKey) async -> Outcome {
         guard await supervisor?.admits(node, to: key) ?? true else { return .refused(.noQuorum) }
         defer { learn(key) }
         return state.withLock { state in
             state.reads += 1
-            guard state.isQuorumReachable, !state.unreadable.contains(key) else { return .refused(.noQuorum) }
+            guard state.isQuorumReachable else { return .refused(.noQuorum) }
+            if let reason = state.unreadable[key] { return .refused(reason) }
             return .unchanged(state.store.registers[key]?.last.map(Self.accepted))
         }
     }
@@ -350,7 +373,9 @@ public final class MemoryRegisters: Registers {
 
     /// A node that is behind stays so.
     public func catchUpWithMajority(timeout: Duration) async -> Bool {
-        state.withLock { $0.isQuorumReachable && !$0.isBehind && $0.behind[node] == nil }
+        // A heartbeat, the logs, and the registers that they list.
+        await counter?.wait(trips: 3)
+        return state.withLock { $0.isQuorumReachable && !$0.isBehind && $0.behind[node] == nil }
     }
 
     public func local(_ key: RegisterKey) -> Accepted? {

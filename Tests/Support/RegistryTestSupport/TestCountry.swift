@@ -24,7 +24,7 @@ public enum TestCountry: UInt16, CaseIterable, CustomStringConvertible, Sendable
     public func choose<Value>(us: Value, gb: Value) -> Value { self == .us ? us : gb }
 
     /// It accepts the same national numbers as +1, so that a test needs only one set.
-    static let britishPlan: PlanValue = [
+    package static let britishPlan: PlanValue = [
         "country": "GB", "code": "44", "trunkPrefix": "0", "timeZone": "Europe/London",
         "numbers": [["prefix": "[2-9]", "digits": "10", "kind": "geographic"]], "blocks": ["openPool": "true"],
     ]

@@ -1,0 +1,283 @@
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+/// Each scene prepares `size` items, checks that an operation on them succeeds, and returns its round trips.
+struct RoundTripScenes: Sendable {
+    private let world: CustomerWorld
+    private let size: Int
+    private let numbers: [TelephoneNumber]
+
+    private var fixture: RegistryFixture { world.fixture }
+    private var registry: Registry { fixture.registry }
+    private var verizon: RegistryRequest { world.request(fixture.verizonCaller) }
+    private var telnyx: RegistryRequest { world.request(fixture.telnyxCaller) }
+    private var administrator: RegistryRequest { world.request(fixture.administrator) }
+
+    init(size: Int) async throws {
+        // Nothing may depend on how fast this machine is.
+        var limits = RegistryFixture.limits
+        (limits.quorumReadLifetime, limits.mergerHeartbeat) = (.zero, .seconds(86_400))
+        world = try await CustomerWorld(RegistryFixture(limits: limits))
+        (self.size, numbers) = (size, world.numbers(size))
+        await fixture.setDefaultLRNs()
+    }
+
+    /// Sends a request for each number, all at once.
+    private func atOnce<Value>(_ request: @escaping @Sendable (TelephoneNumber) async throws -> Answer<Value>)
+        async throws -> Int
+    {
+        try await fixture.roundTrips {
+            try await withThrowingDiscardingTaskGroup { group in
+                for number in numbers { group.addTask { _ = try world.value(await request(number)) } }
+            }
+        }
+    }
+
+    // MARK: - Numbers
+
+    private func place(
+        _ operation: Order.Operation,
+        _ fields: [String: String] = [:],
+        on chosen: [TelephoneNumber]? = nil
+    ) async throws -> Int {
+        let order = Order(
+            operation: operation,
+            selection: .numbers(chosen ?? numbers),
+            changes: try NumberChanges(fields)
+        )
+        return try await fixture.roundTrips {
+            let results = try await registry.orders.place(order, verizon).results
+            #expect(results.filter(\.isDone).count == size)
+        }
+    }
+
+    @discardableResult
+    func order() async throws -> Int { try await place(.allocate, ["customer": "acme"]) }
+
+    func allocateEach() async throws -> Int {
+        try await atOnce { await registry.numbers.allocate($0, to: nil, changes: try NumberChanges([:]), verizon) }
+    }
+
+    func read() async throws -> Int {
+        try await order()
+        return try await fixture.roundTrips { for number in numbers { _ = try await world.record(number) } }
+    }
+
+    func update() async throws -> Int {
+        try await order()
+        return try await atOnce {
+            await registry.numbers.update(numbers[0], changes: try NumberChanges(["notes": "\($0)"]), verizon)
+        }
+    }
+
+    @discardableResult
+    func release() async throws -> Int {
+        try await importNumbers()
+        return try await place(.release)
+    }
+
+    func reclaim() async throws -> Int {
+        try await release()
+        return try await place(.reclaim)
+    }
+
+    func applyRetention() async throws -> Int {
+        try await release()
+        fixture.clock.advance(days: 400)
+        await registry.numbers.expireDue()
+        let before = fixture.registers.proposalCount
+        defer { #expect(fixture.registers.proposalCount == before + size) }
+        return try await fixture.roundTrips { await registry.erasures.applyRetention(days: 30) }
+    }
+
+    // MARK: - Ports
+
+    func createPINs() async throws -> Int {
+        try await order()
+        return try await atOnce { await registry.ports.setPIN(of: $0, chosen: nil, verizon) }
+    }
+
+    private func pins() async throws -> [TelephoneNumber: PINText] {
+        try await order()
+        var pins: [TelephoneNumber: PINText] = [:]
+        for number in numbers {
+            pins[number] = try world.value(await registry.ports.setPIN(of: number, chosen: nil, verizon)).pin
+        }
+        return pins
+    }
+
+    func portWithPINs() async throws -> Int {
+        let pins = try await pins()
+        return try await atOnce { await registry.ports.request(of: $0, to: nil, pin: pins[$0], telnyx) }
+    }
+
+    func portInWithPINs() async throws -> Int {
+        var portIn = PortIn(PortOrderDraft(numbers: numbers, dueAt: nil))
+        portIn.pins = try await pins()
+        return try await fixture.roundTrips { [portIn] in
+            let (portIns, request) = (registry.portOrders.portIns, telnyx)
+            let plan = try world.value(await portIns.check(portIn, request))
+            let groups = try world.value(await portIns.place(plan, request)).groups
+            #expect(groups.filter(\.isPlaced).count == size)
+        }
+    }
+
+    @discardableResult
+    func requestPorts() async throws -> Int {
+        try await order()
+        return try await atOnce { await registry.ports.request(of: $0, to: nil, pin: nil, telnyx) }
+    }
+
+    func completePorts() async throws -> Int {
+        try await requestPorts()
+        fixture.clock.advance(days: 30)
+        return try await fixture.roundTrips { #expect(await registry.ports.completeDue() == size) }
+    }
+
+    // MARK: - Port orders
+
+    func placePortOrder() async throws -> Int {
+        try await order()
+        return try await fixture.roundTrips { _ = try await world.order(numbers) }
+    }
+
+    func approvePortOrder() async throws -> Int {
+        try await order()
+        let id = try await world.order(numbers)
+        return try await fixture.roundTrips { try await world.approve(id) }
+    }
+
+    func leavePortOrder() async throws -> Int {
+        try await order()
+        let (id, request) = (try await world.order(numbers), world.request(world.user(of: world.acme)))
+        return try await fixture.roundTrips {
+            _ = try world.value(await registry.portOrders.change(id, .cancel, numbers: numbers, request))
+        }
+    }
+
+    private func placeOrderForEach() async throws {
+        try await order()
+        for number in numbers { _ = try await world.order([number]) }
+    }
+
+    func lockOrdered() async throws -> Int {
+        try await placeOrderForEach()
+        return try await place(.lock)
+    }
+
+    func reverse() async throws -> Int {
+        try await importNumbers()
+        let id = try await world.order(numbers)
+        try await world.approve(id)
+        fixture.clock.advance(days: CustomerWorld.notice)
+        await registry.portOrders.workOnce()
+        return try await fixture.roundTrips {
+            let reversal = try world.value(await registry.portReversals.request(.order(id), cause: .other, verizon))
+            let answered = try world.value(await registry.portReversals.answer(reversal.record.id, .approve, telnyx))
+            #expect(answered.record.state == .completed)
+        }
+    }
+
+    // MARK: - Imports
+
+    /// The numbers belong to up to 200 customers.
+    private func importNumbers(into registry: Registry) async throws -> Int {
+        let rows = try numbers.enumerated().map { line, number in
+            var row = NumberImportRow(
+                line: line,
+                number: number,
+                ocn: nil,
+                changes: try NumberChanges(["notes": "Lobby"])
+            )
+            row.customer = ListedCustomer(name: "Customer \(line % 200)", reference: "A\(line % 200)")
+            return row
+        }
+        return try await importing(size) { await registry.orders.importNumbers(rows, verizon) }
+    }
+
+    private func importing(_ count: Int, _ request: @Sendable () async -> Answer<ImportReport>) async throws -> Int {
+        try await fixture.roundTrips {
+            let report = try world.value(await request())
+            #expect(report.changed == count, "\(report.problems.prefix(1))")
+        }
+    }
+
+    @discardableResult
+    func importNumbers() async throws -> Int { try await importNumbers(into: registry) }
+
+    func previewImport() async throws -> Int { try await importNumbers(into: registry.dryRun()) }
+
+    func importStrangers() async throws -> Int {
+        let rows = try numbers.enumerated().map { line, number in
+            let id = CustomerID(ocn: RegistryFixture.verizon, bits: UInt64(line) << 20)
+            return NumberImportRow(
+                line: line,
+                number: number,
+                ocn: nil,
+                changes: try NumberChanges(["customer": "\(id)"])
+            )
+        }
+        return try await importing(0) { await registry.orders.importNumbers(rows, verizon) }
+    }
+
+    /// The first digits of up to 990 thousands-blocks, after the area code.
+    private var thousands: Range<Int> { 3_120..<3_120 + min(size, 990) }
+    private var blocks: [BlockPrefix] { thousands.map { RegistryFixture.block("1212\($0 / 10)-\($0 % 10)") } }
+
+    @discardableResult
+    func importBlocks() async throws -> Int {
+        let rows = blocks.enumerated().map {
+            BlockImportRow(line: $0, prefix: $1, ocn: RegistryFixture.verizon, companyType: .clec)
+        }
+        return try await importing(rows.count) {
+            await registry.blocks.importRows(rows, addsOCNs: false, administrator)
+        }
+    }
+
+    func importCountry() async throws -> Int {
+        _ = try world.value(await registry.countries.put(TestCountry.britishPlan, administrator))
+        let rows = thousands.map { digits in
+            var block = ListedBlock(RegistryFixture.block(TestCountry.gb.block("212\(digits)")))
+            block.holderName = "Carrier \(digits)"
+            return (line: digits, entry: block)
+        }
+        return try await importing(size) {
+            await registry.blocks.importRows(rows, country: "GB", addsOCNs: true, movesInService: false, administrator)
+        }
+    }
+
+    // MARK: - Mergers
+
+    private func merging(_ kind: MergerCounts.Kind, of source: OCN, blocks: [BlockPrefix] = []) async throws -> Int {
+        var buyer = OCNDraft()
+        (buyer.company, buyer.routingNumber) = ("Buyer", RegistryFixture.number("+14159990000"))
+        let scope = MergerScope(source: source, target: RegistryFixture.ocn("8888"), blocks: blocks)
+        _ = try world.value(await registry.ocns.put(scope.target, buyer, administrator))
+        return try await fixture.roundTrips {
+            _ = try world.value(await registry.mergers.start(scope, administrator))
+            await registry.mergers.workOnce()
+            let merger = try world.value(await registry.mergers.list(limit: 1, caller: fixture.administrator)).items[0]
+                .record
+            #expect(merger.state == .completed && merger.moved[kind] == size && merger.remaining.isZero)
+        }
+    }
+
+    func merge() async throws -> Int {
+        try await importBlocks()
+        try await importNumbers()
+        return try await merging(.numbers, of: RegistryFixture.verizon)
+    }
+
+    func mergeBlocks() async throws -> Int {
+        try await importBlocks()
+        _ = try await place(.allocate, on: blocks.map(\.numbers.lowerBound))
+        return try await merging(.numbers, of: RegistryFixture.verizon, blocks: blocks)
+    }
+
+    func mergePortOrders() async throws -> Int {
+        try await placeOrderForEach()
+        return try await merging(.portOrders, of: RegistryFixture.telnyx)
+    }
+}

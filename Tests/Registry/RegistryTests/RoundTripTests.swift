@@ -1,0 +1,70 @@
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+/// Nodes can be far apart, so what an operation costs is how often it waits for a quorum.
+@Suite("Round trips")
+struct RoundTripTests {
+    struct Row: Sendable, CustomTestStringConvertible {
+        typealias Scene = @Sendable (RoundTripScenes) -> () async throws -> Int
+
+        let testDescription: String
+        let budget: Int
+        let sizes: [Int]
+        let scene: Scene
+
+        init(_ name: String, _ budget: Int, of sizes: [Int] = [10, 100], _ scene: @escaping Scene) {
+            (testDescription, self.budget, self.sizes, self.scene) = (name, budget, sizes, scene)
+        }
+    }
+
+    /// The most round trips that each operation may take. A read takes one and a write two.
+    static let budgets: [Row] = [
+        Row("Read a number", 1, of: [1]) { $0.read },
+        Row("Allocate numbers, a request each", 2) { $0.allocateEach },
+        Row("Update a number", 2, of: [1]) { $0.update },
+        Row("Order numbers", 2) { $0.order },
+        Row("Release numbers", 2) { $0.release },
+        Row("Reclaim the numbers of many customers", 4) { $0.reclaim },
+        Row("Create a PIN", 2, of: [1]) { $0.createPINs },
+        Row("Port with a PIN", 3, of: [1]) { $0.portWithPINs },
+        Row("Port with PINs, a request each", 4, of: [5, 20]) { $0.portWithPINs },
+        Row("Port in a list with PINs", 6, of: [5, 50]) { $0.portInWithPINs },
+        Row("Request a port", 3, of: [1]) { $0.requestPorts },
+        Row("Complete the ports that are due", 2) { $0.completePorts },
+        Row("Place a port order", 9) { $0.placePortOrder },
+        Row("Approve a port order", 6) { $0.approvePortOrder },
+        Row("Remove a customer's numbers from a port order", 7) { $0.leavePortOrder },
+        Row("Lock numbers in many port orders", 7) { $0.lockOrdered },
+        Row("Reverse a port order of many customers", 20) { $0.reverse },
+        Row("Import numbers with new customers", 8) { $0.importNumbers },
+        Row("Import numbers with unknown customers", 1) { $0.importStrangers },
+        Row("Preview an import", 5, of: [10, 1_000]) { $0.previewImport },
+        Row("Import blocks", 4) { $0.importBlocks },
+        Row("Import a country's blocks with new carriers", 9) { $0.importCountry },
+        Row("Apply the retention period", 9) { $0.applyRetention },
+        Row("Merge numbers, customers and blocks", 50, of: [10, 1_300]) { $0.merge },
+        Row("Merge chosen blocks", 50) { $0.mergeBlocks },
+        Row("Merge a carrier with many port orders", 50) { $0.mergePortOrders },
+    ]
+
+    @Test("An operation keeps to its budget, and more items take no more round trips", arguments: budgets)
+    func budget(_ row: Row) async throws {
+        var counts: [Int] = []
+        for size in row.sizes { counts.append(try await row.scene(RoundTripScenes(size: size))()) }
+        print("TRIPS", row.testDescription, counts)
+        #expect(counts.allSatisfy { (1...row.budget).contains($0) }, "\(row.sizes) items took \(counts)")
+        #expect(counts.max() == counts.first, "\(row.sizes) items took \(counts)")
+    }
+
+    @Test("Changes of one number are counted in turn, and only the first has two phases")
+    func queue() async throws {
+        #expect(try await RoundTripScenes(size: 5).update() == 6)
+    }
+
+    @Test("Requests in a loop are counted one after the other")
+    func loop() async throws {
+        #expect(try await RoundTripScenes(size: 5).read() == 5)
+    }
+}
