@@ -31,6 +31,8 @@ public struct Effects: Sendable {
         public let range: FeedRange
         /// If set, reply with a `PeerMessage.mergePage` that contains every entry in the range, settled or not.
         public let merge: Merge?
+        /// The most entries to send.
+        package var limit: Int = .max
     }
 
     /// The fields of a `MergePage` that do not come from the store.

@@ -23,6 +23,9 @@ public struct Peer: Hashable, Sendable {
     var vouches: Bool { caughtUpAt != nil && !isQuarantined }
     /// The latest round-trip time measured with heartbeats.
     public internal(set) var roundTripMicroseconds: UInt64?
+    /// The round-trip time without queues.
+    var leastRoundTrip: UInt64?
+    var pages = PagePace()
     /// The time at which the peer sent its latest heartbeat, on the peer's monotonic clock.
     var lastSentAt: Moment?
     /// The end of the peer's log on its disk, settled or not, and a time on this node's clock at or after which the peer said so.
@@ -44,6 +47,12 @@ public struct Peer: Hashable, Sendable {
 
     /// The position of this node's log after which the peer last asked for entries, or `nil` if it hasn't asked.
     package internal(set) var askedAfter: UInt64?
+
+    /// A longer path can be told from a queue only while the link is idle. Otherwise, it is accepted a little at a time.
+    mutating func note(roundTrip: UInt64, isIdle: Bool) {
+        let before = isIdle ? roundTripMicroseconds : leastRoundTrip.map { $0 + 100 }
+        (roundTripMicroseconds, leastRoundTrip) = (roundTrip, min(roundTrip, before ?? roundTrip))
+    }
 
     /// The number of positions in the peer's log that this node has not processed yet.
     public var lag: UInt64 { head > cursor ? head - cursor : 0 }

@@ -75,7 +75,7 @@ extension Replica {
     mutating func settleOverdue() {
         guard isQuorumReachable, refusing == nil else { return }
         let keys = settled.overdue(
-            now,
+            Moment(microseconds: now.microseconds - min(now.microseconds, settleGrace)),
             pause: configuration.timing.settle * UInt64(configuration.quorum.voters.count),
             // Run no more rounds at once than the node can remember promises for, because evicting a promise raises the
             // minimum ballot for all registers and aborts other rounds.
@@ -83,7 +83,7 @@ extension Replica {
         )
         for key in keys where !contests.contains(key) {
             requestCount += 1
-            let deadline = now.advanced(byMicroseconds: configuration.timing.attempt * 4)
+            let deadline = now.advanced(byMicroseconds: attemptTime * 4)
             enter(Contest.Request(id: Replica.ownRequest, change: .identity, deadline: deadline), key)
         }
         if !keys.isEmpty { effects.events.append(.settling(count: keys.count)) }

@@ -100,8 +100,7 @@ extension Replica {
         func roundTrip(to node: NodeID) -> UInt64? {
             node == configuration.node ? 0 : isReachable(node) ? peers[node]?.roundTripMicroseconds : nil
         }
-        let nearest = configuration.quorum.voters.compactMap(roundTrip).sorted().prefix(configuration.quorum.size)
-        let toQuorum = nearest.last ?? 0
+        let toQuorum = roundTripToQuorum(\.roundTripMicroseconds)
         let toRival = rival.flatMap { NodeID(checking: UInt64($0)) }.flatMap(roundTrip) ?? toQuorum
         return 3 * toRival + 2 * toQuorum + 4 * configuration.timing.backoff
     }

@@ -139,7 +139,7 @@ extension Replica {
 
     /// Returns the attempt's timeout, capped at the request's deadline so that most requests need only one timer.
     func attemptEnd(_ deadline: Moment) -> Moment {
-        min(now.advanced(byMicroseconds: configuration.timing.attempt), deadline)
+        min(now.advanced(byMicroseconds: attemptTime), deadline)
     }
 
     mutating func nextBallot() -> Ballot {

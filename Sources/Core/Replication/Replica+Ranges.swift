@@ -105,8 +105,16 @@ extension Replica {
     private mutating func ask(for range: RegisterRange, first key: RegisterKey) {
         let ballot = nextBallot()
         rights.asked(range, ballot, first: key)
-        timers.set(.range(range, ballot), at: now.advanced(byMicroseconds: configuration.timing.attempt))
+        timers.set(.range(range, ballot), at: now.advanced(byMicroseconds: attemptTime))
         broadcast(.prepareRange(range, ballot), after: commitCovering(ballot.round))
+        // The range's ballot preempts this node's own attempts, which would then wait for a rival that doesn't exist.
+        var preempted: [RegisterKey] = []
+        contests.forEach(in: range) { place, contest in
+            if case .preparing = contest.proposer.phase, contest.lost == nil, contest.passing == nil {
+                preempted.append(range.key(at: place))
+            }
+        }
+        for key in preempted { startAttempt(key) }
     }
 
     mutating func promisedRange(_ range: RegisterRange, _ ballot: Ballot, _ touched: RangeMap, by node: NodeID) {

@@ -31,7 +31,7 @@ extension Replica {
             key: key,
             request: request,
             round: round,
-            pause: configuration.timing.readFallback,
+            pause: firstReadPause,
             quorumRead: QuorumRead(quorum: configuration.quorum)
         )
         readRequests[round] = request.id
@@ -84,7 +84,7 @@ extension Replica {
         guard let read = reads[request] else { return }
         guard !read.quorumRead.hasQuorum else { return settleThenAnswer(request) }
         // A message was lost or the network is slow. Resend under the same round, so that earlier replies still count.
-        let pause = min(read.pause * 2, configuration.timing.attempt)
+        let pause = min(read.pause * 2, attemptTime)
         reads[request]?.pause = pause
         askVoters(request)
     }

@@ -15,6 +15,7 @@ extension Replica {
     }
 
     mutating func noteQuorum() {
+        noteDelay()
         if !wasNearPeer { wasNearPeer = isNearPeer }
         let reachable = configuration.quorum.voters.count { $0 == configuration.node || isReachable($0) }
         let canDecide = standing == .voting && isMember && reachable >= configuration.quorum.size
@@ -103,9 +104,12 @@ extension Replica {
         if isNewRun { nextHeartbeat = nil }
         // A timestamp echoed from before this node restarted refers to a different monotonic clock, so ignore it.
         let alive = heartbeat.answeredRun == run ? heartbeat.echo : nil
+        let isIdle =
+            !bulk.isBusy && settled.openCount == 0 && peer.lag == 0
+            && peer.acceptedThrough == heartbeat.witness?.feedSequence
         (peer.acceptedThrough, peer.acceptedAsOf) = (heartbeat.witness?.feedSequence ?? 0, alive)
         if let echo = heartbeat.echo, echo <= now {
-            peer.roundTripMicroseconds = now.microseconds - echo.microseconds
+            peer.note(roundTrip: now.microseconds - echo.microseconds, isIdle: isIdle)
         }
         peers[node] = peer
         if let alive, alive <= now {
@@ -129,7 +133,11 @@ extension Replica {
                 !isCatchingUp(besides: node)
             else { continue }
             if let since = peer.pullSince {
-                guard now >= since.advanced(byMicroseconds: configuration.timing.pullTimeout) else { continue }
+                let timeout = max(
+                    configuration.timing.pullTimeout,
+                    4 * min(peer.roundTripMicroseconds ?? 0, Self.longestDelay)
+                )
+                guard now >= since.advanced(byMicroseconds: timeout) else { continue }
                 // The peer may never reply, so allow this node to catch up from a different peer.
                 if catchingUpFrom == node { catchingUpFrom = nil }
             } else if let last = peer.lastPull {
@@ -173,7 +181,9 @@ extension Replica {
             through: min(range.through, settled.through),
             withVersions: range.withVersions
         )
-        let request = Effects.FeedRequest(from: node, range: bounded, merge: nil)
+        let base = min(peers[node]?.leastRoundTrip ?? 0, Self.longestDelay)
+        let limit = peers[node]?.pages.limit(for: bounded, at: now, base: base) ?? 1
+        let request = Effects.FeedRequest(from: node, range: bounded, merge: nil, limit: limit)
         // A log entry can be known to be chosen before it is written to disk. Wait for the write, so that the peer
         // reading the log does not skip the entry.
         if commit <= durableThrough { effects.feedRequests.append(request) } else { hold(back: .feed(request)) }

@@ -82,6 +82,7 @@ public struct Replica: ~Copyable {
     /// The voters that formed the most recent quorum, if known. Used only to decide which messages can be deferred.
     var quickest: NodeSet?
     var requestCount = 0
+    var bulk = BulkQueue()
     var fences: [Fence] = []
     var timers = TimerQueue<Timer>()
     var random: SplitMix64
@@ -116,6 +117,8 @@ public struct Replica: ~Copyable {
 
     // Time
     var clocks: ClockComparison
+    /// The round-trip time to the nearest majority in microseconds: the latest one, and the one without queues.
+    var delay: (latest: UInt64, least: UInt64) = (0, 0)
 
     var now: Moment
     var effects = Effects()
@@ -212,6 +215,8 @@ public struct Replica: ~Copyable {
             propose(Contest.Request(id: request, change: change, deadline: deadline), key)
         case .read(let request, let key, let deadline):
             startRead(request, key, deadline: deadline)
+        case .batch(let batch):
+            admit(batch)
         case .fence(let request, let round, let deadline):
             raiseFence(request, round: round, deadline: deadline)
         case .learned(let key, let chosen):
@@ -252,6 +257,11 @@ public struct Replica: ~Copyable {
             refusing = nil
             nextHeartbeat = nil
         }
+        receiveOwnMessages()
+        if bulk.hasRoom { startBulkWork() }
+    }
+
+    mutating func receiveOwnMessages() {
         while let message = loopback.popFirst() {
             receive(message, from: configuration.node)
         }
@@ -350,6 +360,7 @@ public struct Replica: ~Copyable {
     mutating func end(_ request: UInt64, _ outcome: Outcome) {
         requestCount -= 1
         guard request != Replica.ownRequest else { return }
+        if bulk.isBusy { bulk.ended(request, at: now, base: delay.least) }
         effects.endings.append(Effects.Ending(request: request, outcome: outcome))
     }
 
@@ -403,6 +414,7 @@ public struct Replica: ~Copyable {
             noteStorage()
             askForMerges()
             tryToActivate()
+            expireBulkWork()
             settleOverdue()
             pullFeeds()
             if !isFull { writeSettledThrough() }

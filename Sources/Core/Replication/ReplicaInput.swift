@@ -10,6 +10,8 @@ public enum ReplicaInput: Sendable {
     case propose(request: UInt64, RegisterKey, Change, deadline: Moment)
     /// A client of this node requests a linearizable read.
     case read(request: UInt64, RegisterKey, deadline: Moment)
+    /// A client of this node requests many changes or reads, which give way to single ones.
+    case batch(Batch)
     /// Stop voting for proposals up to and including `round`.
     ///
     /// The request ends with `.unchanged(nil)` once all earlier acceptances are settled and all earlier writes are

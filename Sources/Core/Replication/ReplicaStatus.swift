@@ -63,7 +63,7 @@ extension Replica {
             standing: standing,
             storeTrouble: storeTrouble,
             storingVoters: storingVoters,
-            requests: requestCount,
+            requests: requestCount + bulk.count,
             unsettled: settled.openCount,
             settledThrough: settled.through,
             feedPosition: settled.last,

@@ -47,6 +47,8 @@ public struct SimulationOptions: Hashable, Sendable {
     /// Fixed one-way delays in microseconds, indexed by sender and receiver. If this array is not empty, its delays
     /// replace `delay`.
     public var linkDelays: [[UInt64]] = []
+    /// Each node's incoming bandwidth in bytes per second, which its peers share. An empty array means no limit.
+    var bandwidths: [UInt64] = []
     public var loss = 0.0
     public var duplicate = 0.0
     public var lateReplay = 0.0
@@ -133,6 +135,11 @@ public struct SimulationOptions: Hashable, Sendable {
         plantedBug == .promiseForgotten || plantedBug == .roundUncovered || plantedBug == .rollbackUnnoticed
             || plantedBug == .tailLossUnnoticed
     }
+    /// Whether some requests pass through admission control.
+    var sendsBatches: Bool {
+        seed.isMultiple(of: 2) && !isScripted && !checksProgress && !usesRogues && plantedBug == nil
+    }
+
     var hasRogues: Bool { usesRogues || plantedBug?.isOfProposer ?? false }
     /// Whether simulated operators change the membership. The operators are disabled when the run looks for a planted
     /// bug that is unrelated to membership.

@@ -128,7 +128,20 @@ extension World {
         let request = nodes[node].nextRequest
         nodes[node].tickets[request] = attempt
         let deadline = nodes[node].clock.reading(at: now).advanced(byMicroseconds: options.requestTimeout)
-        if attempt.command.kind == .read, random.chance(0.9) {
+        let isRead = attempt.command.kind == .read && random.chance(0.9)
+        if options.sendsBatches, request.isMultiple(of: 3) {
+            post(
+                .batch(
+                    Batch(
+                        first: request,
+                        [(keys[key], attempt.command.change)],
+                        isRead: isRead,
+                        timeout: options.requestTimeout
+                    )
+                ),
+                to: node
+            )
+        } else if isRead {
             post(.read(request: request, keys[key], deadline: deadline), to: node)
         } else {
             post(.propose(request: request, keys[key], attempt.command.change, deadline: deadline), to: node)
@@ -137,6 +150,7 @@ extension World {
 
     /// Handles a node's completion of an attempt.
     mutating func ended(_ request: UInt64, _ outcome: Outcome, _ node: Int) {
+        if studied?.append((request, outcome)) != nil { return }
         if nodes[node].operatorRequests.remove(request) != nil { return }
         if let key = nodes[node].repairs.removeValue(forKey: request) { return repaired(key, outcome, node) }
         if nodes[node].inquiries.remove(request) != nil { return resolved(outcome, node) }

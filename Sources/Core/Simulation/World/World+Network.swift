@@ -91,7 +91,7 @@ extension World {
         let delay =
             options.linkDelays.isEmpty
             ? random.wait(mean: mean) : options.linkDelays[from][to] * links[from][to].slowness
-        let earliest = max(now, links[from][to].cloggedUntil) + delay + 10
+        let earliest = max(carry(batch, to: to), links[from][to].cloggedUntil) + delay + 10
         let arrival = max(earliest, links[from][to].lastArrival)
         links[from][to].lastArrival = arrival
         events.add(.arrive(from: from, to: to, connection: links[from][to].connection, batch), at: arrival)

@@ -272,7 +272,9 @@ extension World {
 
     mutating func readFeed(_ node: Int, _ incarnation: UInt64, _ request: Effects.FeedRequest) {
         guard nodes[node].incarnation == incarnation, nodes[node].isUp else { return }
-        let limit = Int(random.draw(1...UInt64(options.feedPage)))
+        let limit =
+            options.bandwidths.isEmpty
+            ? min(request.limit, Int(random.draw(1...UInt64(options.feedPage)))) : request.limit
         if let merge = request.merge { return readMerge(node, request, merge, limit: limit) }
         let range = FeedRange(
             after: start(of: request, at: node),

@@ -61,6 +61,10 @@ struct World {
     var inquiry: Inquiry?
     var isAtRest = false
     var messages = 0
+    /// The bytes that links of limited bandwidth have carried.
+    var bytes = 0
+    /// Collects the outcomes in an `OverloadStudy`, which has no clients.
+    var studied: [(request: UInt64, outcome: Outcome)]?
 
     /// How long the cluster may take to become idle after all faults end, in microseconds.
     static let healingLimit: UInt64 = 120_000_000

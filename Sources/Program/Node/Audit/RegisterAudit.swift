@@ -241,7 +241,7 @@ package final class RegisterAudit: ClusterAudit {
         // The read may be answered by two nodes that agree.
         let rival = finding.difference.kind == .conflict ? finding.difference.there?.hash : nil
         if rival != nil { driver.send(.fetch(key), to: finding.peer) }
-        guard case .unchanged(let chosen?) = await driver.submitRead(key, timeout: .seconds(5)) else { return false }
+        guard case .unchanged(let chosen?) = await driver.read(key, timeout: .seconds(5)) else { return false }
         driver.learn(key, chosen)
         driver.send(.chosen(key, chosen.ballot), to: finding.peer)
         for _ in 0..<(rival == nil ? 20 : 50) {

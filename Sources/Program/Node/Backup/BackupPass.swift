@@ -148,7 +148,7 @@ extension ReplicaDriver {
     /// Retries for a while, because a node may be briefly unavailable.
     func decided(_ key: RegisterKey) async throws -> Accepted? {
         for _ in 0..<5 {
-            if case .unchanged(let accepted) = await submitRead(key, timeout: .seconds(5)) { return accepted }
+            if case .unchanged(let accepted) = await read(key, timeout: .seconds(5)) { return accepted }
             try await Task.sleep(for: .milliseconds(200))
         }
         throw BackupError(

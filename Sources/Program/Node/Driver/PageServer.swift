@@ -8,10 +8,7 @@ import Storage
 struct PageServer: Sendable {
     /// The size limits of a page.
     private static let rows = 2_000
-    /// The row limit for a page that omits the versions' contents. A peer gets only one page per round trip, and round
-    /// trips are slow under load. The peer must keep up, because each row that it reads late costs both nodes a disk
-    /// lookup.
-    private static let names = 16_000
+
     private static let bytes = 1 << 20
 
     let store: Store
@@ -45,13 +42,12 @@ struct PageServer: Sendable {
     }
 
     private func feedPage(_ request: Effects.FeedRequest) -> PeerMessage {
-        let limit = request.range.withVersions ? Self.rows : Self.names
         let range = FeedRange(
             after: start(after: request.range.after, for: request.from),
             through: request.range.through,
             withVersions: request.range.withVersions
         )
-        let page = store.feed(range, limit: limit, limitBytes: Self.bytes)
+        let page = store.feed(range, limit: request.limit, limitBytes: Self.bytes)
         return .feed(
             store: store.identity.store,
             after: request.range.after,

@@ -15,7 +15,11 @@ extension ReplicaDriver: Registers {
     }
 
     package func read(_ key: RegisterKey, timeout: Duration) async -> Outcome {
-        await submitRead(key, timeout: timeout)
+        await submitReads([key], timeout: timeout)[0]
+    }
+
+    package func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
+        await submitReads(keys, timeout: timeout)
     }
 
     package func fence(through round: UInt64, timeout: Duration) async -> Bool {

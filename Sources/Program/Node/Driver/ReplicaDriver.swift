@@ -20,7 +20,8 @@ package final class ReplicaDriver: Sendable {
         case input(ReplicaInput)
         case messages([PeerMessage], from: NodeID)
         case changes([(key: RegisterKey, change: Change)], Waiter, deadline: Moment)
-        case read(RegisterKey, Waiter, deadline: Moment)
+        case batch([(key: RegisterKey, change: Change)], isRead: Bool, Waiter, timeout: Duration)
+        case reads([RegisterKey], Waiter, deadline: Moment)
         case fence(through: UInt64, Waiter, deadline: Moment)
         /// Versions that this node had missed, verified against the hash chain.
         case historyFound(RegisterKey, [Version])
@@ -42,6 +43,8 @@ package final class ReplicaDriver: Sendable {
 
     /// The tick interval for the core's timers.
     static let tickMilliseconds: Int64 = 5
+    /// Up to this many requests count as single ones, which never wait for bulk work.
+    private static let few = 16
 
     package let node: NodeID
     /// The clock that the registry uses.
@@ -149,18 +152,32 @@ package final class ReplicaDriver: Sendable {
 
     func submit(_ changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [Outcome] {
         guard !changes.isEmpty else { return [] }
+        guard changes.count <= Self.few else { return await submitBatch(changes, isRead: false, timeout: timeout) }
         let deadline = MonotonicClock.now.advanced(by: timeout)
         return await withCheckedContinuation { continuation in
             inbox.appendAfterTurn(.changes(changes, Waiter(count: changes.count, continuation), deadline: deadline))
         }
     }
 
-    func submitRead(_ key: RegisterKey, timeout: Duration) async -> Outcome {
-        let deadline = MonotonicClock.now.advanced(by: timeout)
-        let outcomes = await withCheckedContinuation { continuation in
-            inbox.appendAfterTurn(.read(key, Waiter(count: 1, continuation), deadline: deadline))
+    func submitReads(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
+        guard !keys.isEmpty else { return [] }
+        guard keys.count <= Self.few else {
+            return await submitBatch(keys.map { ($0, .identity) }, isRead: true, timeout: timeout)
         }
-        return outcomes[0]
+        let deadline = MonotonicClock.now.advanced(by: timeout)
+        return await withCheckedContinuation { continuation in
+            inbox.appendAfterTurn(.reads(keys, Waiter(count: keys.count, continuation), deadline: deadline))
+        }
+    }
+
+    private func submitBatch(_ items: [(key: RegisterKey, change: Change)], isRead: Bool, timeout: Duration) async
+        -> [Outcome]
+    {
+        await withCheckedContinuation { continuation in
+            inbox.appendAfterTurn(
+                .batch(items, isRead: isRead, Waiter(count: items.count, continuation), timeout: timeout)
+            )
+        }
     }
 
     func submitFence(through round: UInt64, timeout: Duration) async -> Outcome {
@@ -228,8 +245,18 @@ package final class ReplicaDriver: Sendable {
             for (request, change) in zip(waiters.add(waiter)..., changes) {
                 replica.step(.propose(request: request, change.key, change.change, deadline: deadline), now: now)
             }
-        case .read(let key, let waiter, let deadline):
-            replica.step(.read(request: waiters.add(waiter), key, deadline: deadline), now: now)
+        case .reads(let keys, let waiter, let deadline):
+            for (request, key) in zip(waiters.add(waiter)..., keys) {
+                replica.step(.read(request: request, key, deadline: deadline), now: now)
+            }
+        case .batch(let items, let isRead, let waiter, let timeout):
+            let batch = Batch(
+                first: waiters.add(waiter),
+                items,
+                isRead: isRead,
+                timeout: UInt64(timeout / .microseconds(1))
+            )
+            replica.step(.batch(batch), now: now)
         case .fence(let round, let waiter, let deadline):
             replica.step(.fence(request: waiters.add(waiter), round: round, deadline: deadline), now: now)
         case .historyFound(let key, let found):

@@ -1,0 +1,20 @@
+/// Sizes the pages of this node's log for one peer. Nothing can pass a page on its link, so it must not take long.
+struct PagePace: Hashable, Sendable {
+    /// An entry with its version is about this many times larger than one without.
+    private static let versionWeight = 8
+
+    /// A peer gets one page per round trip, and each entry that it reads late costs both nodes a disk lookup. So the
+    /// target is above that of bulk work, which gives way.
+    private var window = Window(size: 256, bounds: 128...16_000, target: 250_000)
+    private var last: FeedRange?
+    private var servedAt = Moment(microseconds: 0)
+
+    /// Returns the most entries for a page. A peer asks again at once after a full page, which shows how long that took.
+    mutating func limit(for range: FeedRange, at now: Moment, base: UInt64) -> Int {
+        if let last, last.after < range.after, range.after < last.through {
+            window.note(window.size, delay: now.microseconds - servedAt.microseconds, base: base)
+        }
+        (last, servedAt) = (range, now)
+        return window.size / (range.withVersions ? Self.versionWeight : 1)
+    }
+}

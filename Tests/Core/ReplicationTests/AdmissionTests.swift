@@ -1,0 +1,83 @@
+import Paxos
+import Replication
+import Testing
+
+@Suite("Admission control, and timers that follow the delay")
+final class AdmissionTests {
+    private var node = TestReplica(voters: 3)
+    private let change = Change(remembered: nil) { _ in [1] }
+    private var prepared: [Ballot] { node.ballotsPrepared(at: NodeID(2)) }
+
+    private func submit(_ count: UInt64, first: UInt64, prefix: String = "f", timeout: UInt64 = 30_000_000) {
+        let items = (first..<first + count).map { (key: RegisterKey("\(prefix)\($0)"), change: change) }
+        node.step(.batch(Batch(first: first, items, isRead: false, timeout: timeout)))
+    }
+
+    private func proposeOne() {
+        node.step(
+            .propose(request: 1, TestReplica.key, change, deadline: node.now.advanced(byMicroseconds: 30_000_000))
+        )
+    }
+
+    @Test("Bulk work waits for acknowledgments, and a single request doesn't")
+    func singleFirst() {
+        submit(1_000, first: 1_000)
+        #expect(prepared.count == 64 && node.status.requests == 1_000)
+        proposeOne()
+        #expect(prepared.count == 65)
+    }
+
+    @Test("Behind a long backlog, a large batch is refused whole before anything is proposed")
+    func refusal() {
+        submit(21_000, first: 100_000)
+        node.forgetOutput()
+        submit(20, first: 100)
+        submit(1_000, first: 1_000)
+        #expect(node.sends.isEmpty && node.endings.map(\.request) == Array(1_000..<2_000))
+        #expect(node.endings.allSatisfy { $0.outcome == .refused(.overloaded) })
+    }
+
+    @Test("Every request ends once, even if it never starts", arguments: [false, true])
+    func expiry(isStopping: Bool) {
+        submit(1_000, first: 1_000, timeout: 100_000)
+        if isStopping { node.step(.stop(.stopping)) }
+        node.wait(milliseconds: isStopping ? 110 : 400)
+        #expect(node.endings.map(\.request).sorted() == Array(1_000..<2_000) && node.status.requests == 0)
+        #expect(!node.endings.contains { $0.outcome == .unknown })
+    }
+
+    @Test(
+        "Nothing is sent again while the nearest majority's replies are on their way",
+        arguments: [1_000, 700_000] as [UInt64]
+    )
+    func timers(nearest: UInt64) {
+        for (peer, roundTrip) in [(2, nearest), (3, 900_000)] as [(UInt64, UInt64)] {
+            let heartbeat = Heartbeat(
+                store: StoreID(peer),
+                round: 0,
+                settledThrough: 0,
+                sentAt: node.now,
+                echo: Moment(microseconds: node.now.microseconds - roundTrip),
+                run: peer,
+                answeredRun: node.run,
+                witness: StoreWitness(feedSequence: 0, roundBound: 0),
+                seen: [:],
+                epoch: 1
+            )
+            node.step(.received(.heartbeat(heartbeat), from: NodeID(UInt16(peer))))
+        }
+        proposeOne()
+        node.step(.read(request: 2, RegisterKey("f1"), deadline: node.now.advanced(byMicroseconds: 5_000_000)))
+        node.wait(milliseconds: 1_200)
+        #expect((prepared.count == 1) == (nearest > 1_000))
+        #expect((node.roundsAsked(of: NodeID(2)).count == 1) == (nearest > 1_000))
+    }
+
+    @Test("Asking for a range doesn't preempt the node's own attempts")
+    func ownRange() throws {
+        submit(4, first: 1_000, prefix: "n1212555")
+        let ranges = node.sends.compactMap { if case .prepareRange(_, let ballot) = $0.message { ballot } else { nil } }
+        let range = try #require(ranges.first)
+        #expect(prepared.count { $0 > range } == 3)
+    }
+}

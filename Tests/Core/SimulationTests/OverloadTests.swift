@@ -1,0 +1,48 @@
+import Simulation
+import TestTiers
+import Testing
+
+@Suite("Too much work only takes longer (I25)")
+struct OverloadTests {
+    private static let seeds = Budget.seeds(brief: 1, deep: 6)
+
+    private func study(_ seed: UInt64, orders: [Int]) -> OverloadStudy {
+        var study = OverloadStudy(seed: seed)
+        (study.orders, study.roundTrip) = (orders, [20_000, 1_000, 80_000][Int(seed % 3)])
+        return study
+    }
+
+    @Test(
+        "The backlog drains, nothing fails, and single requests go first",
+        arguments: seeds,
+        [[0, 0, 0, 0], [0, 1, 2]]
+    )
+    func overload(seed: UInt64, orders: [Int]) {
+        let (calm, busy) = (study(seed, orders: [0]).run(), study(seed, orders: orders).run())
+        #expect(busy.violations.isEmpty && busy.failures == 0, "\(busy)")
+        #expect(busy.drainTime ?? .max < 5_000_000)
+        // A follower receives 108 bytes for each number. A short order is faster, but only because the logs are read afterward.
+        #expect(
+            busy.rate * 5 >= 250_000 / 108 * 4 && busy.bytesPerRequest * 2 <= calm.bytesPerRequest * 3,
+            "\(calm) \(busy)"
+        )
+        #expect(busy.slowestSingle <= 1_000_000)
+    }
+
+    @Test("Without admission control, the same load makes requests fail")
+    func unpaced() {
+        var unpaced = study(0, orders: [0, 0, 0, 0])
+        unpaced.isPaced = false
+        #expect(unpaced.run().failures > 0)
+    }
+
+    @Test("One slow node doesn't slow the majority, and catches up", arguments: seeds)
+    func slowNode(seed: UInt64) {
+        var limping = study(seed, orders: [0, 0])
+        let healthy = limping.run()
+        limping.bandwidths[2] /= 5
+        let result = limping.run()
+        #expect(result.violations.isEmpty && result.failures == 0 && result.drainTime != nil, "\(result)")
+        #expect(result.rate * 5 >= healthy.rate * 4, "\(healthy) \(result)")
+    }
+}
