@@ -301,7 +301,7 @@ class E164(Cluster):
         if existing:
             self.api, self.key = existing
             return
-        ports = free_ports(2 * nodes)
+        self.ports = ports = free_ports(2 * nodes)
         self.api = [f"http://127.0.0.1:{port}" for port in ports[nodes:]]
         nodes = [f"--node=127.0.0.1:{peer}:{api}" for peer, api in zip(ports, ports[nodes:])]
         made = subprocess.run([binary, "cluster", "create", str(self.directory / "cluster"), "--plain-http", *nodes],
@@ -376,6 +376,8 @@ class Etcd(Cluster):
         super().__init__(directory)
         self.certificates = certificates
         self.ports = free_ports(2 * nodes)
+        # Behind a relay, these differ from the ports that peers connect to.
+        self.listen_ports = self.ports[:nodes]
         self.api = [f"http://127.0.0.1:{port}" for port in self.ports[nodes:]]
 
     def start(self):
@@ -384,7 +386,7 @@ class Etcd(Cluster):
             own = f"{self.certificates}/node-{i + 1}"
             self.spawn([
                 "etcd", "--name", f"e{i}", "--data-dir", f"{self.directory}/etcd-{i}", "--initial-cluster", cluster,
-                "--listen-peer-urls", f"https://127.0.0.1:{self.ports[i]}",
+                "--listen-peer-urls", f"https://127.0.0.1:{self.listen_ports[i]}",
                 "--initial-advertise-peer-urls", f"https://127.0.0.1:{self.ports[i]}",
                 "--listen-client-urls", self.api[i], "--advertise-client-urls", self.api[i],
                 "--peer-client-cert-auth", "--peer-trusted-ca-file", f"{own}/ca.pem",
