@@ -3,7 +3,7 @@ public struct Batch: Sendable {
     let first: UInt64
     let items: [(key: RegisterKey, change: Change)]
     let isRead: Bool
-    /// How long each request may take once it has started, in microseconds.
+    /// How many microseconds the batch may take. It gets longer if work keeps moving.
     let timeout: UInt64
 
     package init(first: UInt64, _ items: [(key: RegisterKey, change: Change)], isRead: Bool, timeout: UInt64) {

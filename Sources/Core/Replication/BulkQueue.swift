@@ -35,6 +35,9 @@ struct BulkQueue {
     private var slices: [Slice] = []
     private var flight = 0
     private var isOldestNext = false
+    private var shrunkAt = Moment(microseconds: 0)
+    /// When requests last started.
+    private(set) var movedAt = Moment(microseconds: 0)
 
     var isBusy: Bool { !slices.isEmpty }
     var hasRoom: Bool { count > 0 && flight + sliceWeight <= window.size }
@@ -53,8 +56,9 @@ struct BulkQueue {
     }
 
     /// Takes the requests to start. The oldest and the shortest batch take turns, so neither kind can starve the other.
-    mutating func takeSlice(at now: Moment) -> (batch: Batch, items: Range<Int>) {
+    mutating func takeSlice(at now: Moment) -> (batch: Batch, items: Range<Int>, since: Moment) {
         isOldestNext.toggle()
+        movedAt = now
         let index = isOldestNext ? 0 : waiting.indices.min { waiting[$0].rest.count < waiting[$1].rest.count } ?? 0
         let next = waiting[index]
         let items = next.rest.prefix(sliceWeight / next.weight)
@@ -63,7 +67,7 @@ struct BulkQueue {
         let first = next.batch.first + UInt64(items.lowerBound)
         slices.append(Slice(requests: first..<first + UInt64(items.count), began: now, open: items.count, cost: (0, 1)))
         count -= items.count
-        return (next.batch, items)
+        return (next.batch, items, next.since)
     }
 
     /// Charges the window for the slice that has just started, unless that has ended already.
@@ -83,12 +87,15 @@ struct BulkQueue {
         let slice = slices[index]
         flight -= slice.cost.weight
         // The last requests may be late only because their registers are contended.
-        if slice.open == slice.requests.count / 4, slice.flight > 0 {
+        // A slice from before the window last shrank would report the same delay again.
+        if slice.open == slice.requests.count / 4, slice.flight > 0, slice.began >= shrunkAt {
+            let size = window.size
             window.note(
                 slice.flight,
                 delay: (now.microseconds - slice.began.microseconds) / slice.cost.trips,
                 base: base
             )
+            if window.size < size { shrunkAt = now }
         }
         if slice.open == 0 { slices.remove(at: index) }
     }

@@ -48,9 +48,9 @@ public struct Peer: Hashable, Sendable {
     /// The position of this node's log after which the peer last asked for entries, or `nil` if it hasn't asked.
     package internal(set) var askedAfter: UInt64?
 
-    /// A longer path can be told from a queue only while the link is idle. Otherwise, it is accepted a little at a time.
+    /// A longer path can be told from a queue only while the link is idle.
     mutating func note(roundTrip: UInt64, isIdle: Bool) {
-        let before = isIdle ? roundTripMicroseconds : leastRoundTrip.map { $0 + 100 }
+        let before = isIdle ? roundTripMicroseconds : leastRoundTrip
         (roundTripMicroseconds, leastRoundTrip) = (roundTrip, min(roundTrip, before ?? roundTrip))
     }
 

@@ -16,9 +16,14 @@ extension Replica {
     }
 
     mutating func startBulkWork() {
+        guard isOpen else { return }
+        expireBulkWork()
         while bulk.hasRoom, isOpen {
-            let (batch, items) = bulk.takeSlice(at: now)
-            let deadline = now.advanced(byMicroseconds: batch.timeout)
+            let (batch, items, since) = bulk.takeSlice(at: now)
+            let deadline = max(
+                since.advanced(byMicroseconds: batch.timeout),
+                now.advanced(byMicroseconds: min(batch.timeout, 3 * attemptTime))
+            )
             for index in items {
                 let (request, item) = (batch.first + UInt64(index), batch.items[index])
                 if batch.isRead {
@@ -32,12 +37,13 @@ extension Replica {
         }
     }
 
-    /// Refuses the requests that have waited too long to start.
+    /// A batch outlives its timeout only while work keeps moving. Otherwise, another node may have taken its job over.
     mutating func expireBulkWork() {
         guard bulk.count > 0 else { return }
         let (isOpen, isOver) = (isOpen, refusing == .stopping || standing == .quarantined || !isMember)
-        let expired = bulk.removeWaiting { [now] in
-            isOver || $0.since.advanced(byMicroseconds: $0.batch.timeout * (isOpen ? 2 : 1)) <= now
+        let isStuck = !isOpen || bulk.movedAt.advanced(byMicroseconds: 2 * attemptTime) <= now
+        guard isOver || isStuck else { return }
+        let expired = bulk.removeWaiting { [now] in isOver || $0.since.advanced(byMicroseconds: $0.batch.timeout) <= now
         }
         for entry in expired { refuse(entry.rest, of: entry.batch, refusing ?? (isOpen ? .overloaded : whyNoQuorum)) }
     }

@@ -8,7 +8,9 @@ extension Replica {
     /// Only the nearest majority counts, because any other peer may be the one that is slow.
     func roundTripToQuorum(_ measured: (Peer) -> UInt64?) -> UInt64 {
         configuration.quorum.voters.compactMap {
-            $0 == configuration.node ? 0 : isReachable($0) ? peers[$0].flatMap(measured) : nil
+            $0 == configuration.node
+                ? 0
+                : isReachable($0) ? peers[$0].flatMap { $0.canStore && !$0.isQuarantined ? measured($0) : nil } : nil
         }
         .sorted().prefix(configuration.quorum.size).last ?? 0
     }
@@ -23,8 +25,14 @@ extension Replica {
     /// Heartbeats report a queue only after they have passed it, so a node allows for the one that its bulk work is building.
     private var expectedRoundTrip: UInt64 { delay.latest + (bulk.isBusy ? 4 * bulk.window.target : 0) }
 
+    /// No attempt waits longer than this.
+    var longestAttempt: UInt64 { max(configuration.timing.attempt, 5 * Self.longestDelay) }
+
     /// Twice what both phases should take.
     var attemptTime: UInt64 { max(configuration.timing.attempt, 4 * expectedRoundTrip) }
+
+    /// How long to wait for a page from a peer.
+    func replyTime(of node: NodeID) -> UInt64 { 4 * min(peers[node]?.roundTripMicroseconds ?? 0, Self.longestDelay) }
 
     var firstReadPause: UInt64 { max(configuration.timing.readFallback, 2 * expectedRoundTrip) }
 

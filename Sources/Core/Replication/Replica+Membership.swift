@@ -104,7 +104,9 @@ extension Replica {
         for member in succession.membership.everybody where member.node != configuration.node && member.isVoter {
             let merge = succession.merges[member.node]
             guard merge?.isActive != true, peers[member.node]?.isLinked ?? false else { continue }
-            if let asked = merge?.askedAt, now < asked.advanced(byMicroseconds: configuration.timing.mergePause) {
+            if let asked = merge?.askedAt,
+                now < asked.advanced(byMicroseconds: max(configuration.timing.mergePause, replyTime(of: member.node)))
+            {
                 continue
             }
             let cursor = merge?.cursor ?? knownCursor(of: member)

@@ -84,8 +84,10 @@ extension Replica {
             return false
         case .wait, .ask:
             // The timeout of the range request already limits this wait. Set a separate timer only if the request's
-            // deadline comes first, because one timer per number would stay in the queue for up to 30 seconds.
-            if attemptEnd(deadline) == deadline { timers.set(.deadline(key, request: request.id), at: deadline) }
+            // deadline can come first, because one timer per number would stay in the queue for up to 30 seconds.
+            if deadline <= now.advanced(byMicroseconds: longestAttempt) {
+                timers.set(.deadline(key, request: request.id), at: deadline)
+            }
             if way == .ask { ask(for: place.range, first: key) }
             return true
         case .use(let ballot):

@@ -69,6 +69,13 @@ extension Replica {
         }
         let isMerged = isOld(accepted) && settledBallot(key) != accepted?.ballot
         switch reads[request]?.quorumRead.reply(from: node, accepted, isMerged: isMerged) {
+        case .wait
+        where reads[request]?.quorumRead.hasQuorum == true && firstReadPause > configuration.timing.readFallback:
+            // The voter that would break the tie may be down.
+            timers.set(
+                .readFallback(request: request),
+                at: now.advanced(byMicroseconds: configuration.timing.readFallback + delay.latest / 2)
+            )
         case .wait, nil:
             break
         case .agreed(let chosen):

@@ -135,7 +135,7 @@ extension Replica {
             if let since = peer.pullSince {
                 let timeout = max(
                     configuration.timing.pullTimeout,
-                    4 * min(peer.roundTripMicroseconds ?? 0, Self.longestDelay)
+                    replyTime(of: node)
                 )
                 guard now >= since.advanced(byMicroseconds: timeout) else { continue }
                 // The peer may never reply, so allow this node to catch up from a different peer.

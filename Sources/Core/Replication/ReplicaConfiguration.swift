@@ -35,7 +35,7 @@ public struct ReplicaConfiguration: Sendable {
 
 /// A replica's timeouts and intervals, in microseconds. No timeout or interval affects safety.
 ///
-/// `attempt`, `readFallback`, `pullTimeout` and `settle` are minimums, which grow with the measured delay.
+/// `attempt`, `readFallback`, `pullTimeout`, `mergePause` and `settle` are minimums, which grow with the measured delay.
 public struct ReplicaTiming: Hashable, Sendable {
     /// How long an attempt may go without a result before it is retried under a higher ballot.
     public var attempt: UInt64 = 1_000_000

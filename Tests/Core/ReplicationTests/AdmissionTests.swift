@@ -41,7 +41,7 @@ final class AdmissionTests {
     func expiry(isStopping: Bool) {
         submit(1_000, first: 1_000, timeout: 100_000)
         if isStopping { node.step(.stop(.stopping)) }
-        node.wait(milliseconds: isStopping ? 110 : 400)
+        node.wait(milliseconds: isStopping ? 110 : 2_000)
         #expect(node.endings.map(\.request).sorted() == Array(1_000..<2_000) && node.status.requests == 0)
         #expect(!node.endings.contains { $0.outcome == .unknown })
     }
