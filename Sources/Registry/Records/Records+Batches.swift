@@ -12,7 +12,6 @@ extension Records {
     /// Reads registers from a quorum, and returns the outcomes in the same order.
     func outcomes(ofReading keys: [RegisterKey]) async -> [Outcome] {
         guard !keys.isEmpty else { return [] }
-        if keys.count == 1 { return [await registers.read(keys[0], timeout: limits.commandTimeout)] }
         if keys.count <= Self.fewReads { return await registers.read(keys, timeout: limits.commandTimeout) }
         return await BatchAdmission.offer(keys.count, upTo: limits.admissionTimeout) {
             await registers.read(keys, timeout: limits.batchTimeout)
