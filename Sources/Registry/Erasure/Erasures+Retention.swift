@@ -32,7 +32,10 @@ extension Erasures {
                 // Only a record's history can tell whether it has something to erase, so the step decides.
                 return Due(since: .epoch, by: .everyNode)
             },
-            batch: { [self] items in await applyRetention(to: items, days: days) }
+            batch: { [self] items in
+                // A legal hold could be placed during a wait.
+                await BatchAdmission.withoutWaiting { await applyRetention(to: items, days: days) }
+            }
         )
     }
 

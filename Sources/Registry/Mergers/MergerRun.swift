@@ -133,13 +133,23 @@ final class MergerRun {
     ///
     /// A write that was retried reports a repetition, so only the record shows whether it has moved.
     func write<Record>(_ commands: [Command<Record>]) async throws -> [Record] {
-        // A node that was paused finds out here that the merger is no longer its own.
-        try await heartbeat()
-        return try await records.run(commands).compactMap { answer in
+        try await admitted(commands).compactMap { answer in
             guard try answer.finalRefusal() != nil else { return try answer.value().record }
             wasOvertaken = true
             return nil
         }
+    }
+
+    /// Offers commands until the node has room for them, for as long as the merger is running here.
+    private func admitted<Record>(_ commands: [Command<Record>]) async throws -> [Answer<Versioned<Record>>] {
+        let deadline = ContinuousClock.now + records.limits.admissionTimeout
+        repeat {
+            // A node that was paused or busy finds out here that the merger is no longer its own.
+            try await heartbeat()
+            if let answers = await BatchAdmission.unlessRefused({ await records.run(commands) }) { return answers }
+            try await Task.sleep(for: .milliseconds(250))
+        } while ContinuousClock.now < deadline
+        throw Setback.temporary("the node is too busy")
     }
 
     /// Waits until the local replica shows the writes that this node has accepted, including those of a node that died.

@@ -1,5 +1,6 @@
 import Numbering
 import Replication
+import Synchronization
 import Wire
 
 /// Background work for port orders: binding numbers to their orders, closing the orders on time and copying each
@@ -22,7 +23,7 @@ extension PortOrders {
                 return Due(since: Timestamp(millisecondsSinceEpoch: time), by: .inTurn(id.low))
             },
             step: { [self] item in
-                guard let id = RegisterKeys.portOrder(item.key) else { return nil }
+                guard let id = RegisterKeys.portOrder(item.key), !isBeingBound(item) else { return nil }
                 return await Setback.of { try await advance(id) }
             }
         )
@@ -47,6 +48,15 @@ extension PortOrders {
         return true
     }
 
+    /// Whether the node that placed an order is still at work. On a busy cluster, helping it would only add to the load.
+    private func isBeingBound(_ item: WorkItem) -> Bool {
+        guard let order = item.record(as: PortOrderRecord.self), order.state == .placing,
+            !order.isOvertaken(by: records.now)
+        else { return false }
+        return binding.withLock { $0.contains(order.id) }
+            || Turns(records).turn(for: Due(since: order.placedAt, by: .owner(order.provenance.node))) == nil
+    }
+
     /// Advances an order as far as is currently possible.
     private func advance(_ id: Identifier) async throws {
         // Reading the order also records its time-based transitions.
@@ -62,6 +72,8 @@ extension PortOrders {
     func bind(_ entry: Versioned<PortOrderRecord>) async throws -> Versioned<PortOrderRecord> {
         let order = entry.record
         guard order.state == .placing else { return entry }
+        binding.withLock { _ = $0.insert(order.id) }
+        defer { binding.withLock { _ = $0.remove(order.id) } }
         var bind = BindNumber(
             context: records.context(records.ownRequest),
             order: order,

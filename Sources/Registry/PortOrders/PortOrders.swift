@@ -1,11 +1,14 @@
 import Numbering
 import Replication
+import Synchronization
 import Wire
 
 /// Manages port orders, which port many numbers from one carrier to another at the same time.
 public final class PortOrders: Sendable {
     let records: Records
     let ports: Ports
+    /// The orders whose numbers this node is binding.
+    let binding: Mutex<Set<Identifier>> = Mutex([])
     var orderBook: OrderBook { ports.orderBook }
 
     init(records: Records, ports: Ports) {

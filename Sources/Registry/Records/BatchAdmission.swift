@@ -12,6 +12,7 @@ package final class BatchAdmission: Sendable {
     }
 
     @TaskLocal private static var current: BatchAdmission?
+    @TaskLocal private static var mayWait: Bool = true
 
     private let state: Mutex<State> = Mutex(.new)
 
@@ -29,6 +30,11 @@ package final class BatchAdmission: Sendable {
         }
     }
 
+    /// Runs work that would rather fail than wait, because what it has checked must still be true when it writes.
+    static func withoutWaiting<Value>(_ work: () async -> Value) async -> Value {
+        await $mayWait.withValue(false) { await work() }
+    }
+
     /// Offers a batch of `count` items to the node until it is admitted, for up to `limit`.
     static func offer(_ count: Int, upTo limit: Duration, _ batch: () async -> [Outcome]) async -> [Outcome] {
         guard count > 0 else { return [] }
@@ -41,7 +47,7 @@ package final class BatchAdmission: Sendable {
             let outcomes = await batch()
             let isRefused = outcomes.allSatisfy { if case .refused(.overloaded) = $0 { true } else { false } }
             guard current?.settle(isRefused ? .refused : .admitted) != .refused, isRefused,
-                ContinuousClock.now < deadline, (try? await Task.sleep(for: pause)) != nil
+                mayWait, ContinuousClock.now < deadline, (try? await Task.sleep(for: pause)) != nil
             else { return outcomes }
             // Refused clients come back after a second, and this work should get in before them.
             pause = min(pause * 2, .milliseconds(250))
