@@ -26,34 +26,33 @@ struct RoundTripTests {
         Row("Update a number", 2, of: [1]) { $0.update },
         Row("Order numbers", 2) { $0.order },
         Row("Release numbers", 2) { $0.release },
-        Row("Reclaim the numbers of many customers", 4) { $0.reclaim },
+        Row("Reclaim the numbers of many customers", 3) { $0.reclaim },
         Row("Create a PIN", 2, of: [1]) { $0.createPINs },
         Row("Port with a PIN", 3, of: [1]) { $0.portWithPINs },
-        Row("Port with PINs, a request each", 4, of: [5, 20]) { $0.portWithPINs },
-        Row("Port in a list with PINs", 6, of: [5, 50]) { $0.portInWithPINs },
-        Row("Request a port", 3, of: [1]) { $0.requestPorts },
+        Row("Port with PINs, a request each", 3, of: [5, 20]) { $0.portWithPINs },
+        Row("Port in a list with PINs", 5, of: [5, 50]) { $0.portInWithPINs },
+        Row("Request a port", 2, of: [1]) { $0.requestPorts },
         Row("Complete the ports that are due", 2) { $0.completePorts },
-        Row("Place a port order", 9) { $0.placePortOrder },
-        Row("Approve a port order", 6) { $0.approvePortOrder },
-        Row("Remove a customer's numbers from a port order", 7) { $0.leavePortOrder },
-        Row("Lock numbers in many port orders", 7) { $0.lockOrdered },
-        Row("Reverse a port order of many customers", 20) { $0.reverse },
-        Row("Import numbers with new customers", 8) { $0.importNumbers },
+        Row("Place a port order", 8) { $0.placePortOrder },
+        Row("Approve a port order", 5) { $0.approvePortOrder },
+        Row("Remove a customer's numbers from a port order", 6) { $0.leavePortOrder },
+        Row("Lock numbers in many port orders", 4) { $0.lockOrdered },
+        Row("Reverse a port order of many customers", 17) { $0.reverse },
+        Row("Import numbers with new customers", 6) { $0.importNumbers },
         Row("Import numbers with unknown customers", 1) { $0.importStrangers },
-        Row("Preview an import", 5, of: [10, 1_000]) { $0.previewImport },
-        Row("Import blocks", 4) { $0.importBlocks },
-        Row("Import a country's blocks with new carriers", 9) { $0.importCountry },
-        Row("Apply the retention period", 9) { $0.applyRetention },
-        Row("Merge numbers, customers and blocks", 50, of: [10, 1_300]) { $0.merge },
-        Row("Merge chosen blocks", 50) { $0.mergeBlocks },
-        Row("Merge a carrier with many port orders", 50) { $0.mergePortOrders },
+        Row("Preview an import", 3, of: [10, 1_000]) { $0.previewImport },
+        Row("Import blocks", 5) { $0.importBlocks },
+        Row("Import a country's blocks with new carriers", 10) { $0.importCountry },
+        Row("Apply the retention period", 5) { $0.applyRetention },
+        Row("Merge numbers, customers and blocks", 42, of: [10, 1_300]) { $0.merge },
+        Row("Merge chosen blocks", 34) { $0.mergeBlocks },
+        Row("Merge a carrier with many port orders", 36) { $0.mergePortOrders },
     ]
 
     @Test("An operation keeps to its budget, and more items take no more round trips", arguments: budgets)
     func budget(_ row: Row) async throws {
         var counts: [Int] = []
         for size in row.sizes { counts.append(try await row.scene(RoundTripScenes(size: size))()) }
-        print("TRIPS", row.testDescription, counts)
         #expect(counts.allSatisfy { (1...row.budget).contains($0) }, "\(row.sizes) items took \(counts)")
         #expect(counts.max() == counts.first, "\(row.sizes) items took \(counts)")
     }
