@@ -72,7 +72,7 @@ struct PortRun {
         let reads =
             keys.count == 1
             ? [await records.registers.read(keys[0], timeout: records.limits.commandTimeout)]
-            : await records.registers.read(keys, timeout: records.limits.batchTimeout)
+            : await records.outcomes(ofReading: keys)
         for (index, read) in zip(indices, reads) {
             do throws(RequestFailure) {
                 attempts[index].begin(with: try Records.record(in: read).value())

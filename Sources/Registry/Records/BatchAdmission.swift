@@ -35,23 +35,30 @@ package final class BatchAdmission: Sendable {
         await $mayWait.withValue(false) { await work() }
     }
 
-    /// Offers a batch of `count` items to the node until it is admitted, for up to `limit`.
-    static func offer(_ count: Int, upTo limit: Duration, _ batch: () async -> [Outcome]) async -> [Outcome] {
-        guard count > 0 else { return [] }
-        guard current?.state.withLock({ $0 }) != .refused else {
-            return Array(repeating: .refused(.overloaded), count: count)
+    /// Offers a batch to the node, and for up to `limit` offers again what the node refuses. That can also be the rest of
+    /// an admitted batch that has waited too long.
+    static func offer<Item>(_ items: [Item], upTo limit: Duration, _ send: ([Item]) async -> [Outcome]) async
+        -> [Outcome]
+    {
+        guard !items.isEmpty, current?.state.withLock({ $0 }) != .refused else {
+            return items.map { _ in .refused(.overloaded) }
         }
+        var outcomes = await send(items)
+        var refused = outcomes.indices.filter { isOverloaded(outcomes[$0]) }
+        guard current?.settle(refused.count == items.count ? .refused : .admitted) != .refused else { return outcomes }
         let deadline = ContinuousClock.now + limit
         var pause = Duration.milliseconds(20)
-        while true {
-            let outcomes = await batch()
-            let isRefused = outcomes.allSatisfy { if case .refused(.overloaded) = $0 { true } else { false } }
-            guard current?.settle(isRefused ? .refused : .admitted) != .refused, isRefused,
-                mayWait, ContinuousClock.now < deadline, (try? await Task.sleep(for: pause)) != nil
-            else { return outcomes }
+        while !refused.isEmpty, ContinuousClock.now < deadline, (try? await Task.sleep(for: pause)) != nil {
+            for (place, outcome) in zip(refused, await send(refused.map { items[$0] })) { outcomes[place] = outcome }
+            refused.removeAll { !isOverloaded(outcomes[$0]) }
             // Refused clients come back after a second, and this work should get in before them.
             pause = min(pause * 2, .milliseconds(250))
         }
+        return outcomes
+    }
+
+    private static func isOverloaded(_ outcome: Outcome) -> Bool {
+        if case .refused(.overloaded) = outcome { true } else { false }
     }
 
     /// Batches can run concurrently, and a request that got one of them in must not be reported as refused.
@@ -69,8 +76,8 @@ package final class BatchAdmission: Sendable {
 extension Records {
     /// Proposes changes as one batch, under the rules of `BatchAdmission`.
     func propose(_ changes: [(key: RegisterKey, change: Change)]) async -> [Outcome] {
-        await BatchAdmission.offer(changes.count, upTo: limits.admissionTimeout) {
-            await registers.propose(changes, timeout: limits.batchTimeout)
+        await BatchAdmission.offer(changes, upTo: limits.admissionTimeout) {
+            await registers.propose($0, timeout: limits.batchTimeout)
         }
     }
 }

@@ -13,8 +13,8 @@ extension Records {
     func outcomes(ofReading keys: [RegisterKey]) async -> [Outcome] {
         guard !keys.isEmpty else { return [] }
         if keys.count <= Self.fewReads { return await registers.read(keys, timeout: limits.commandTimeout) }
-        return await BatchAdmission.offer(keys.count, upTo: limits.admissionTimeout) {
-            await registers.read(keys, timeout: limits.batchTimeout)
+        return await BatchAdmission.offer(keys, upTo: limits.admissionTimeout) {
+            await registers.read($0, timeout: limits.batchTimeout)
         }
     }
 

@@ -73,6 +73,14 @@ struct OverloadTests {
         #expect(try await order(#", "allOrNothing": true"#)["counts"]?["done"] == 3)
     }
 
+    @Test("An order waits if only a part of its batch is refused")
+    func part() async throws {
+        api.core.registers.beforeNextWrite(prefix: RegisterKeys.key(RegistryFixture.number("+12127361002")).text) {
+            refuseBatch()
+        }
+        #expect(try await order("")["counts"]?["done"] == 3)
+    }
+
     @Test("A job waits")
     func job() async throws {
         refuseWrites()
