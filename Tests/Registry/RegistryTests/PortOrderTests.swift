@@ -92,10 +92,10 @@ struct PortOrderTests {
     @Test("Another node resumes an order whose node died while binding the numbers")
     func interrupted() async throws {
         let second = await fixture.peer(NodeID(2))
-        fixture.registers.prepare(.unknown(isWritten: true), .unknown(isWritten: true))
+        fixture.registers.prepare(.unharmed, .unknown(isWritten: true), .unknown(isWritten: false))
         let draft = PortOrderDraft(numbers: numbers, dueAt: dueAt)
         let placing = request("place", fixture.telnyxCaller)
-        guard case .unknown = await fixture.registry.portOrders.place(draft, placing) else { throw Unexpected() }
+        #expect(try done(await fixture.registry.portOrders.place(draft, placing)).order?.record.state == .placing)
         wait(until: fixture.clock.now.adding(milliseconds: 60_000))
         await second.registry.portOrders.workOnce()
         let report = try done(await second.registry.portOrders.place(draft, placing))
