@@ -48,7 +48,7 @@ package final class BatchAdmission: Sendable {
         guard current?.settle(refused.count == items.count ? .refused : .admitted) != .refused else { return outcomes }
         let deadline = ContinuousClock.now + limit
         var pause = Duration.milliseconds(20)
-        while !refused.isEmpty, ContinuousClock.now < deadline, (try? await Task.sleep(for: pause)) != nil {
+        while !refused.isEmpty, mayWait, ContinuousClock.now < deadline, (try? await Task.sleep(for: pause)) != nil {
             for (place, outcome) in zip(refused, await send(refused.map { items[$0] })) { outcomes[place] = outcome }
             refused.removeAll { !isOverloaded(outcomes[$0]) }
             // Refused clients come back after a second, and this work should get in before them.

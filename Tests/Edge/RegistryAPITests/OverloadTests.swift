@@ -68,9 +68,14 @@ struct OverloadTests {
     }
 
     @Test("An order that has passed its check waits")
-    func underWay() async throws {
-        refuseWrites()
-        #expect(try await order(#", "allOrNothing": true"#)["counts"]?["done"] == 3)
+    func afterCheck() async throws {
+        // The check of a few numbers is no bulk work.
+        let range = #""range": {"first": "+12127361000", "count": 300}"#
+        let body = #"{"operation": "allocate", "ocn": "9104", \#(range), "allOrNothing": true}"#
+        api.core.registers.beforeNextWrite(prefix: RegisterKeys.key(RegistryFixture.number("+12127361000")).text) {
+            api.core.registers.prepare(Array(repeating: .refused(.overloaded), count: 300))
+        }
+        #expect(try await api.ask(.post, "/v1/orders", as: api.core.administratorToken, body)["counts"]?["done"] == 300)
     }
 
     @Test("An order waits if only a part of its batch is refused")
