@@ -23,7 +23,7 @@ extension Proposals {
                 if case .admit(let join, _)? = try? ProposedChange(proposal.request), admissions.isWaiting(join) {
                     return nil
                 }
-                return Due(since: proposal.updatedAt, by: .owner(proposal.provenance.node))
+                return Due(since: proposal.updatedAt, by: .owner(proposal.provenance.node, runsBatches: false))
             },
             step: { [self] item in
                 guard let id = item.record(as: Proposal.self)?.id else { return nil }

@@ -14,6 +14,9 @@ package final class BatchAdmission: Sendable {
     @TaskLocal private static var current: BatchAdmission?
     @TaskLocal private static var mayWait: Bool = true
 
+    /// The node admits this many reads however busy it is. They write nothing, so their request can still be refused.
+    private static let smallRead: Int = 256
+
     private let state: Mutex<State> = Mutex(.new)
 
     /// Runs a request, and returns `nil` if the node refuses its first batch. None of its batches is proposed then.
@@ -37,7 +40,12 @@ package final class BatchAdmission: Sendable {
 
     /// Offers a batch to the node, and for up to `limit` offers again what the node refuses. That can also be the rest of
     /// an admitted batch that has waited too long.
-    static func offer<Item>(_ items: [Item], upTo limit: Duration, _ send: ([Item]) async -> [Outcome]) async
+    static func offer<Item>(
+        _ items: [Item],
+        isRead: Bool = false,
+        upTo limit: Duration,
+        _ send: ([Item]) async -> [Outcome]
+    ) async
         -> [Outcome]
     {
         guard !items.isEmpty, current?.state.withLock({ $0 }) != .refused else {
@@ -45,6 +53,7 @@ package final class BatchAdmission: Sendable {
         }
         var outcomes = await send(items)
         var refused = outcomes.indices.filter { isOverloaded(outcomes[$0]) }
+        if isRead, items.count <= smallRead, refused.isEmpty { return outcomes }
         guard current?.settle(refused.count == items.count ? .refused : .admitted) != .refused else { return outcomes }
         let deadline = ContinuousClock.now + limit
         var pause = Duration.milliseconds(20)

@@ -13,7 +13,7 @@ extension Records {
     func outcomes(ofReading keys: [RegisterKey]) async -> [Outcome] {
         guard !keys.isEmpty else { return [] }
         if keys.count <= Self.fewReads { return await registers.read(keys, timeout: limits.commandTimeout) }
-        return await BatchAdmission.offer(keys, upTo: limits.admissionTimeout) {
+        return await BatchAdmission.offer(keys, isRead: true, upTo: limits.admissionTimeout) {
             await registers.read($0, timeout: limits.batchTimeout)
         }
     }

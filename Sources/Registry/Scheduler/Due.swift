@@ -10,7 +10,8 @@ package struct Due: Sendable {
         case inTurn(UInt64)
         /// The node that has been working on the item. The others take over after `RegistryLimits.jobSilence` or
         /// `busyJobSilence`, so `since` is the time of the owner's last heartbeat.
-        case owner(UInt16)
+        /// The longer time applies only if the work `runsBatches`.
+        case owner(UInt16, runsBatches: Bool = true)
         /// Each node acts for itself.
         case everyNode
     }
@@ -54,11 +55,11 @@ struct Turns {
         var delay: Int64 = 0
         switch due.actor {
         case .everyNode: break
-        case .owner(let node):
+        case .owner(let node, let runsBatches):
             // The owner continues even if its clock has been set back.
             if node == records.node { return .own }
             // Taking over from a busy node would only send the same batch twice.
-            delay = healthy.contains(node) ? records.limits.busyJobSilence : records.limits.jobSilence
+            delay = runsBatches && healthy.contains(node) ? records.limits.busyJobSilence : records.limits.jobSilence
         case .inTurn(let subject):
             guard let place = voters.firstIndex(of: records.node) else { break }
             let first = Int(subject % UInt64(voters.count))

@@ -67,15 +67,16 @@ struct OverloadTests {
         #expect(try await api.sync(csv)["changed"] == 3)
     }
 
-    @Test("An order that has passed its check waits")
-    func afterCheck() async throws {
+    @Test("An order that has passed its check waits, unless the check was small", arguments: [300, 20])
+    func afterCheck(count: Int) async throws {
         // The check of a few numbers is no bulk work.
-        let range = #""range": {"first": "+12127361000", "count": 300}"#
+        let range = #""range": {"first": "+12127361000", "count": \#(count)}"#
         let body = #"{"operation": "allocate", "ocn": "9104", \#(range), "allOrNothing": true}"#
         api.core.registers.beforeNextWrite(prefix: RegisterKeys.key(RegistryFixture.number("+12127361000")).text) {
-            api.core.registers.prepare(Array(repeating: .refused(.overloaded), count: 300))
+            api.core.registers.prepare(Array(repeating: .refused(.overloaded), count: count))
         }
-        #expect(try await api.ask(.post, "/v1/orders", as: api.core.administratorToken, body)["counts"]?["done"] == 300)
+        let reply = try await api.ask(.post, "/v1/orders", as: api.core.administratorToken, body)
+        if count == 300 { #expect(reply["counts"]?["done"] == 300) } else { expectOverloaded(reply) }
     }
 
     @Test("An order waits if only a part of its batch is refused")

@@ -114,7 +114,7 @@ struct FailOverTests {
     func slowBulkRequest(isFrozen: Bool) async throws {
         let slow = FakeNode(isFrozen: isFrozen) { _, _ in .init(delay: .seconds(isFrozen ? 600 : 4)) }
         try await FakeNode.run([slow, FakeNode { _, _ in .init() }]) { addresses in
-            try await withClient(addresses) { client in
+            try await withClient(addresses, change: { $0.connectionsPerNode = 1 }) { client in
                 var request = FailOverTests.write()
                 (request.isBulk, request.attemptTimeout) = (true, .seconds(isFrozen ? 1 : 3))
                 if !isFrozen { request.timeout = request.attemptTimeout }

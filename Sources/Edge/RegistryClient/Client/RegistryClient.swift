@@ -15,6 +15,8 @@ import Synchronization
 public final class RegistryClient: Sendable {
     public let configuration: ClientConfiguration
     private let http: HTTPClient
+    /// Health checks have their own connections, because the requests that they watch may use all others.
+    private let healthChecks: HTTPClient
     private let order: Mutex<NodeOrder>
     private let clock = ContinuousClock()
 
@@ -44,10 +46,12 @@ public final class RegistryClient: Sendable {
         }
         // The default on macOS is Network.framework, whose errors `ConnectionFailure` can't classify.
         http = HTTPClient(eventLoopGroup: MultiThreadedEventLoopGroup.singleton, configuration: settings)
+        healthChecks = HTTPClient(eventLoopGroup: MultiThreadedEventLoopGroup.singleton, configuration: settings)
     }
 
     public func shutdown() async {
         try? await http.shutdown()
+        try? await healthChecks.shutdown()
     }
 
     /// Sends a request, retrying until it succeeds, is rejected or times out.
@@ -179,7 +183,8 @@ public final class RegistryClient: Sendable {
         // If there is no other node to try, give this node all the remaining time.
         let time = configuration.nodes.count == 1 ? left : min(limit, left)
         let outgoing = outgoing(request, node: node)
-        let (http, longest) = (http, time + (deadline?.longest ?? .zero))
+        let http = request.path == API.v1.cluster.health.details.path ? healthChecks : http
+        let longest = time + (deadline?.longest ?? .zero)
         let expiry: @Sendable () async -> Void = { await self.expire(after: time, at: node, renewing: deadline) }
         do {
             let answered = try await Deadline.run(until: expiry) { () throws -> ClientResponse in
