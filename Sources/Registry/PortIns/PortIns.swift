@@ -67,7 +67,7 @@ package struct PortIns: Sendable {
         if let intake = checked.intake, await !intake.add(Array(intake.missing.keys)).failed.isEmpty { return .unknown }
         var plan = checked
         async let singles = placeSingles(of: checked, request)
-        await update(plan.groups.indices.filter { plan.groups[$0].isOrder }, of: &plan) { group, plan in
+        let step: Step = { group, plan in
             guard let own = group.orderRequest else { return }
             let answer = await orders.place(group.draft, own)
             let report = try answer.value()
@@ -76,6 +76,10 @@ package struct PortIns: Sendable {
                 throw RequestFailure.rejected(report.obstacles.min { $0.key < $1.key }?.value.first ?? .notAssigned)
             }
             group.note(order, isReplay: answer.isReplay)
+        }
+        // Each order can take a slow hash, and one of its carrier's slots.
+        for part in plan.groups.indices.filter({ plan.groups[$0].isOrder }).parts(of: PortRun.width) {
+            await update(Array(part), of: &plan, step)
         }
         for (index, group) in await singles { plan.groups[index] = group }
         return .done(plan, isReplay: plan.groups.allSatisfy(\.outcome.isReplay))

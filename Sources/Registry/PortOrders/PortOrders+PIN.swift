@@ -67,6 +67,8 @@ extension PortOrders {
         if let until = first?.portProtection.attempts.lockOut(at: now) {
             throw .rejected(.lockedOut(until: until))
         }
+        // A forked record can't count a wrong PIN.
+        if let first, records.forks.freezes(RegisterKeys.key(first.number)) { throw .rejected(.forked) }
         let isRight = try await ports.secrets.hasher.matches(pin: pin, first.flatMap(hash))
         // After a wrong PIN, a retry gets the same result, so a client cannot try many PINs as one request.
         let wasWrong =

@@ -1,4 +1,5 @@
 import Numbering
+import Replication
 import Synchronization
 import Wire
 
@@ -37,8 +38,7 @@ final class PINAllowance: Sendable {
     /// Waits for at least one slot, and returns how many it took. The caller must not have any.
     @discardableResult
     func take(upTo wanted: Int, for carrier: OCN) async throws(RequestFailure) -> Int {
-        // This node would be allowed to record a correct PIN, but not a wrong one.
-        if !records.isTimeCertain, records.knownCharter != nil { throw .rejected(.clockOff) }
+        try requireCounting()
         await retryUnwritten(of: carrier)
         var count = 0
         _ = await records.wait(upTo: records.limits.batchTimeout) {
@@ -72,6 +72,15 @@ final class PINAllowance: Sendable {
         }
         release(count.count, for: carrier)
         return true
+    }
+
+    /// A node that knows that it can't record a wrong PIN compares none.
+    private func requireCounting() throws(RequestFailure) {
+        if !records.isTimeCertain, records.knownCharter != nil { throw .rejected(.clockOff) }
+        let status = records.status
+        if status.storeTrouble != nil { throw .unavailable(.diskFull) }
+        // Without a quorum, the read of the number fails.
+        if status.isQuorumReachable, !status.canChange { throw .unavailable(.noStorage) }
     }
 
     private func retryUnwritten(of carrier: OCN) async {

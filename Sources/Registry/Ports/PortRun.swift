@@ -30,7 +30,7 @@ struct PortRun {
 
     private static let missLimit = 3
     /// How many PINs are compared at once. The hasher's queue must keep room for other requests.
-    private static let width = 8
+    static let width = 8
 
     private let ports: Ports
     private let gaining: OCN
@@ -76,6 +76,8 @@ struct PortRun {
         for (index, read) in zip(indices, reads) {
             do throws(RequestFailure) {
                 attempts[index].begin(with: try Records.record(in: read).value())
+                let key = RegisterKeys.key(attempts[index].port.number)
+                if !attempts[index].isReady, records.forks.freezes(key) { throw .rejected(.forked) }
             } catch {
                 attempts[index].outcome = Answer(error)
             }

@@ -81,12 +81,14 @@ public final class PasswordHasher: Sendable {
         let hash = stored.flatMap { PasswordHash(stored: $0) }
         return try await run { [self] in
             state.withLock { $0.pinWork += hash?.cost.memory ?? 0 }
-            if hash?.matches(pin.secret) == true { return true }
+            let isCorrect = hash?.matches(pin.secret) == true
+            // A PIN that is short enough to guess must not get ahead of the wrong ones that lock its number.
+            if isCorrect, hash?.cost == cost.forGeneratedPIN { return true }
             for padding in [cost.forGeneratedPIN, cost] where padding != hash?.cost {
                 _ = PasswordHash(pin.secret, salt: Array(repeating: 0, count: PasswordHash.saltLength), cost: padding)
                 state.withLock { $0.pinWork += padding.memory }
             }
-            return false
+            return isCorrect
         }
     }
 

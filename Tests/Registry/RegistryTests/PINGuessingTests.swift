@@ -151,6 +151,14 @@ struct PINGuessingTests {
         #expect(await order == "locked-out")
     }
 
+    @Test("A node with a full disk compares no PIN", arguments: [false, true])
+    func fullDisk(asOrder: Bool) async throws {
+        let number = try await allocate(1)[0]
+        fixture.registers.setDiskFull(true)
+        #expect(await port(number, wrong, asOrder: asOrder) == "failed")
+        #expect(fixture.hasher.pinWork == 0)
+    }
+
     @Test("A lagging node learns of the lockout from its first wrong PIN")
     func lagging() async throws {
         let numbers = try await allocate(22)
@@ -217,7 +225,7 @@ struct PINGuessingTests {
         for guess in [wrong, try PINText("480216")] {
             for number in numbers { #expect(await work(number, guess, "wrong-pin") == slow + cheap) }
         }
-        for (index, cost) in [cheap, slow, slow].enumerated() {
+        for (index, cost) in [cheap, slow + cheap, slow + cheap].enumerated() {
             #expect(await work(numbers[index], pins[index], "done") == cost)
         }
     }
