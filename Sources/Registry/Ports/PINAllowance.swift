@@ -78,9 +78,9 @@ final class PINAllowance: Sendable {
     private func requireCounting() throws(RequestFailure) {
         if !records.isTimeCertain, records.knownCharter != nil { throw .rejected(.clockOff) }
         let status = records.status
-        if status.storeTrouble != nil { throw .unavailable(.diskFull) }
+        if status.storeTrouble == .full { throw .unavailable(.diskFull) }
         // Without a quorum, the read of the number fails.
-        if status.isQuorumReachable, !status.canChange { throw .unavailable(.noStorage) }
+        if status.isQuorumReachable, status.storingVoters < status.quorumSize { throw .unavailable(.noStorage) }
     }
 
     private func retryUnwritten(of carrier: OCN) async {
