@@ -45,4 +45,12 @@ struct OverloadTests {
         #expect(result.violations.isEmpty && result.failures == 0 && result.drainTime != nil, "\(result)")
         #expect(result.rate * 5 >= healthy.rate * 4, "\(healthy) \(result)")
     }
+
+    @Test("An admitted order finishes, even if that takes twice its timeout")
+    func longWait() {
+        var crawling = study(0, orders: [0, 0, 0, 0])
+        crawling.bandwidths = [30_000, 30_000, 30_000]
+        let result = crawling.run()
+        #expect(result.failures == 0 && result.drainTime != nil && result.rate < 20_000 / 60, "\(result)")
+    }
 }
