@@ -19,7 +19,6 @@ package struct OverloadStudy: Sendable {
     /// Each node's incoming bandwidth, in bytes per second.
     package var bandwidths: [UInt64] = [250_000, 250_000, 250_000]
     package var roundTrip: UInt64 = 20_000
-
     /// The node of each order, for up to four orders. They all arrive at once.
     package var orders: [Int] = [0]
     /// At most 10,000.
@@ -75,7 +74,6 @@ package struct OverloadStudy: Sendable {
         var options = SimulationOptions(calmSeed: seed)
         (options.keys, options.clients) = (Self.singles + orders.count * RegisterRange.size, 0)
         (options.isScripted, options.letsMessagesWait, options.bandwidths) = (true, true, bandwidths)
-
         options.linkDelays = bandwidths.map { _ in bandwidths.map { _ in roundTrip / 2 } }
         return options
     }
