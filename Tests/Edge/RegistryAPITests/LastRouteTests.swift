@@ -349,7 +349,9 @@ struct LastRouteTests {
         let stale = await api.lagging()
         try await api.must(.post, "/v1/numbers/+12127370001/allocate", as: verizon)
         #expect(
-            warnings(try await stale.must(.post, "/v1/blocks", as: root, #"{"block": "1212737", "ocn": "073H"}"#)) == [
+            warnings(
+                try await stale.must(.post, "/v1/blocks?dryRun=true", as: root, #"{"block": "1212737", "ocn": "073H"}"#)
+            ) == [
                 "routes-unchecked"
             ]
         )
