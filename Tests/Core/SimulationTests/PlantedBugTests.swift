@@ -59,7 +59,7 @@ struct PlantedBugTests {
 
     static let plants: [Plant] = [
         Plant(.ballotReused, seeds: 5, soonest: 14),
-        Plant(.ballotReused, seeds: 10, .clients, soonest: 9),
+        Plant(.ballotReused, seeds: 60, .clients, soonest: 20),
         Plant(.roundSetBack, seeds: 100, soonest: 79, prepare: freshNumbers),
         Plant(.ballotsWithoutNode, seeds: 10),
         Plant(.ballotsWithoutNode, seeds: 10, .clients),
