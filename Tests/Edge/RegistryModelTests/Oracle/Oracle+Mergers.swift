@@ -60,12 +60,20 @@ extension Oracle {
         switch move {
         case .customerCopied(let id):
             customerCarriers[id] = to
-            let source = from + id.dropFirst(4)
-            for customer in customerCarriers.keys where isUser(.customer(customer), of: source) {
-                linkedCustomers[customer, default: []].insert(id)
+            // A number that returns after several mergers brings its customer straight from the first seller.
+            let isReturn = exchange?.request.route != "POST /v1/mergers"
+            for seller in [from]
+                + (isReturn ? service.sellers[String(id.prefix(4)), default: []].subtracting([from]).sorted() : [])
+            {
+                let source = seller + id.dropFirst(4)
+                for customer in customerCarriers.keys where isUser(.customer(customer), of: source) {
+                    linkedCustomers[customer, default: []].insert(id)
+                }
+                let original = Mark.Place.customer(source)
+                for (text, mark) in marks where mark.places.contains(original) {
+                    marks[text]?.places.append(.customer(id))
+                }
             }
-            let original = Mark.Place.customer(source)
-            for (text, mark) in marks where mark.places.contains(original) { marks[text]?.places.append(.customer(id)) }
         case .customerRemoved(let id):
             for (text, mark) in marks where mark.places.contains(.customer(id)) {
                 let remaining = mark.places.filter { $0 != .customer(id) }
