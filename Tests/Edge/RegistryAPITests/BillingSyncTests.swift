@@ -87,6 +87,7 @@ struct BillingSyncTests {
             as: api.core.verizonToken,
             #"{"operation": "reclaim", "where": {"releasedBy": "\#(id)"}}"#
         )
+        await api.core.registry.runDueWork()
         #expect(try await api.sync(file, key: "january-0")["released"]?.elements?.count == 1)
         #expect(try await show(three)["state"] == "aging")
         #expect(
