@@ -15,6 +15,8 @@ final class BlockClaims: Sendable {
 
     /// The most blocks in one register.
     private static let size = 1_000
+    /// The most claims that a lagging node reads together.
+    private static let longestRead: Int = 256
 
     private let records: Records
     /// The place of the first claim that this node has not read, and the claimed versions that may still be current.
@@ -24,15 +26,7 @@ final class BlockClaims: Sendable {
 
     /// Brings the directory up to date around some blocks, and returns the place for a claim that rests on it.
     func settle(around blocks: [BlockPrefix]) async throws(RequestFailure) -> Int {
-        var end = state.withLock { $0.end }
-        while let claim = try await read(at: end) {
-            end += 1
-            let open = claim.filter(isOpen)
-            state.withLock {
-                $0.open.merge(open.map { ($0.block, $0.version) }, uniquingKeysWith: max)
-                $0.end = max($0.end, end)
-            }
-        }
+        let end = try await catchUp()
         let open = state.withLock { state -> Claim in
             state.open = state.open.filter { isOpen(($0.key, $0.value)) }
             return state.open.map { ($0.key, $0.value) }
@@ -84,11 +78,31 @@ final class BlockClaims: Sendable {
         records.tables.blocks.version(of: entry.block) <= entry.version
     }
 
-    private func read(at place: Int) async throws(RequestFailure) -> Claim? {
-        let key = RegisterKeys.key(blockClaim: place)
-        if let known = records.registers.local(key) { return Self.claim(in: known.version.content) }
-        return try await records.registers.read(key, timeout: records.limits.commandTimeout).agreedVersion().map {
-            Self.claim(in: $0.content)
+    /// Reads the claims that this node has not read yet, and returns the first free place.
+    private func catchUp() async throws(RequestFailure) -> Int {
+        var end = state.withLock { $0.end }
+        // A node is rarely behind, so it reads further ahead only as it finds claims that it had missed.
+        var count = 1
+        while true {
+            while let known = records.registers.local(RegisterKeys.key(blockClaim: end)) {
+                note(known.version, at: end)
+                end += 1
+            }
+            let keys = (end..<end + count).map { RegisterKeys.key(blockClaim: $0) }
+            for outcome in await records.outcomes(ofReading: keys) {
+                guard let version = try outcome.agreedVersion() else { return end }
+                note(version, at: end)
+                end += 1
+            }
+            count = min(count * 16, Self.longestRead)
+        }
+    }
+
+    private func note(_ version: Version, at place: Int) {
+        let open = Self.claim(in: version.content).filter(isOpen)
+        state.withLock {
+            $0.open.merge(open.map { ($0.block, $0.version) }, uniquingKeysWith: max)
+            $0.end = max($0.end, place + 1)
         }
     }
 
