@@ -19,24 +19,16 @@ extension PasswordHash {
 extension Secrets {
     /// Returns the hash of one number's PIN.
     func hash(of pin: PINText) async throws(RequestFailure) -> [UInt8] {
-        let isCheap = pin.kind == .generated && allMembersHideCost
+        let isCheap = pin.kind == .generated && records.upgradeNeeded(for: .sixth) == nil
         return try await hasher.hash(pin.secret, cost: isCheap ? hasher.cost.forGeneratedPIN : hasher.cost)
-    }
-
-    /// Nodes up to 0.5.0 can verify a cheap hash, but their quick refusal would reveal that the number has a PIN.
-    private var allMembersHideCost: Bool {
-        let roster = records.roster
-        return roster.members.compactMap(roster.program).allSatisfy {
-            $0.level >= .fifth && $0.version?.hasPrefix("0.5.") != true
-        }
     }
 
     /// Returns the hash of a PIN that covers many numbers.
     ///
     /// All multi-number PINs in a cluster use the same secret salt, because a carrier can submit a PIN without listing
-    /// the numbers that the PIN covers, and trying a separate salt for each PIN would be too slow. Each PIN has 60
-    /// random bits and expires within days. One guess tests all of these PINs at once, so they keep the cost of a
-    /// password.
+    /// the numbers that the PIN covers, and trying a separate salt for each PIN would be too slow. The salt never
+    /// changes, so one guess tests all present and future PINs of this kind. They therefore keep the cost of a password:
+    /// see rule K1 of `docs/concepts/PORTING.md`.
     func lookUpHash(of pin: PINText) async throws(RequestFailure) -> [UInt8] {
         let bytes = try await SecretSeal(records: records).bytes(for: "PINs for many numbers").value()
         return try await hasher.hash(pin.secret, salt: PasswordHash.pinMark + bytes.prefix(PasswordHash.saltLength))

@@ -58,10 +58,10 @@ struct FeatureLevelTests {
 
     @Test(
         "A generated PIN's hash is cheap only if no member's timing would reveal it",
-        arguments: [("0.5.0", 15), ("0.6.0", 10)]
+        arguments: [(FeatureLevel.fifth, 15), (FeatureLevel.sixth, 10)]
     )
-    func pinCost(version: String, logRounds: Int) async throws {
-        peers.connected.withLock { $0[NodeID(1)] = NodeProgram(version: version, level: .fifth) }
+    func pinCost(level: FeatureLevel, logRounds: Int) async throws {
+        peers.connect(level)
         _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("new"))
         _ = try await registry.ports.setPIN(of: number, chosen: nil, request("pin")).done()
         let content = try #require(core.registers.local(RegisterKeys.key(number))).version.content

@@ -23,8 +23,10 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
     /// reversals in which a buyer answers for the gaining carrier, resolved forks, node IDs above 63, custom fields,
     /// jobs that select a range, carriers that decline subscribers' ports, and member companies.
     package static let fifth = FeatureLevel(5)
+    /// Adds cheap hashes of generated PINs. An older node can verify one, but its quick refusal reveals that there is a PIN.
+    package static let sixth: FeatureLevel = FeatureLevel(6)
     /// This program's level.
-    public static let current = fifth
+    public static let current = sixth
 
     /// The commit of the first release with this level, which ends the output of its `e164 --version`. The value is
     /// `nil` for a level that is new in this program.
