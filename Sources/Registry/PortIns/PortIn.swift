@@ -48,6 +48,9 @@ package struct PortInPlan: Sendable {
         package internal(set) var draft: PortOrderDraft
         /// The request that places the order, or `nil` for a single port.
         var orderRequest: RegistryRequest?
+        var outline: PortOrders.Outline?
+        /// What an order's PIN covers. Placing the order takes no second hash.
+        var verified: WantedNumbers?
 
         package var isOrder: Bool { orderRequest != nil }
         package var stage: Stage? { try? outcome.value() }

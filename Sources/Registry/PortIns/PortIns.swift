@@ -34,9 +34,11 @@ package struct PortIns: Sendable {
             if !plan.groups.contains(where: \.isPlaced) {
                 try await ports.numbers.customers.checkExceptions(in: portIn.draft, at: gaining, for: caller)
             }
-            await checkGroups(of: &plan) { group, plan in
-                var draft = group.draft
-                if plan.newCustomer != nil { draft.routing.common.ignore(.customer) }
+            await outlineOrders(of: &plan)
+            await verifyPINs(of: &plan, held, caller)
+            let planned = plan.groups.filter(\.isPlanned).flatMap(\.wantedNumbers)
+            let routes = await PortRouteCheck(of: planned, to: gaining, ports.routes)
+            await update(&plan, where: { $0.stage != nil }) { group, plan in
                 if case .order(let order)? = group.stage {
                     (group.routing, group.unrouted, group.idle) = (
                         order.routing, ports.routes.unrouted(in: order), ports.routes.idle(in: order)
@@ -46,10 +48,10 @@ package struct PortIns: Sendable {
                     if held[group.numbers[0]].map({ ports.lacksRoute(afterPortOf: $0) }) == true {
                         group.unrouted = group.numbers
                     }
-                } else if let own = group.orderRequest {
-                    try await check(order: draft, of: &group, in: &plan, own)
+                } else if let outline = group.outline {
+                    try await check(order: outline, of: &group, in: &plan, routes)
                 } else if let record = held[group.numbers[0]] {
-                    try await check(portOf: record, draft, of: &group, in: &plan, request)
+                    try await check(portOf: record, of: &group, in: &plan, routes, request)
                 }
                 group.routingNumbers = ports.routes.routingNumbers(
                     of: group.numbers,
@@ -67,22 +69,38 @@ package struct PortIns: Sendable {
         if let intake = checked.intake, await !intake.add(Array(intake.missing.keys)).failed.isEmpty { return .unknown }
         var plan = checked
         async let singles = placeSingles(of: checked, request)
-        let step: Step = { group, plan in
-            guard let own = group.orderRequest else { return }
-            let answer = await orders.place(group.draft, own)
-            let report = try answer.value()
-            plan.obstacles.merge(report.obstacles) { $1 }
-            guard let order = report.order?.record else {
-                throw RequestFailure.rejected(report.obstacles.min { $0.key < $1.key }?.value.first ?? .notAssigned)
-            }
-            group.note(order, isReplay: answer.isReplay)
-        }
-        // Each order can take a slow hash, and one of its carrier's slots.
-        for part in plan.groups.indices.filter({ plan.groups[$0].isOrder }).parts(of: PortRun.width) {
-            await update(Array(part), of: &plan, step)
-        }
+        await placeOrders(of: &plan)
         for (index, group) in await singles { plan.groups[index] = group }
         return .done(plan, isReplay: plan.groups.allSatisfy(\.outcome.isReplay))
+    }
+
+    /// Places all orders together, under one route claim.
+    private func placeOrders(of plan: inout PortInPlan) async {
+        let new = plan.groups.indices.filter { plan.groups[$0].isOrder && !plan.groups[$0].isPlaced }
+        let numbers = new.flatMap { plan.groups[$0].wantedNumbers }
+        let claims = RouteClaims(records: records)
+        do throws(RequestFailure) {
+            let turn = try await claims.take(new.isEmpty ? nil : RouteScope(ordering: numbers, to: plan.gaining))
+            let routes = await PortRouteCheck(of: numbers, to: plan.gaining, ports.routes)
+            await update(&plan, where: \.isOrder) { try await place(orderOf: &$0, in: &$1, routes) }
+            await claims.end(turn, isUnknown: new.contains { plan.groups[$0].mayBindLater })
+        } catch {
+            for index in new { plan.groups[index].outcome = Answer(error) }
+        }
+    }
+
+    private func place(orderOf group: inout PortInPlan.Group, in plan: inout PortInPlan, _ routes: PortRouteCheck)
+        async throws(RequestFailure)
+    {
+        guard let request = group.orderRequest else { return }
+        let groundwork = PortOrders.Groundwork(verified: group.verified, routes: routes)
+        let answer = await orders.place(group.draft, to: plan.gaining, on: groundwork, request)
+        let report = try answer.value()
+        plan.obstacles.merge(report.obstacles) { $1 }
+        guard let order = report.order?.record else {
+            throw .rejected(report.obstacles.min { $0.key < $1.key }?.value.first ?? .notAssigned)
+        }
+        group.note(order, isReplay: answer.isReplay)
     }
 
     /// Requests the ports that are not orders, and returns their groups by position.
@@ -114,22 +132,11 @@ package struct PortIns: Sendable {
     /// Work on one group. Of its changes to the plan, only obstacles are kept.
     private typealias Step = @Sendable (inout PortInPlan.Group, inout PortInPlan) async throws -> Void
 
-    /// Checks all groups together, except that orders try only as many PINs at once as may still be wrong.
-    private func checkGroups(of plan: inout PortInPlan, _ step: @escaping Step) async {
-        var open = Array(plan.groups.indices)
-        while !open.isEmpty {
-            let (limit, pins) = (plan.pinLimit, plan.groups.map { $0.isOrder && !$0.isPlaced ? $0.draft.pin : nil })
-            for index in open {
-                if let refusal = pins[index].flatMap(limit.refusal) { plan.groups[index].outcome = .rejected(refusal) }
-            }
-            let next = limit.admitted(open) { pins[$0] }
-            await update(next, of: &plan, step)
-            open.removeAll { next.contains($0) || plan.groups[$0].stage == nil }
-        }
-    }
-
     /// Takes a step for some groups together, and notes a failure in its group.
-    private func update(_ indices: [Int], of plan: inout PortInPlan, _ step: @escaping Step) async {
+    private func update(_ plan: inout PortInPlan, where isChosen: (PortInPlan.Group) -> Bool, _ step: @escaping Step)
+        async
+    {
+        let indices = plan.groups.indices.filter { isChosen(plan.groups[$0]) }
         let results = await indices.concurrentMap { [plan] index in
             var (group, own) = (plan.groups[index], plan)
             own.obstacles = [:]
@@ -155,18 +162,40 @@ package struct PortIns: Sendable {
         return id
     }
 
+    private func outlineOrders(of plan: inout PortInPlan) async {
+        await update(&plan, where: \.isPlanned) { group, plan in
+            guard let request = group.orderRequest else { return }
+            group.outline = try await orders.outline(plan.draftToCheck(of: group), to: plan.gaining, request)
+        }
+    }
+
+    private func verifyPINs(of plan: inout PortInPlan, _ held: [TelephoneNumber: NumberRecord], _ caller: Caller) async
+    {
+        var trials: [(index: Int, trial: PortOrders.PINTrial)] = []
+        for (index, group) in plan.groups.enumerated() {
+            guard let outline = group.outline, let pin = group.draft.pin else { continue }
+            let listed = outline.listed.map { WantedNumbers(numbers: $0, records: $0.map { held[$0] }) }
+            trials.append((index, .init(pin: pin, listed: listed, request: outline.request)))
+        }
+        let answers = await orders.verify(trials.map(\.trial), for: plan.gaining, by: caller)
+        for (index, answer) in zip(trials.map(\.index), answers) {
+            do { plan.groups[index].verified = try answer.value() } catch { plan.groups[index].outcome = Answer(error) }
+        }
+    }
+
     private func check(
-        order draft: PortOrderDraft,
+        order outline: PortOrders.Outline,
         of group: inout PortInPlan.Group,
         in plan: inout PortInPlan,
-        _ request: RegistryRequest
+        _ routes: PortRouteCheck
     ) async throws(RequestFailure) {
-        let (report, place) = try await orders.plan(draft, to: plan.gaining, request)
+        let wanted = if let verified = group.verified { verified } else { try await orders.read(group.numbers) }
+        let (report, place) = try await orders.plan(outline, for: wanted, routes)
         plan.obstacles.merge(report.obstacles) { $1 }
         group.numbers = report.numbers.filter { report.obstacles[$0] == nil }
         (group.losing, group.dueAt, group.routing) = (report.losing, place.dueAt, report.routing)
         (group.unrouted, group.idle, group.ignoredFields) = (report.unrouted, report.idle, report.ignoredFields)
-        if draft.pin == nil, case .write(let order) = place.decide(current: nil, version: 0) {
+        if group.draft.pin == nil, case .write(let order) = place.decide(current: nil, version: 0) {
             group.silence = order.silence
         }
     }
@@ -174,12 +203,12 @@ package struct PortIns: Sendable {
     /// Decides the port as if it had no PIN, which only the real request may try.
     private func check(
         portOf record: NumberRecord,
-        _ draft: PortOrderDraft,
         of group: inout PortInPlan.Group,
         in plan: inout PortInPlan,
+        _ routes: PortRouteCheck,
         _ request: RegistryRequest
     ) async throws(RequestFailure) {
-        let (number, gaining) = (record.number, plan.gaining)
+        let (number, gaining, draft) = (record.number, plan.gaining, plan.draftToCheck(of: group))
         var trial = request
         (trial.id, trial.expectedVersion) = (records.identifiers.requestID(), nil)
         let port = try await ports.command(
@@ -196,9 +225,7 @@ package struct PortIns: Sendable {
             (plan.obstacles[number], group.numbers) = ([.notAssigned], [])
         case .write(let next), .repeated(let next, _):
             let routing = PortOrderRouting(common: port.routing.applied(to: .none))
-            if let refusal = await ports.routes.refusal(ofPorting: [number], to: gaining, with: routing) {
-                throw .rejected(refusal)
-            }
+            if let refusal = routes.refusal(of: [number], with: routing) { throw .rejected(refusal) }
             if draft.pin == nil { (group.dueAt, group.silence) = (next.port?.dueAt, next.port?.silence) }
             group.routing = routing
             group.unrouted = ports.routes.unrouted([number], portedTo: gaining, with: group.routing)
@@ -207,12 +234,26 @@ package struct PortIns: Sendable {
 }
 
 extension PortInPlan {
+    /// A new customer is added only after the check.
+    fileprivate func draftToCheck(of group: Group) -> PortOrderDraft {
+        var draft = group.draft
+        if newCustomer != nil { draft.routing.common.ignore(.customer) }
+        return draft
+    }
+
     fileprivate var pinLimit: WrongPINLimit {
         WrongPINLimit(wrong: groups.filter(\.hasWrongPIN).compactMap(\.draft.pin))
     }
 }
 
 extension PortInPlan.Group {
+    /// Includes the numbers that are not portable, because that can change before the order is placed.
+    fileprivate var wantedNumbers: [TelephoneNumber] { verified?.numbers ?? draft.numbers ?? [] }
+
+    fileprivate var mayBindLater: Bool {
+        if case .order(let order)? = stage { order.state == .placing } else { outcome.isUnknown }
+    }
+
     mutating func note(_ port: NumberPort, isReplay: Bool) {
         (outcome, losing) = (.done(.port(port), isReplay: isReplay), port.losing)
         (dueAt, silence) = (port.dueAt, port.hasPIN ? nil : port.silence)

@@ -4,25 +4,53 @@ import Wire
 
 /// Checks the PIN of a port order. One PIN covers all of the order's numbers and counts as one attempt.
 extension PortOrders {
-    /// Verifies a draft's PIN and returns the numbers to port. A wrong PIN counts against the carrier.
-    func open(
-        _ pin: PINText,
-        _ listed: [TelephoneNumber]?,
-        _ gaining: OCN,
-        _ request: RegistryRequest
-    ) async -> Answer<WantedNumbers> {
-        do { try await ports.allowance.take(upTo: 1, for: gaining) } catch { return Answer(error) }
+    struct PINTrial: Sendable {
+        let pin: PINText
+        /// It is `nil` if the order is for all numbers that the PIN covers.
+        let listed: WantedNumbers?
+        let request: RegistryRequest
+    }
+
+    /// The result of a comparison, which stays a secret until it is confirmed.
+    private struct Match: Sendable {
+        let wanted: WantedNumbers
+        /// The command that would have counted a wrong PIN against a number, or `nil` if nothing is left to confirm.
+        var miss: RequestPort?
+    }
+
+    /// Verifies the PINs of a request's orders, and returns the numbers to port. A wrong PIN counts against the carrier.
+    func verify(_ trials: [PINTrial], for gaining: OCN, by caller: Caller) async -> [Answer<WantedNumbers>] {
         let start = ContinuousClock.now
-        let answer = await Answer<WantedNumbers>.of {
-            let wanted =
-                if let listed { try await compare(pin, listed, gaining, request) } else {
-                    try await numbers(by: pin, gaining)
+        let matches = await compareAll(trials, for: gaining, by: caller)
+        let answers = await matches.concurrentMap { await $0.flatMap { await self.confirm($0, of: .generated) } }
+        let refused = answers.count(where: \.isWrongPIN) - matches.count(where: \.isWrongPIN)
+        await ports.allowance.count(wrong: refused, taken: 0, for: gaining, by: caller)
+        if answers.contains(where: \.isWrongPIN) { await ports.secrets.pause(since: start) }
+        return answers
+    }
+
+    /// Compares only as many PINs at once as may still be wrong. The caller confirms the generated ones together.
+    private func compareAll(_ trials: [PINTrial], for gaining: OCN, by caller: Caller) async -> [Answer<Match>] {
+        var answers = [Answer<Match>?](repeating: nil, count: trials.count)
+        var limit = WrongPINLimit(wrong: [])
+        var open: [Int] { trials.indices.filter { answers[$0] == nil } }
+        while !open.isEmpty {
+            do throws(RequestFailure) {
+                let next = limit.admitted(open) { trials[$0].pin }
+                let taken = try await ports.allowance.take(upTo: next.count, for: gaining)
+                let compared = await Array(next.prefix(taken)).concurrentMap { index in
+                    await Answer.of { .done(try await self.compare(trials[index], gaining), isReplay: false) }
                 }
-            return .done(wanted, isReplay: false)
+                for (index, answer) in zip(next, compared) { answers[index] = answer }
+                let wrong = next.filter { answers[$0]?.isWrongPIN == true }.map { trials[$0].pin }
+                await ports.allowance.count(wrong: wrong.count, taken: taken, for: gaining, by: caller)
+                limit.wrong += wrong
+                for index in open { answers[index] = limit.refusal(of: trials[index].pin).map { .rejected($0) } }
+            } catch {
+                for index in open { answers[index] = Answer(error) }
+            }
         }
-        await ports.allowance.count(wrong: answer.isWrongPIN ? 1 : 0, taken: 1, for: gaining, by: request.caller)
-        if answer.isWrongPIN { await ports.secrets.pause(since: start) }
-        return answer
+        return answers.compactMap(\.self)
     }
 
     /// Returns all numbers that a PIN covers. Nothing about the numbers is revealed without the PIN.
@@ -48,15 +76,17 @@ extension PortOrders {
     /// hash, regardless of how many numbers there are. A wrong PIN is counted against the first number that has the
     /// stored PIN. After five wrong PINs, port orders that use a PIN and include that first number are blocked for an
     /// hour.
-    private func compare(
-        _ pin: PINText,
-        _ numbers: [TelephoneNumber],
-        _ gaining: OCN,
-        _ request: RegistryRequest
-    ) async throws(RequestFailure) -> WantedNumbers {
-        let present = try await orderBook.latest(numbers)
-        let now = records.now
-        let held = present.compactMap { $0?.settled(at: now) }
+    private func compare(_ trial: PINTrial, _ gaining: OCN) async throws(RequestFailure) -> Match {
+        guard var wanted = trial.listed else { return Match(wanted: try await numbers(by: trial.pin, gaining)) }
+        let (now, carrier) = (records.now, records.tables.ocn(gaining)?.record)
+        var held = wanted.records.compactMap { $0?.settled(at: now) }
+        if trial.pin.kind == .chosen {
+            // Only a portable number counts wrong PINs, and a PIN this short must not be guessed at any other.
+            held.removeAll { !NumberRecord.obstacles(toOrdering: $0, from: nil, to: gaining, carrier, at: now).isEmpty }
+            // No record has this hash, so the report has only obstacles, whatever the PIN.
+            wanted.pinHash = []
+            if held.isEmpty { return Match(wanted: wanted) }
+        }
         var counts: [[UInt8]: Int] = [:]
         func hash(_ record: NumberRecord) -> [UInt8]? {
             record.pin.flatMap { $0.isUsable(at: now) ? $0.hash : nil }
@@ -69,40 +99,40 @@ extension PortOrders {
         }
         // A forked record can't count a wrong PIN.
         if let first, records.forks.freezes(RegisterKeys.key(first.number)) { throw .rejected(.forked) }
-        let isRight = try await ports.secrets.hasher.matches(pin: pin, first.flatMap(hash))
-        // After a wrong PIN, a retry gets the same result, so a client cannot try many PINs as one request.
-        let wasWrong =
-            first?.requests.entry(for: request.id, of: Requester(request.caller))?.operation == .refusePIN
-        if isRight, !wasWrong, let first, let right = hash(first) {
-            try await refuseLockOut(of: first.number)
-            return WantedNumbers(numbers: numbers, records: present, pinHash: right)
+        wanted.pinHash = first.flatMap(hash)
+        let isRight = try await ports.secrets.hasher.matches(pin: trial.pin, wanted.pinHash)
+        guard let first else { throw .rejected(.wrongPIN(attemptsLeft: attemptsLeft(of: gaining))) }
+        let miss = miss(at: first, gaining, trial.request)
+        guard isRight else {
+            throw .rejected(refusal(after: await records.run(RegisterKeys.key(first.number), miss.decide), gaining))
         }
-        throw .rejected(await countWrongPIN(at: first, gaining, request))
+        let match = Match(wanted: wanted, miss: miss)
+        // If a guessable PIN is refused, the rest of its list must go on exactly as after a wrong one.
+        return trial.pin.kind == .chosen ? Match(wanted: try await confirm(match, of: .chosen).value()) : match
     }
 
     /// Makes a correct PIN take its turn behind the wrong ones that were compared at the same time. Otherwise, parallel
     /// guesses would get around the number's limit. A read would not wait for their writes, so this is a command.
-    private func refuseLockOut(of number: TelephoneNumber) async throws(RequestFailure) {
-        let check = Command<NumberRecord>(key: RegisterKeys.key(number)) { [now = records.now] current, _ in
-            guard let current else { return .refuse(.notAssigned) }
-            return current.portProtection.attempts.lockOut(at: now).map { .refuse(.lockedOut(until: $0)) }
-                ?? .repeated(current)
+    private func confirm(_ match: Match, of kind: PortingPIN.Kind) async -> Answer<WantedNumbers> {
+        guard let miss = match.miss else { return .done(match.wanted, isReplay: false) }
+        let answer = await records.run(RegisterKeys.key(miss.number)) { (current: NumberRecord?, version: UInt64) in
+            if let current, miss.admitsCorrectPIN(kind, at: current) { return .repeated(current) }
+            return miss.decide(current: current, version: version)
         }
-        let answer = await records.attempt(check)
+        switch answer {
+        case .done(let entry, _) where miss.admitsCorrectPIN(kind, at: entry.record):
+            return .done(match.wanted, isReplay: false)
+        case .done, .rejected: return .rejected(refusal(after: answer, miss.gaining))
         // The command writes nothing, so the client can safely retry.
-        if answer.isUnknown { throw .unavailable(.noQuorum) }
-        try answer.value()
+        case .unknown: return .unavailable(.noQuorum)
+        case .unavailable, .unreadable: return answer.map { _ in match.wanted }
+        }
     }
 
-    private func countWrongPIN(
-        at record: NumberRecord?,
-        _ gaining: OCN,
-        _ request: RegistryRequest
-    ) async -> Refusal {
-        let left = attemptsLeft(of: gaining)
-        guard let record else { return .wrongPIN(attemptsLeft: left) }
-        let attempt = RequestPort(
-            context: records.context(request),
+    private func miss(at record: NumberRecord, _ gaining: OCN, _ request: RegistryRequest) -> RequestPort {
+        RequestPort(
+            // An order's expected version says nothing about a number.
+            context: records.context(RegistryRequest(id: request.id, caller: request.caller)),
             number: record.number,
             gaining: gaining,
             gainingRecord: records.tables.ocn(gaining)?.record,
@@ -110,7 +140,11 @@ extension PortOrders {
             policy: ports.policy,
             calendar: ports.calendar(of: record.number)
         )
-        switch await records.run(RegisterKeys.key(record.number), attempt.decide) {
+    }
+
+    private func refusal(after miss: Answer<Versioned<NumberRecord>>, _ gaining: OCN) -> Refusal {
+        let left = attemptsLeft(of: gaining)
+        switch miss {
         case .done(let entry, _):
             let protection = entry.record.portProtection
             let isLocked = protection.attempts.lockOut(at: records.now) != nil
@@ -124,5 +158,18 @@ extension PortOrders {
     /// Returns how many more wrong PINs a carrier may submit in the current hour, after the current attempt.
     private func attemptsLeft(of gaining: OCN) -> Int {
         max(0, ports.allowance.remaining(for: gaining) - 1)
+    }
+}
+
+extension RequestPort {
+    /// Whether an order's correct PIN passes, if this is the command that would have counted a wrong one.
+    fileprivate func admitsCorrectPIN(_ kind: PortingPIN.Kind, at record: NumberRecord) -> Bool {
+        // After a wrong PIN, a retry gets the same result, so a client cannot try many PINs as one request.
+        if record.requests.entry(for: context.requestID, of: context.requester)?.operation == .refusePIN {
+            return false
+        }
+        if case .write = decide(current: record, version: 0) { return true }
+        // A wrong PIN would not have been counted, which is harmless only if the PIN is too long to guess.
+        return kind == .generated && record.portProtection.attempts.lockOut(at: context.now) == nil
     }
 }

@@ -34,8 +34,50 @@ public final class PortOrders: Sendable {
     /// A draft's report, and the command that places the draft if there is a losing carrier.
     typealias Plan = (report: PortOrderReport, place: PlacePortOrder)
 
-    func plan(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async throws(RequestFailure)
-        -> Plan
+    /// A draft that has passed the checks that need neither its numbers' records nor its PIN.
+    struct Outline: Sendable {
+        let draft: PortOrderDraft
+        let gaining: OCN
+        let request: RegistryRequest
+        let listed: [TelephoneNumber]?
+        fileprivate let routing: PortOrderRouting.Changes
+        fileprivate let earlier: PortOrderRecord?
+        fileprivate var routed: Plan?
+    }
+
+    /// What a list has done for one of its orders. The list also holds the order's route claim.
+    struct Groundwork: Sendable {
+        /// What the order's PIN was found to cover, earlier in the same request.
+        let verified: WantedNumbers?
+        let routes: PortRouteCheck
+    }
+
+    private func plan(
+        _ draft: PortOrderDraft,
+        to gaining: OCN,
+        on groundwork: Groundwork? = nil,
+        _ request: RegistryRequest
+    ) async throws(RequestFailure) -> Plan {
+        let outline = try await outline(draft, to: gaining, request)
+        var wanted = try await read(groundwork?.verified?.numbers ?? outline.listed ?? [])
+        wanted.pinHash = groundwork?.verified?.pinHash
+        if let pin = draft.pin, wanted.pinHash == nil {
+            let trial = PINTrial(pin: pin, listed: outline.listed == nil ? nil : wanted, request: request)
+            wanted = try await verify([trial], for: gaining, by: request.caller)[0].value()
+        }
+        let routes =
+            if let groundwork { groundwork.routes } else {
+                await PortRouteCheck(of: wanted.numbers, to: gaining, ports.routes)
+            }
+        return try await plan(outline, for: wanted, routes)
+    }
+
+    func read(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> WantedNumbers {
+        WantedNumbers(numbers: numbers, records: try await orderBook.latest(numbers))
+    }
+
+    func outline(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Outline
     {
         let listed = draft.numbers.map { [TelephoneNumber].sortedOnce($0) }
         let place = place(draft, listed ?? [], to: gaining, from: gaining, request)
@@ -49,27 +91,32 @@ public final class PortOrders: Sendable {
             for: request.caller
         )
         let own = await ports.routes.withoutLosingValues(rows, gaining: gaining)
-        func routed(_ numbers: [TelephoneNumber]) async throws(RequestFailure) -> Plan {
-            var place = self.place(draft, numbers, to: gaining, from: gaining, request)
-            place.routing = try await ports.prepared(
-                own,
-                for: numbers,
-                to: gaining,
-                isRetry: false,
-                request.caller
-            )
-            return try plan(place, correcting: earlier)
-        }
+        var outline = Outline(
+            draft: draft,
+            gaining: gaining,
+            request: request,
+            listed: listed,
+            routing: own,
+            earlier: earlier
+        )
         // Refuse a routing before reading thousands of numbers or trying a PIN, unless only the PIN knows the numbers.
-        var early: Plan?
-        if let listed { early = try await routed(listed) }
-        let wanted: WantedNumbers
-        if let pin = draft.pin {
-            wanted = try await open(pin, listed, gaining, request).value()
-        } else {
-            wanted = WantedNumbers(numbers: listed ?? [], records: try await orderBook.latest(listed ?? []))
-        }
-        var checked = if let early { early } else { try await routed(wanted.numbers) }
+        if let listed { outline.routed = try await routed(listed, in: outline) }
+        return outline
+    }
+
+    private func routed(_ numbers: [TelephoneNumber], in outline: Outline) async throws(RequestFailure) -> Plan {
+        if let routed = outline.routed { return routed }
+        let (gaining, caller) = (outline.gaining, outline.request.caller)
+        var place = place(outline.draft, numbers, to: gaining, from: gaining, outline.request)
+        place.routing = try await ports.prepared(outline.routing, for: numbers, to: gaining, isRetry: false, caller)
+        return try plan(place, correcting: outline.earlier)
+    }
+
+    func plan(_ outline: Outline, for wanted: WantedNumbers, _ routes: PortRouteCheck) async throws(RequestFailure)
+        -> Plan
+    {
+        let (draft, gaining) = (outline.draft, outline.gaining)
+        var checked = try await routed(wanted.numbers, in: outline)
         if wanted.pinHash != nil {
             checked.place.policy = await ports.numbers.customers.protecting(wanted.records, under: checked.place.policy)
         }
@@ -83,11 +130,9 @@ public final class PortOrders: Sendable {
         checked.place.hasIdleNumbers = !report.idle.isEmpty
         checked.place.losing = report.losing ?? gaining
         let portable = report.numbers.filter { report.obstacles[$0] == nil }
-        if let refusal = await ports.routes.refusal(ofPorting: portable, to: gaining, with: report.routing) {
-            throw .rejected(refusal)
-        }
+        if let refusal = routes.refusal(of: portable, with: report.routing) { throw .rejected(refusal) }
         report.unrouted = ports.routes.unrouted(portable, portedTo: gaining, with: report.routing)
-        report.ignoredFields = own.ignoredFields
+        report.ignoredFields = outline.routing.ignoredFields
         return (report, checked.place)
     }
 
@@ -132,10 +177,16 @@ public final class PortOrders: Sendable {
     /// `order` is `nil`.
     public func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
         guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        return await records.deciding(for: gaining) { try await store(draft, to: gaining, request) }
+        return await place(draft, to: gaining, on: nil, request)
     }
 
-    private func store(_ draft: PortOrderDraft, to gaining: OCN, _ request: RegistryRequest)
+    func place(_ draft: PortOrderDraft, to gaining: OCN, on groundwork: Groundwork?, _ request: RegistryRequest) async
+        -> Answer<PortOrderReport>
+    {
+        await records.deciding(for: gaining) { try await store(draft, to: gaining, on: groundwork, request) }
+    }
+
+    private func store(_ draft: PortOrderDraft, to gaining: OCN, on groundwork: Groundwork?, _ request: RegistryRequest)
         async throws(RequestFailure) -> Answer<PortOrderReport>
     {
         let numbers = [TelephoneNumber].sortedOnce(draft.numbers ?? [])
@@ -146,31 +197,20 @@ public final class PortOrders: Sendable {
             let again = self.place(draft, numbers, to: gaining, from: placed.losing, request)
             return await records.run(key, again.decide).map { self.report(of: $0.visible(to: request.caller)) }
         }
-        let values = numbers.map(\.value)
-        let scope = RouteScope(
-            isWithdrawal: false,
-            carrier: gaining,
-            numbers: (values.min() ?? 0)...(values.max() ?? .max)
-        )
+        let scope = groundwork == nil ? RouteScope(ordering: numbers, to: gaining) : nil
         // A caller who can't place the order must not hold up the carrier's changes.
         if let refusal = place(draft, numbers, to: gaining, from: gaining, request).refusal(at: records.now) {
             return .rejected(refusal)
         }
         return await RouteClaims(records: records).holding(scope) {
-            try await store(draft, at: key, to: gaining, request, isUnbound: &$0)
+            try await store(plan(draft, to: gaining, on: groundwork, request), of: draft, at: key, isUnbound: &$0)
         }
     }
 
-    private func store(
-        _ draft: PortOrderDraft,
-        at key: RegisterKey,
-        to gaining: OCN,
-        _ request: RegistryRequest,
-        isUnbound: inout Bool
-    )
+    private func store(_ plan: Plan, of draft: PortOrderDraft, at key: RegisterKey, isUnbound: inout Bool)
         async throws(RequestFailure) -> Answer<PortOrderReport>
     {
-        var (report, place) = try await plan(draft, to: gaining, request)
+        var (report, place) = plan
         guard report.losing != nil, report.obstacles.count < report.numbers.count,
             draft.leavesOut || report.obstacles.isEmpty
         else { return .done(report, isReplay: false) }
@@ -189,7 +229,7 @@ public final class PortOrders: Sendable {
         // Other nodes continue binding the numbers to the order if this node fails or loses its quorum.
         let bound = try? await bind(entry)
         isUnbound = bound == nil
-        report.order = (bound ?? entry).visible(to: request.caller)
+        report.order = (bound ?? entry).visible(to: place.context.caller)
         return .done(report, isReplay: answer.isReplay)
     }
 

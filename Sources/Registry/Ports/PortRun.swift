@@ -30,7 +30,7 @@ struct PortRun {
 
     private static let missLimit = 3
     /// How many PINs are compared at once. The hasher's queue must keep room for other requests.
-    static let width = 8
+    private static let width = 8
 
     private let ports: Ports
     private let gaining: OCN
@@ -66,13 +66,7 @@ struct PortRun {
     // MARK: - Reading
 
     private mutating func read(_ indices: [Int]) async {
-        guard !indices.isEmpty else { return }
-        let keys = indices.map { RegisterKeys.key(attempts[$0].port.number) }
-        // A single port must not wait behind bulk work.
-        let reads =
-            keys.count == 1
-            ? [await records.registers.read(keys[0], timeout: records.limits.commandTimeout)]
-            : await records.outcomes(ofReading: keys)
+        let reads = await records.outcomes(ofReading: indices.map { RegisterKeys.key(attempts[$0].port.number) })
         for (index, read) in zip(indices, reads) {
             do throws(RequestFailure) {
                 attempts[index].begin(with: try Records.record(in: read).value())

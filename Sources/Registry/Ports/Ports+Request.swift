@@ -37,9 +37,13 @@ extension Ports {
         // The carrier may just have changed whether it takes ports from subscribers.
         let doubtful = request.caller.role.isServed ? [RegisterKeys.key(gaining)] : records.grounds(against: gaining)
         return await records.deciding(confirming: doubtful) {
+            let check = await PortRouteCheck(of: list.filter { $0.pin != nil }.map(\.number), to: gaining, routes)
             let prepared = await list.concurrentMap { single in
                 await Answer.of {
-                    .done(try await self.attempt(single, to: gaining, isSimple: isSimple, request), isReplay: false)
+                    .done(
+                        try await self.attempt(single, to: gaining, isSimple: isSimple, check, request),
+                        isReplay: false
+                    )
                 }
             }
             var run = PortRun(prepared.compactMap { try? $0.value() }, to: gaining, limit: limit, self, request)
@@ -57,9 +61,13 @@ extension Ports {
     }
 
     /// Checks what must be in order before a PIN is tried.
-    private func attempt(_ single: SinglePort, to gaining: OCN, isSimple: Bool, _ request: RegistryRequest)
-        async throws(RequestFailure) -> PortRun.Attempt
-    {
+    private func attempt(
+        _ single: SinglePort,
+        to gaining: OCN,
+        isSimple: Bool,
+        _ check: PortRouteCheck,
+        _ request: RegistryRequest
+    ) async throws(RequestFailure) -> PortRun.Attempt {
         let (number, routing) = (single.number, single.routing)
         if let denial = denial(ofPorting: number, to: gaining, request.caller) { throw .rejected(denial) }
         var port = try await command(porting: number, to: gaining, isSimple: isSimple, single.details, routing, request)
@@ -68,11 +76,7 @@ extension Ports {
             return .init(port, pin: nil)
         }
         if port.gainingRecord == nil { throw .rejected(.ocnUnknown(gaining)) }
-        let unrouted = await routes.refusal(
-            ofPorting: [number],
-            to: gaining,
-            with: .init(common: routing.applied(to: .none))
-        )
+        let unrouted = check.refusal(of: [number], with: .init(common: routing.applied(to: .none)))
         if let unrouted, !records.isRetry(request, on: number) { throw .rejected(unrouted) }
         return .init(port, pin: pin)
     }

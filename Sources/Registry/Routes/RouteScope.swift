@@ -19,6 +19,12 @@ extension RouteScope {
         self.init(isWithdrawal: true, numbers: block.numbers.lowerBound.value...block.numbers.upperBound.value)
     }
 
+    /// Without numbers, the order can be for any.
+    init(ordering numbers: [TelephoneNumber], to gaining: OCN) {
+        let values = numbers.map(\.value)
+        self.init(isWithdrawal: false, carrier: gaining, numbers: (values.min() ?? 0)...(values.max() ?? .max))
+    }
+
     /// Returns `nil` if the write leaves its number with a route of its own.
     init?(_ write: RouteWrite) {
         switch write {

@@ -79,18 +79,6 @@ extension Routes {
         order.hasIdleNumbers && order.state.isOpen ? order.numbers.filter { route(of: $0).ocn == nil } : []
     }
 
-    /// Returns in advance what `RouteGuard` says to a port: before a PIN is tried, or an order binds any number.
-    func refusal(
-        ofPorting numbers: [TelephoneNumber],
-        to gaining: OCN,
-        with routing: @autoclosure () -> PortOrderRouting
-    ) async -> Refusal? {
-        guard RouteGuard(records).isRouteRequired else { return nil }
-        // The carrier may just have set its default at another node.
-        guard await refresh(sources(of: numbers, at: gaining)) else { return RouteGuard.unlisted }
-        return RouteGuard.refusal(porting: unrouted(numbers, portedTo: gaining, with: routing()), to: gaining)
-    }
-
     /// The records from which a carrier's numbers can inherit a route.
     func sources(of numbers: [TelephoneNumber], at carrier: OCN) -> [RegisterKey] {
         [RegisterKeys.key(carrier)]

@@ -130,10 +130,9 @@ struct PINGuessingTests {
         #expect(await port(numbers[20], try await pin(of: numbers[20])) == "done")
     }
 
-    @Test("An order's correct PIN doesn't get ahead of five wrong ones")
-    func orderInTurn() async throws {
-        let number = try await allocate(1)[0]
-        let (pin, key) = (try await pin(of: number), RegisterKeys.key(number))
+    /// Places an order, and lets something happen just after its PIN has been compared.
+    private func order(_ number: TelephoneNumber, _ pin: PINText, overtakenBy other: () async -> Void) async -> String {
+        let key = RegisterKeys.key(number)
         let hasher = PasswordHasher(cost: fixture.hasher.cost)
         let isPaused = Atomic(false)
         // The node stops at its first command after the comparison.
@@ -143,12 +142,97 @@ struct PINGuessingTests {
         }
         let node = Registry(registers: fixture.registers, limits: RegistryFixture.limits, clock: clock, hasher: hasher)
         await node.start()
-        async let order = port(number, pin, at: node, asOrder: true)
+        async let code = port(number, pin, at: node, asOrder: true)
         await fixture.registers.arrival(key)
         fixture.registers.admitNewChanges(of: key)
-        for index in 0..<5 { #expect(await port(number, wrong, id: "guess-\(index)") == "wrong-pin") }
+        await other()
         fixture.registers.resume(key)
-        #expect(await order == "locked-out")
+        return await code
+    }
+
+    @Test("An order's correct PIN doesn't get ahead of five wrong ones", arguments: [nil, "480215"])
+    func orderInTurn(chosen: String?) async throws {
+        let number = try await allocate(1)[0]
+        let code = await order(number, try await pin(of: number, chosen: chosen.map { try PINText($0) })) {
+            for index in 0..<5 { #expect(await port(number, wrong, id: "guess-\(index)") == "wrong-pin") }
+        }
+        #expect(code == "locked-out")
+    }
+
+    @Test("Parallel orders can't try many PINs under one request ID")
+    func sameRequest() async throws {
+        let number = try await allocate(1)[0]
+        let code = await order(number, try await pin(of: number)) { _ = await port(number, wrong, asOrder: true) }
+        #expect(code == "wrong-pin" && carrier?.record.portAttempts?.failures == 2)
+    }
+
+    @Test("An order learns nothing about a chosen PIN while a pending port keeps the number from counting")
+    func uncounted() async throws {
+        let number = try await allocate(1)[0]
+        let pin = try await pin(of: number, chosen: PINText("480215"))
+        let code = await order(number, pin) {
+            _ = await fixture.registry.ports.request(of: number, to: nil, pin: nil, gaining("ask"))
+        }
+        #expect(code == "wrong-pin")
+        for guess in [pin, try PINText("480216")] {
+            let draft = PortOrderDraft(numbers: [number], pin: guess, dueAt: nil)
+            let report = try await fixture.registry.portOrders.place(draft, gaining("later")).done()
+            #expect(report.order == nil && report.obstacles[number]?.count == 1)
+        }
+        #expect(fixture.hasher.pinWork == 0)
+    }
+
+    /// The due date makes an order of each number.
+    private func checkOrders(_ numbers: [TelephoneNumber], _ pins: [PINText]) async throws -> PortInPlan {
+        var portIn = PortIn(PortOrderDraft(numbers: numbers, dueAt: fixture.clock.now.adding(days: 2)))
+        portIn.pins = Dictionary(uniqueKeysWithValues: zip(numbers, pins))
+        return try await fixture.registry.portOrders.portIns.check(portIn, gaining("list")).done()
+    }
+
+    @Test("A list's orders stop at five wrong PINs")
+    func wrongOrders() async throws {
+        let numbers = try await allocate(8)
+        let plan = try await checkOrders(numbers, [pin(of: numbers[0])] + (1...7).map { try PINText("48021\($0)") })
+        #expect(plan.groups.indices.filter { plan.groups[$0].isPlanned } == [0])
+        #expect(plan.groups.indices.filter { plan.groups[$0].hasWrongPIN } == Array(1...5))
+        #expect(carrier?.record.portAttempts?.failures == 5)
+    }
+
+    @Test("A list compares each order's PIN once, and one that is replaced after that ports nothing")
+    func replacedAfterCheck() async throws {
+        let numbers = try await allocate(2)
+        let plan = try await checkOrders(numbers, [pin(of: numbers[0]), pin(of: numbers[1])])
+        _ = try await fixture.registry.ports.setPIN(of: numbers[1], chosen: nil, losing("other")).done()
+        let before = fixture.hasher.computationCount
+        let groups = try await fixture.registry.portOrders.portIns.place(plan, gaining("list")).done().groups
+        #expect(groups.map { code($0.outcome) } == ["done", "wrong-pin"] && fixture.hasher.computationCount == before)
+    }
+
+    @Test("No PIN is compared for a forked number", arguments: [false, true])
+    func forked(asOrder: Bool) async throws {
+        let (number, other) = (try await allocate(1)[0], try await Self())
+        _ = try await other.allocate(1, NumberChanges(["cnam": "BERTA"]))
+        let (pin, key) = (try await other.pin(of: number), RegisterKeys.key(number))
+        fixture.registers.fork(key, to: try #require(other.fixture.registers.store.registers[key]))
+        await fixture.registry.runDueWork()
+        for guess in [pin, wrong] {
+            #expect(await port(number, guess, asOrder: asOrder) == Numbering.Refusal.forked.code)
+        }
+        #expect(fixture.hasher.pinWork == 0)
+    }
+
+    @Test("A node with a skewed clock compares no PIN once its cluster is shared", arguments: [false, true])
+    func skewedClock(asOrder: Bool) async throws {
+        let number = try await allocate(1)[0]
+        fixture.registers.setTimeCertain(false)
+        #expect(await port(number, wrong, id: "alone", asOrder: asOrder) == "wrong-pin")
+        #expect(carrier?.record.portAttempts?.failures == 1)
+        fixture.registers.setTimeCertain(true)
+        _ = try await SharedCluster(fixture)
+        fixture.registers.setTimeCertain(false)
+        let before = fixture.hasher.pinWork
+        #expect(await port(number, wrong, asOrder: asOrder) == Numbering.Refusal.clockOff.code)
+        #expect(fixture.hasher.pinWork == before)
     }
 
     @Test("A node with a full disk compares no PIN", arguments: [false, true])
