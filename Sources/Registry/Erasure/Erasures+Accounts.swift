@@ -12,8 +12,8 @@ extension Erasures {
             if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
             let key = RegisterKeys.key(mail)
             try await check(key, request, { scope(of: $0, $1, caller) })
-            try await checkHolds(naming: [mail.text], request)
-            return await erase(accounts: [mail], caller).map { report in
+            let holdCheck = try await checkHolds(naming: [mail.text], request)
+            return await erase(accounts: [mail], unlessHeld: holdCheck, caller).map { report in
                 var report = report
                 report.accounts = 0
                 return report
@@ -25,7 +25,9 @@ extension Erasures {
     ///
     /// The accounts' own records are erased last. The accounts remain listed until their own records are erased, so
     /// repeating an interrupted request continues the erasure.
-    func erase(accounts addresses: [MailAddress], _ caller: Caller) async -> Answer<ErasureReport> {
+    func erase(accounts addresses: [MailAddress], unlessHeld check: HoldCheck?, _ caller: Caller) async -> Answer<
+        ErasureReport
+    > {
         guard !addresses.isEmpty else { return .done(ErasureReport(), isReplay: false) }
         guard !isSearching.exchange(true, ordering: .acquiring) else { return .unavailable(.overloaded) }
         let search = AddressSearch(addresses)
@@ -40,13 +42,18 @@ extension Erasures {
         for batch in kinds.values.sorted(by: { $0[0] < $1[0] }).flatMap({ $0.parts(of: Records.batchSize) }) {
             // The search can also find a value that was accepted but never chosen. A value that was never chosen has no
             // record to erase, so the resulting refusal is ignored.
-            for answer in await remove(addresses, from: Array(batch), caller) where answer.refusal == nil {
+            for answer in await remove(addresses, from: Array(batch), check, caller)
+            where answer.refusal == nil || answer.refusal == .locked(.holds) {
                 guard case .done(let report, _) = answer else { return answer }
                 total.subjects.formUnion(report.subjects)
                 if !report.subjects.isEmpty { total.otherRecords += 1 }
             }
         }
-        let answers = await eraseRecords(addresses.map { RegisterKeys.key($0) }, records.ownRequest(of: caller)) {
+        let answers = await eraseRecords(
+            addresses.map { RegisterKeys.key($0) },
+            records.ownRequest(of: caller),
+            unlessHeld: check
+        ) {
             (account: AccountRecord, current) in
             // One of these accounts may have changed another, so also erase each email address where it appears as
             // the author of a change.
@@ -74,11 +81,15 @@ extension Erasures {
     }
 
     /// Erases email addresses from records of one kind.
-    private func remove(_ addresses: [MailAddress], from keys: [RegisterKey], _ caller: Caller) async -> [Answer<
-        ErasureReport
-    >] {
-        if let type = Redaction.recordType(of: keys[0]) { return await remove(addresses, from: keys, type, caller) }
-        let erased = await eraseJobs(keys) { job in addresses.contains { $0.text == job.actor } }
+    private func remove(_ addresses: [MailAddress], from keys: [RegisterKey], _ check: HoldCheck?, _ caller: Caller)
+        async -> [Answer<
+            ErasureReport
+        >]
+    {
+        if let type = Redaction.recordType(of: keys[0]) {
+            return await remove(addresses, from: keys, type, check, caller)
+        }
+        let erased = await eraseJobs(keys, unlessHeld: check) { job in addresses.contains { $0.text == job.actor } }
         return erased.map { $0.answer.map { _ in ErasureReport(subjects: [.emailAddress]) } }
     }
 
@@ -86,9 +97,10 @@ extension Erasures {
         _ addresses: [MailAddress],
         from keys: [RegisterKey],
         _ type: Record.Type,
+        _ check: HoldCheck?,
         _ caller: Caller
     ) async -> [Answer<ErasureReport>] {
-        await eraseRecords(keys, records.ownRequest(of: caller)) { (_: Record, current) in
+        await eraseRecords(keys, records.ownRequest(of: caller), unlessHeld: check) { (_: Record, current) in
             .success(ErasureScope(rules: addresses.map { ErasureRule(address: $0, through: current.number) }))
         }
     }

@@ -46,7 +46,7 @@ extension Erasures {
             else { continue }
             due.append((item.key, order.numbers + order.removals.flatMap(\.numbers)))
         }
-        return await unlessHeld(due) { await erase(unheldOrders: $0, records.ownRequest) }
+        return await unlessHeld(due) { await erase(orders: $0, unlessHeld: $1, records.ownRequest) }
     }
 
     private func eraseSessions(_ items: [WorkItem], _ cutoff: Timestamp) async -> Answers {
@@ -56,8 +56,8 @@ extension Erasures {
             else { return nil }
             return (item.key, [number])
         }
-        return await unlessHeld(due) { keys in
-            await eraseRecords(keys, records.ownRequest) { (session: SessionRecord, current) in
+        return await unlessHeld(due) { keys, check in
+            await eraseRecords(keys, records.ownRequest, unlessHeld: check) { (session: SessionRecord, current) in
                 // This node may not have heard yet that the session was renewed.
                 guard session.expiresAt <= cutoff else { return .success(ErasureScope(rules: [])) }
                 return .success(ErasureScope(rules: [ErasureRule(.formerSubscribers, through: current.number)]))
@@ -68,12 +68,10 @@ extension Erasures {
     /// Erases those of the records whose numbers are under no legal hold.
     private func unlessHeld(
         _ due: [(key: RegisterKey, numbers: [TelephoneNumber])],
-        _ erase: ([RegisterKey]) async -> [Answer<ErasureReport>]
+        _ erase: ([RegisterKey], HoldCheck?) async -> [Answer<ErasureReport>]
     ) async -> Answers {
-        let checks = zip(due.map(\.key), await checkHolds(onEach: due.map(\.numbers)))
-        let free = checks.filter { $1 == nil }.map(\.0)
-        let kept: Answers = checks.compactMap { key, failure in failure.map { (key, Answer($0)) } }
-        return kept + zip(free, await erase(free))
+        let (keys, numbers) = (due.map(\.key), Dictionary(due.map { ($0.key, $0.numbers) }) { $1 })
+        return Array(zip(keys, await erase(keys, holdCheck(on: numbers))))
     }
 
     private func isNeeded<Record: StoredRecord & ErasableRecord>(
@@ -90,13 +88,16 @@ extension Erasures {
             account.isDisabled && !account.isErased && account.updatedAt <= cutoff
         }
         guard records.tables.accounts.contains(where: { isDue($0.record) }) else { return true }
-        guard let held = try? await holds.people() else { return false }
-        let due = records.tables.accounts.map(\.record).filter { isDue($0) && !held.contains($0.mail.text) }
+        guard let held = try? await HeldPeople(holds) else { return false }
+        let due = records.tables.accounts.map(\.record).filter { isDue($0) && !held.names.contains($0.mail.text) }
         // This node may not have heard yet that an account was enabled again.
         guard let latest = try? await records.read(due.map { RegisterKeys.key($0.mail) }, as: AccountRecord.self) else {
             return false
         }
         let addresses = latest.compactMap(\.self).filter(isDue).map(\.mail)
-        return await erase(accounts: addresses, records.ownRequest.caller).setback?.isTemporary != true
+        let names = addresses.map(\.text)
+        let answer = await erase(accounts: addresses, unlessHeld: held.check { _ in names }, records.ownRequest.caller)
+        // A new hold stops all of the accounts, and the next attempt leaves out only those that it covers.
+        return answer.setback?.isTemporary != true && answer.refusal != .locked(.holds)
     }
 }

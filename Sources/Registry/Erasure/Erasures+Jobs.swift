@@ -23,7 +23,7 @@ extension Erasures {
                 return Due(since: job.updatedAt.adding(days: Self.jobDays), by: .everyNode)
             },
             batch: { [self] items in
-                await eraseJobs(items.map(\.key), if: { _ in true }).reduce(into: [:]) {
+                await eraseJobs(items.map(\.key), unlessHeld: nil, if: { _ in true }).reduce(into: [:]) {
                     $0[$1.key] = $1.answer.setback
                 }
             }
@@ -33,7 +33,7 @@ extension Erasures {
     /// Erases those of the registers that are finished jobs and meet a condition.
     ///
     /// A finished job never changes, so this node's copy is enough to decide whether to erase the job.
-    func eraseJobs(_ keys: [RegisterKey], if isDue: (JobSummary) -> Bool) async -> [(
+    func eraseJobs(_ keys: [RegisterKey], unlessHeld check: HoldCheck?, if isDue: (JobSummary) -> Bool) async -> [(
         key: RegisterKey, answer: Answer<Void>
     )] {
         let changes = keys.compactMap { key -> (key: RegisterKey, change: Change)? in
@@ -44,12 +44,6 @@ extension Erasures {
         }
         if let refusal = records.upgradeNeeded(for: .third) { return changes.map { ($0.key, .rejected(refusal)) } }
         guard !records.isDryRun else { return changes.map { ($0.key, .done((), isReplay: false)) } }
-        return zip(changes.map(\.key), await records.outcomes(ofProposing: changes)).map { key, outcome in
-            switch outcome {
-            case .chosen, .unchanged: (key, .done((), isReplay: false))
-            case .refused(let reason): (key, .unavailable(reason))
-            case .unknown: (key, .unknown)
-            }
-        }
+        return zip(changes, await write(changes, unlessHeld: check)).map { ($0.key, $1.map { _ in () }) }
     }
 }

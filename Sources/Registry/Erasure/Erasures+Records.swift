@@ -21,13 +21,9 @@ private struct PlannedErasure: Sendable {
     var change: Change { Change(remembered: nil) { $0 == base ? content : nil } }
 
     /// Returns `nil` if the record has changed, so that the erasure has to start over.
-    func answer(_ outcome: Outcome) -> Answer<ErasureReport>? {
-        switch outcome {
-        case .chosen: .done(report, isReplay: false)
-        case .unchanged(let found): found?.version.content == content ? .done(report, isReplay: false) : nil
-        case .refused(let reason): .unavailable(reason)
-        case .unknown: .unknown
-        }
+    func answer(_ result: Answer<Version?>) -> Answer<ErasureReport>? {
+        if case .done(let version, _) = result, version?.content != content { return nil }
+        return result.map { _ in report }
     }
 }
 
@@ -46,20 +42,23 @@ extension Erasures {
     /// - Parameters:
     ///   - key: The record's storage key.
     ///   - request: The erasure request. `scope` must check the caller's permissions.
+    ///   - check: Finds legal holds on other records, just before the write.
     ///   - scope: Chooses the erasure rules based on the current record and version, or refuses the erasure.
     /// - Returns: What was erased. If there was nothing to erase, nothing is written.
     func eraseRecord<Record: StoredRecord & ErasableRecord>(
         _ key: RegisterKey,
         _ request: RegistryRequest,
+        unlessHeld check: HoldCheck?,
         scope: (Record, Version) async -> Result<ErasureScope, Refusal>
     ) async -> Answer<ErasureReport> {
-        await eraseRecords([key], request, scope: scope)[0]
+        await eraseRecords([key], request, unlessHeld: check, scope: scope)[0]
     }
 
     /// Erases data from many records together, and returns the answers in the same order.
     func eraseRecords<Record: StoredRecord & ErasableRecord>(
         _ keys: [RegisterKey],
         _ request: RegistryRequest,
+        unlessHeld check: HoldCheck?,
         scope: (Record, Version) async -> Result<ErasureScope, Refusal>
     ) async -> [Answer<ErasureReport>] {
         var answers = [Answer<ErasureReport>?](repeating: nil, count: keys.count)
@@ -92,7 +91,7 @@ extension Erasures {
                     answers[index] = Answer(error)
                 }
             }
-            let outcomes = await records.outcomes(ofProposing: writes.map { (keys[$0], $1.change) })
+            let outcomes = await write(writes.map { (keys[$0], $1.change) }, unlessHeld: check)
             for (write, outcome) in zip(writes, outcomes) { answers[write.index] = write.erasure.answer(outcome) }
         }
         return answers.map { $0 ?? .unavailable(.overloaded) }
@@ -195,37 +194,5 @@ extension Erasures {
         let rules = scope.rules.filter(needed.contains)
         report.subjects = Set(rules.map(\.subject))
         return (report, rules)
-    }
-
-    /// Refuses if a held number's history names one of these email addresses or customer codes.
-    func checkHolds(naming people: [String], _ request: RegistryRequest) async throws(RequestFailure) {
-        if request.respectsHolds, try await !holds.people().isDisjoint(with: people) {
-            throw .rejected(.locked(.holds))
-        }
-    }
-
-    /// Returns for each group of numbers a failure unless it is free of legal holds. The numbers are read from a quorum,
-    /// because an erasure can't be undone and this node may not have heard of a hold yet.
-    func checkHolds(onEach groups: [[TelephoneNumber]]) async -> [RequestFailure?] {
-        var failures = [RequestFailure?](repeating: nil, count: groups.count)
-        let numbers = groups.indices.flatMap { group in groups[group].map { (group: group, number: $0) } }
-        for part in numbers.parts(of: Records.batchSize) {
-            let open = part.filter { failures[$0.group] == nil }.map { (group: $0, key: RegisterKeys.key($1)) }
-            for ((group, key), outcome) in zip(open, await records.outcomes(ofReading: open.map(\.key)))
-            where failures[group] == nil {
-                do throws(RequestFailure) { try await checkHold(on: key, outcome.agreedVersion()) } catch {
-                    failures[group] = error
-                }
-            }
-        }
-        return failures
-    }
-
-    private func checkHold(on key: RegisterKey, _ current: Version?) async throws(RequestFailure) {
-        guard let current else { return }
-        guard NumberRecord(content: current.content) != nil else { throw .unreadable }
-        // This node can read the history only up to its local version, and a gap could hide a hold.
-        guard records.has(key, version: current.number - 1) else { throw .unavailable(.overloaded) }
-        if await Tenures.read(key, in: records, through: current).isOnHold { throw .rejected(.locked(.holds)) }
     }
 }

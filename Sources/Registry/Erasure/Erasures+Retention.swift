@@ -33,7 +33,7 @@ extension Erasures {
                 return Due(since: .epoch, by: .everyNode)
             },
             batch: { [self] items in
-                // A legal hold could be placed during a wait.
+                // The period could be extended during a wait.
                 await BatchAdmission.withoutWaiting { await applyRetention(to: items, days: days) }
             }
         )

@@ -41,7 +41,8 @@ public final class Erasures: Sendable {
     >] {
         let caller = request.caller
         if let denial = denial(of: caller, for: caller.carrier) { return numbers.map { _ in .rejected(denial) } }
-        return await eraseRecords(numbers.map { RegisterKeys.key($0) }, request) { (record: NumberRecord, current) in
+        return await eraseRecords(numbers.map { RegisterKeys.key($0) }, request, unlessHeld: nil) {
+            (record: NumberRecord, current) in
             let plan = await plan(
                 RegisterKeys.key(record.number),
                 current,
@@ -90,13 +91,18 @@ public final class Erasures: Sendable {
                 return scope(of: order, version, caller)
             }
             if request.respectsHolds, let failure = await checkHolds(onEach: [numbers])[0] { throw failure }
-            return await erase(unheldOrders: [key], request)[0]
+            return await erase(
+                orders: [key],
+                unlessHeld: request.respectsHolds ? holdCheck(on: [key: numbers]) : nil,
+                request
+            )[0]
         }
     }
 
-    /// Erases port orders whose numbers have been checked for legal holds.
-    func erase(unheldOrders keys: [RegisterKey], _ request: RegistryRequest) async -> [Answer<ErasureReport>] {
-        await eraseRecords(keys, request) { (order: PortOrderRecord, current) in
+    func erase(orders keys: [RegisterKey], unlessHeld check: HoldCheck?, _ request: RegistryRequest) async -> [Answer<
+        ErasureReport
+    >] {
+        await eraseRecords(keys, request, unlessHeld: check) { (order: PortOrderRecord, current) in
             guard await RevivablePorts(records: records).needsRouting(order, despite: request.caller.carrier) else {
                 return scope(of: order, current.number, request.caller)
             }
@@ -132,9 +138,13 @@ public final class Erasures: Sendable {
             // Erase the customer's own record last, so that a request that fails halfway can be repeated with the same
             // customer reference.
             let users = try await closedAccounts(of: [id])
-            try await checkHolds(naming: [id.code] + users.map(\.mail.text), request)
-            let people = try await erase(accounts: users.map(\.mail), caller).value()
-            var report = try await eraseRecord(key, RegistryRequest(id: request.id, caller: caller)) {
+            let holdCheck = try await checkHolds(naming: [id.code] + users.map(\.mail.text), request)
+            let people = try await erase(accounts: users.map(\.mail), unlessHeld: holdCheck, caller).value()
+            var report = try await eraseRecord(
+                key,
+                RegistryRequest(id: request.id, caller: caller),
+                unlessHeld: holdCheck
+            ) {
                 scope(ofCustomer: $0, $1.number)
             }.value()
             report.subjects.formUnion(people.subjects)
@@ -151,18 +161,26 @@ public final class Erasures: Sendable {
             let users = Dictionary(grouping: try await closedAccounts(of: Set(ids)), by: \.customer).mapValues {
                 $0.map(\.mail)
             }
-            let held = request.respectsHolds ? try await holds.people() : []
-            let free = ids.filter { held.isDisjoint(with: [$0.code] + users[$0, default: []].map(\.text)) }
+            let names = { (id: CustomerID) in [id.code] + users[id, default: []].map(\.text) }
+            let held = request.respectsHolds ? try await HeldPeople(holds) : nil
+            let free = ids.filter { held?.names.isDisjoint(with: names($0)) ?? true }
             // The accounts come first, and stay if their customer's removal was taken back.
             let owners = try await records.read(
                 free.filter { users[$0] != nil }.map { RegisterKeys.key($0) },
                 as: CustomerRecord.self
             )
             let removed = owners.compactMap { $0?.isRemoved == true ? $0?.id : nil }
-            let people = await erase(accounts: removed.flatMap { users[$0] ?? [] }, request.caller)
+            let everybody = removed.flatMap(names)
+            let people = await erase(
+                accounts: removed.flatMap { users[$0] ?? [] },
+                unlessHeld: held?.check { _ in everybody },
+                request.caller
+            )
             let ready = free.filter { users[$0] == nil } + ((try? people.value()) == nil ? [] : removed)
             let keys = ready.map { RegisterKeys.key($0) }
-            let answers = await eraseRecords(keys, request) { scope(ofCustomer: $0, $1.number) }
+            let namesByKey = Dictionary(zip(keys, ready.map(names))) { $1 }
+            let holdCheck = held?.check { namesByKey[$0] ?? [] }
+            let answers = await eraseRecords(keys, request, unlessHeld: holdCheck) { scope(ofCustomer: $0, $1.number) }
             return Dictionary(removed.map { (RegisterKeys.key($0), people) } + zip(keys, answers)) { $1 }
         } catch {
             return Dictionary(ids.map { (RegisterKeys.key($0), Answer(error)) }) { $1 }
