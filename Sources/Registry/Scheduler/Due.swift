@@ -47,7 +47,8 @@ struct Turns {
         let status = records.status
         let working = status.workingPeers
         absent = status.peers.filter { $1.lastHeard != nil && !working.contains($0) }.map(\.key.rawValue)
-        healthy = working.filter { status.clocks[$0]?.isOff != true }.map(\.rawValue)
+        // A node that was removed can still be running and reachable.
+        healthy = working.filter { status.latest.member($0) != nil && status.clocks[$0]?.isOff != true }.map(\.rawValue)
     }
 
     /// Returns `nil` if this node's turn has not come.

@@ -141,6 +141,19 @@ struct SchedulerTests {
         }
     }
 
+    @Test(
+        "A reachable owner that can't work loses its job after 30 seconds",
+        arguments: MemoryRegisters.PeerTrouble.allCases
+    )
+    func troubledOwner(_ trouble: MemoryRegisters.PeerTrouble) async {
+        fixture.registers.hearPeer(with: trouble)
+        #expect(fixture.registers.status.reachablePeers == [NodeID(2)])
+        let task = task([keys[0]], by: { _ in .owner(2) })
+        fixture.clock.advance(seconds: 30)
+        await scheduler.runOnce(task)
+        #expect(probe.steps() == [keys[0]])
+    }
+
     @Test("A failing item backs off up to a limit, is logged once, and doesn't delay the others")
     func backoff() async {
         let (failing, other) = (keys[0], keys[1])

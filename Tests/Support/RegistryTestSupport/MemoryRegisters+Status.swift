@@ -3,6 +3,20 @@ import Replication
 import Synchronization
 
 extension MemoryRegisters {
+    /// Why a node that is reachable can't work.
+    public enum PeerTrouble: CaseIterable, Sendable {
+        case fullDisk, quarantined, removed
+    }
+
+    /// From now on, node 1 hears from a node 2 that has this trouble.
+    public func hearPeer(with trouble: PeerTrouble) { state.withLock { $0.peerTrouble = trouble } }
+
+    private func status(with trouble: PeerTrouble) -> ReplicaStatus {
+        let both = Membership(of: [NodeID(1), NodeID(2)])
+        let alone = Membership(epoch: 2, members: [both.members[0]], previous: both.members)
+        return ReplicaStatus.of(node, in: trouble == .removed ? alone : both, peersPosition: 0, at: 0, trouble: trouble)
+    }
+
     /// Makes node 1 the only member of the first epoch. From then on, every node follows the memberships that it knows.
     public func followMemberships() { state.withLock { $0.moment = 0 } }
 
@@ -26,6 +40,7 @@ extension MemoryRegisters {
     }
 
     private var currentStatus: ReplicaStatus {
+        if let trouble = state.withLock({ $0.peerTrouble }) { return status(with: trouble) }
         let (isReachable, members, learners, lastPosition) = state.withLock {
             ($0.isQuorumReachable && $0.learners.isEmpty, $0.voters, $0.learners, $0.store.lastPosition)
         }

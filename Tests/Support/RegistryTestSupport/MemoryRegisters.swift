@@ -48,6 +48,7 @@ public final class MemoryRegisters: Registers {
         var withWrongClock: Set<NodeID> = []
         var isDiskFull = false
         var isBehind = false
+        var peerTrouble: PeerTrouble?
         var learners: Set<NodeID> = []
         var displaced: [NodeID: [DisplacedValue]] = [:]
         var counter: RoundTripCounter?

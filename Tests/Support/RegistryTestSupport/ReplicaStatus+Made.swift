@@ -31,7 +31,8 @@ extension ReplicaStatus {
         readers: Set<NodeID> = [],
         at lastPosition: UInt64,
         _ moment: Moment = Moment(microseconds: 0),
-        isDiskFull: Bool = false
+        isDiskFull: Bool = false,
+        trouble: MemoryRegisters.PeerTrouble? = nil
     ) -> ReplicaStatus {
         let configuration = ReplicaConfiguration(
             node: node,
@@ -42,7 +43,7 @@ extension ReplicaStatus {
         )
         let recovered = RecoveredState(feedSequence: lastPosition)
         var replica = Replica(configuration: configuration, recovered: recovered, reader: NoRegisters(), now: moment)
-        for peer in membership.members where peer.node != node {
+        for peer in trouble == .removed ? membership.everybody : membership.members where peer.node != node {
             guard let peersPosition else { break }
             let heartbeat = Heartbeat(
                 store: peer.store,
@@ -52,9 +53,10 @@ extension ReplicaStatus {
                 echo: nil,
                 run: 1,
                 answeredRun: replica.run,
-                witness: StoreWitness.none,
+                witness: trouble == .quarantined ? nil : StoreWitness.none,
                 seen: [:],
-                epoch: membership.epoch
+                epoch: membership.epoch,
+                canStore: trouble != .fullDisk
             )
             replica.step(.linkUp(peer.node), now: moment)
             replica.step(.received(.heartbeat(heartbeat), from: peer.node), now: moment)
