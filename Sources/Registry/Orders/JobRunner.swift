@@ -17,9 +17,23 @@ struct JobRunner {
         guard var job = try await load(), let due = job.due, Turns(records).turn(for: due) != nil else { return }
         while !job.step.isEnd {
             try Task.checkCancellation()
-            guard let saved = try await save(try await advanced(job), after: job) else { return }
+            let saved: OrderJob?
+            do {
+                saved = try await save(try await advanced(job), after: job)
+            } catch {
+                try? await undoLatePart(of: job)
+                throw error
+            }
+            guard let saved else { return try await undoLatePart(of: job) }
             job = saved
         }
+    }
+
+    /// While a part waited in this node's queue, another node may have taken the job over and rolled it back.
+    private func undoLatePart(of job: OrderJob) async throws {
+        guard job.isUndone, job.step == .working, let current = try await load() else { return }
+        let isCanceling = current.isCancelled && current.step == .working && current.position < current.total
+        if isCanceling || [.undoing, .undone, .cancelled].contains(current.step) { try await undoUnsavedPart(of: job) }
     }
 
     private func load() async throws -> OrderJob? {

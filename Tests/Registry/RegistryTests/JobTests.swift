@@ -168,6 +168,23 @@ struct JobTests {
         #expect(try await holdings(fixture, caller) == 3_000)
     }
 
+    @Test("A part that is written after another node has canceled its all-or-nothing job is taken back")
+    func latePart() async throws {
+        let fixture = try await RegistryFixture()
+        let (caller, key) = (fixture.verizonCaller, RegisterKeys.key(first))
+        try await submitPaused(count: 3, all: true, fixture)
+        fixture.registers.admitNewChanges(of: key)
+        let peer = await fixture.peer(NodeID(2)).registry
+        _ = await peer.orders.cancel(RegistryFixture.request("job", caller).id, caller: caller)
+        fixture.clock.advance(seconds: 60)
+        await peer.orders.resumeJobs()
+        #expect(try await peer.endedJob("job", caller).step == .cancelled)
+
+        fixture.registers.resume(key)
+        await fixture.registry.orders.waitForJobs()
+        #expect(try await holdings(fixture, caller) == 0)
+    }
+
     @Test("A node that lost its quorum in the middle of a job resumes the job when the quorum returns")
     func noQuorum() async throws {
         let fixture = try await RegistryFixture()
