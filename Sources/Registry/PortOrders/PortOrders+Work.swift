@@ -62,10 +62,19 @@ extension PortOrders {
         // Reading the order also records its time-based transitions.
         let entry = try await PortOrderRecord.latest(id, in: records).value()
         if entry.record.state == .placing {
-            _ = try await records.deciding(confirming: []) { try await bind(entry) }
+            try await resumeBinding(entry)
         } else if entry.record.hasLooseEnds {
             try await tidy(entry)
         }
+    }
+
+    /// The route claim that the request has left behind could expire while the numbers wait in the node's queue.
+    private func resumeBinding(_ entry: Versioned<PortOrderRecord>) async throws {
+        let claims = RouteClaims(records: records)
+        let turn = try await claims.take(RouteScope(isWithdrawal: false, carrier: entry.record.gaining))
+        let setback = await Setback.of { _ = try await records.deciding(confirming: []) { try await bind(entry) } }
+        await claims.end(turn, isUnknown: setback != nil)
+        if let setback { throw setback }
     }
 
     /// Binds a placed order's numbers and sends the request to the losing carrier. Returns the resulting order.

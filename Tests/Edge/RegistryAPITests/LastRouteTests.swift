@@ -4,6 +4,7 @@ import Numbering
 import Paxos
 import Registry
 import RegistryTestSupport
+import Replication
 import Synchronization
 import Testing
 import Wire
@@ -342,6 +343,24 @@ struct LastRouteTests {
         try await api.must(.patch, "/v1/ocns/9104", as: verizon, #"{"routingNumber": "+13129980000"}"#)
         api.core.clock.advance(milliseconds: 121_000)
         try await api.must(.patch, path, as: telnyx, #"{"reachability": null}"#)
+    }
+
+    @Test("A port order keeps its route while background work binds its numbers late")
+    func lateBinding() async throws {
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
+        try await api.must(.post, "/v1/numbers/+12127360002/allocate", as: verizon)
+        try await require(true)
+        let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
+        api.core.registers.beforeNextWrite(prefix: "n12127360002") { api.core.registers.prepare(.refused(.noQuorum)) }
+        try await api.must(.post, "/v1/port-orders", as: telnyx, order)
+        api.core.clock.advance(milliseconds: 121_000)
+        let withdrawal = Mutex<Int?>(nil)
+        api.core.registers.beforeNextWrite(prefix: "n12127360002") {
+            let status = try? await api.ask(.patch, "/v1/ocns/073H", as: telnyx, noLRN).status
+            withdrawal.withLock { $0 = status }
+        }
+        await api.core.registry.portOrders.workOnce()
+        #expect(withdrawal.withLock { $0 } == 503)
     }
 
     @Test("A grant from the open pool doesn't overlook a number that another node has allocated")
