@@ -260,6 +260,21 @@ struct NewerListTests: CountryFixture {
         #expect(try await held().count == 1)
     }
 
+    @Test(
+        "A split whose claim a rival ends while one of its writes waits starts over",
+        arguments: [10...19, 0...9, 20...99, 0...99]
+    )
+    func endedClaim(waiting: ClosedRange<Int>) async throws {
+        try await upload(importing, "block,ocn\n\(block(0...99)),9104")
+        api.core.registers.beforeNextWrite(prefix: "b" + block(waiting)) {
+            let rival = try? await upload(importing, "block,ocn\n\(block(50...59)),073H")
+            #expect(rival?.tally == [1, 0, 0])
+        }
+        #expect(try await upload(importing, "block,ocn\n\(block(10...19)),073H").tally == [1, 0, 0])
+        let rest: [String] = [block(20...49) + " 9104", block(50...59) + " 073H", block(60...99) + " 9104"]
+        #expect(try await held() == Array(split.prefix(2)) + rest)
+    }
+
     @Test("Blocks of two lengths change hands together, or not at all")
     func lengths() async throws {
         func load(_ long: String, _ short: String) async throws -> [Int] {
