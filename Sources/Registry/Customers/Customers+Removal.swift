@@ -8,8 +8,9 @@ import Wire
 /// A number and its customer are separate records, so another node can give the customer a number during the removal. The
 /// number wins: the removal is stored, checked again once the other nodes have heard of it, and taken back if need be.
 extension Customers {
-    /// How long after a removal the nodes keep looking for a number that crossed it, in milliseconds.
-    private static let watchPeriod: Int64 = 600_000
+    /// How long after a removal the nodes keep looking for a number that crossed it, in milliseconds. That must outlast
+    /// an order or import that checked the customer and then waited at a busy node.
+    private static let watchPeriod: Int64 = 3_600_000
 
     /// Removes a customer that has no numbers or pending port-ins, and disables its users' accounts. If a merger has
     /// split the customer, its users move to the other carrier instead.

@@ -30,10 +30,11 @@ extension Orders {
         digest.combine("\(ocn) \(count) \(query.place) \(query.pattern)")
         var plan = OrderPlan(digest: digest.value, numbers: [])
         var results: [OrderReport.Result] = []
+        let start = records.now
         for round in 0..<Self.pickingRounds {
             // Numbers with an unknown outcome may have been allocated, so they are not replaced.
             let missing = count - results.count { !$0.outcome.isLost }
-            guard missing > 0, !results.contains(where: isLongAllocated) else { break }
+            guard missing > 0, !results.contains(where: { isLongAllocated($0, before: start) }) else { break }
             plan = try await extend(plan, request, part: part) { [query, plan] in
                 guard round == 0, order.isAllOrNothing else {
                     return await pick(query, count: missing, besides: Set(plan.numbers))
@@ -48,7 +49,14 @@ extension Orders {
         guard order.isAllOrNothing, plan.numbers.count >= count else {
             return OrderReport(state: .done, results: results.withoutReplaced)
         }
-        return try await concluded(results, count: count, OrderVerdict(on: [], request, in: records), order, request)
+        return try await concluded(
+            results,
+            count: count,
+            since: start,
+            OrderVerdict(on: [], request, in: records),
+            order,
+            request
+        )
     }
 
     /// Allocates the first available run, or the next one if another caller takes one of its numbers first. A run is given
@@ -77,9 +85,10 @@ extension Orders {
             plan = try await extend(plan, request, part: 0) { isPossible ? trial.map(\.number) : [] }
             guard plan.numbers.count > tried.count else { break }
 
+            let start = records.now
             let results = try await allocate(Array(plan.numbers.suffix(count)), for: order, request)
             let verdict = OrderVerdict(on: results.map(\.number), request, in: records)
-            let end = try await concluded(results, count: count, verdict, order, request)
+            let end = try await concluded(results, count: count, since: start, verdict, order, request)
             guard end.results.allSatisfy({ $0.outcome == .released || $0.outcome.isLost }) else { return end }
             report = end
         }

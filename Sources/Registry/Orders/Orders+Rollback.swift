@@ -4,10 +4,11 @@ import Wire
 
 /// Takes back what an all-or-nothing order has allocated, if it has lost a race after its check.
 extension Orders {
-    /// Ends an all-or-nothing order of `count` numbers, given the results of all numbers that it has tried.
+    /// Ends an all-or-nothing order of `count` numbers, given the results of all numbers that it has tried since `start`.
     func concluded(
         _ results: [OrderReport.Result],
         count: Int,
+        since start: Timestamp,
         _ verdict: OrderVerdict,
         _ order: Order,
         _ request: RegistryRequest
@@ -21,11 +22,18 @@ extension Orders {
         if isComplete, !hits.allSatisfy(\.isDone) {
             throw hits.allSatisfy { $0.outcome == .unavailable } ? .unavailable : .unknown
         }
-        let isKept = (isComplete || hits.contains(where: isLongAllocated)) && !wasUndone(hits.map(\.number), request)
+        let isKept =
+            (isComplete || hits.contains { isLongAllocated($0, before: start) })
+            && !wasUndone(hits.map(\.number), request)
         guard try await verdict.propose(isKept ? .kept : .undone) == .undone else {
             return OrderReport(state: .done, results: isComplete ? hits : results)
         }
-        let outcomes = await rollBack(hits.map(\.number), of: order, notBefore: earliestRetried, request)
+        let outcomes = await rollBack(
+            hits.map(\.number),
+            of: order,
+            notBefore: earliestUndone(attemptedAt: start),
+            request
+        )
         return OrderReport(
             state: .undone,
             results: results.map { .init(number: $0.number, outcome: outcomes[$0.number] ?? $0.outcome) }
@@ -43,15 +51,17 @@ extension Orders {
         return results.contains(where: \.isDone) ? OrderReport(state: .done, results: results) : nil
     }
 
-    /// Since when every record is sure to remember a request.
-    private var earliestRetried: Timestamp { records.now.adding(milliseconds: -RequestRing.retention) }
+    /// An attempt can take back what every record is sure to remember, and its own allocations however long they took.
+    private func earliestUndone(attemptedAt start: Timestamp) -> Timestamp {
+        min(start, records.now.adding(milliseconds: -RequestRing.retention))
+    }
 
     /// Whether an attempt of long ago allocated this number. The order's numbers may be in service, and one that has left
     /// since may have forgotten the request and so look lost.
-    func isLongAllocated(_ result: OrderReport.Result) -> Bool {
+    func isLongAllocated(_ result: OrderReport.Result, before start: Timestamp) -> Bool {
         guard result.isDone, let known = records.local(RegisterKeys.key(result.number), as: NumberRecord.self)?.record
         else { return false }
-        return known.createdAt < earliestRetried && known.state != .available
+        return known.createdAt < earliestUndone(attemptedAt: start) && known.state != .available
     }
 
     /// Whether the local replica shows a rollback. An earlier release stores no verdict before it takes numbers back.

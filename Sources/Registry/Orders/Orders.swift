@@ -99,9 +99,10 @@ public final class Orders: Sendable {
                 return OrderReport(state: .notDone, results: trial.map(\.skipped))
             }
         }
+        let start = records.now
         let results = try await deciding(order, numbers, request, decide)
         guard let verdict else { return OrderReport(state: .done, results: results) }
-        return try await concluded(results, count: numbers.count, verdict, order, request)
+        return try await concluded(results, count: numbers.count, since: start, verdict, order, request)
     }
 
     func decide(_ items: [Item]) async -> [OrderReport.Result] {

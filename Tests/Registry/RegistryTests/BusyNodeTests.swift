@@ -6,7 +6,7 @@ import Replication
 import Testing
 import Wire
 
-@Suite("Background work on a busy node")
+@Suite("Work on a busy node")
 struct BusyNodeTests {
     private let world: CustomerWorld
     private let numbers: [TelephoneNumber]
@@ -51,7 +51,42 @@ struct BusyNodeTests {
         #expect(try await world.record(numbers[0])?.ocn == scope.source)
     }
 
-    @Test("Retention starts over after a refusal, so that it checks for legal holds again")
+    @Test("An all-or-nothing order that loses a race is undone, however long it has waited")
+    func slowOrder() async throws {
+        let wanted = world.numbers(2)
+        fixture.registers.beforeNextWrite(prefix: RegisterKeys.key(wanted[0]).text) {
+            fixture.clock.advance(seconds: 660)
+            _ = await fixture.registry.numbers.allocate(
+                wanted[1],
+                to: nil,
+                changes: .none,
+                world.request(fixture.telnyxCaller)
+            )
+        }
+        let order = Order(operation: .allocate, selection: .numbers(wanted), isAllOrNothing: true)
+        #expect(try await fixture.registry.orders.place(order, world.request(fixture.verizonCaller)).state == .undone)
+        #expect(try await world.record(wanted[0]) == nil)
+    }
+
+    @Test("A customer that was removed while its numbers waited at another node comes back")
+    func removedCustomer() async throws {
+        let peer = await fixture.peer(NodeID(2)).registry
+        let isRemoved: @Sendable () -> Bool? = {
+            fixture.registers.local(RegisterKeys.key(world.bolt)).flatMap {
+                try? RecordCodec.decodeCustomer($0.version.content).isRemoved
+            }
+        }
+        fixture.registers.beforeNextWrite(prefix: RegisterKeys.prefix(.number)) {
+            _ = await peer.customers.remove(world.bolt, world.request(fixture.verizonCaller))
+            fixture.clock.advance(seconds: 1_200)
+        }
+        _ = try await world.allocate(2, to: world.bolt)
+        #expect(isRemoved() == true)
+        await peer.runDueWork()
+        #expect(isRemoved() == false)
+    }
+
+    @Test("Retention starts over after a refusal, so that it reads the policy again")
     func retention() async throws {
         for number in numbers {
             _ = try world.value(await fixture.registry.numbers.release(number, world.request(fixture.verizonCaller)))
