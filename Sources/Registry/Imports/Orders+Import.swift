@@ -51,7 +51,7 @@ extension Orders {
             } else {
                 row.note(answer, in: &report)
             }
-            if answer.hasFailed, let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
+            if !answer.mayBeWritten, let ocn = item.countedFor { await numbers.refund(1, to: ocn) }
         }
         report.overwrites = listsOverwrites ? report.overwrites.map(customers.naming) : []
         if !records.isDryRun, !report.released.isEmpty { report.releasedBy = request.id.undoableImport }

@@ -130,10 +130,7 @@ extension Numbers {
             return .rejected(refusal)
         }
         let answer = await records.run(command)
-        switch answer {
-        case .rejected, .done(_, isReplay: true): await refund(1, to: ocn)
-        case .done, .unknown, .unavailable, .unreadable: break
-        }
+        if !answer.mayBeWritten || answer.isReplay { await refund(1, to: ocn) }
         return answer
     }
 }

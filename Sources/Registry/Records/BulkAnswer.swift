@@ -7,9 +7,6 @@ enum BulkAnswer<Record: StoredRecord>: Sendable {
     /// This attempt of the command wrote no new version, or its outcome is unknown.
     indirect case other(Answer<Versioned<Record>>)
 
-    /// Whether the command was refused or never attempted.
-    var hasFailed: Bool { if case .other(.unavailable) = self { true } else { refusal != nil } }
-
     var refusal: Refusal? {
         guard case .other(let answer) = self else { return nil }
         return answer.refusal

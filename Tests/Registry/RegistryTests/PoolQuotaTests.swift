@@ -59,6 +59,17 @@ struct PoolQuotaTests {
         #expect(await take(registry, 1, caller) == nil)
     }
 
+    @Test("An allocation that the node could not attempt costs no quota, but one that may have succeeded does")
+    func failures() async throws {
+        let fixture = try await fixture(1)
+        let (registry, caller) = (fixture.registry, fixture.verizonCaller)
+        // The first write leases the quota.
+        fixture.registers.prepare(.unharmed, .refused(.overloaded), .unknown(isWritten: true))
+        #expect(await take(registry, 0, caller) == nil)
+        #expect(await take(registry, 1, caller) == nil)
+        #expect(await take(registry, 2, caller) != nil)
+    }
+
     @Test("An order uses the remaining quota, and gives the reason for the numbers it cannot allocate")
     func orders() async throws {
         let fixture = try await fixture(7)
