@@ -26,7 +26,7 @@ public final class Orders: Sendable {
         if let error = order.flaw { throw .refused(.field(error)) }
         switch order.selection {
         case .numbers(let numbers):
-            return try await carryOut(order, Self.withoutDuplicates(numbers), request)
+            return try await carryOut(order, numbers.isAscending ? numbers : numbers.withoutRepeats, request)
         case .range(let first, let count):
             try check(count)
             var numbers: [TelephoneNumber] = []
@@ -54,12 +54,6 @@ public final class Orders: Sendable {
 
     private func check(_ count: Int) throws(OrderError) {
         guard count <= records.limits.orderSize else { throw .tooLarge(count: count, limit: records.limits.orderSize) }
-    }
-
-    private static func withoutDuplicates(_ numbers: [TelephoneNumber]) -> [TelephoneNumber] {
-        if zip(numbers, numbers.dropFirst()).allSatisfy({ $0 < $1 }) { return numbers }
-        var seen = Set<TelephoneNumber>(minimumCapacity: numbers.count)
-        return numbers.filter { seen.insert($0).inserted }
     }
 
     /// Returns the carrier that an allocation is for, if the caller may allocate to it.

@@ -5,10 +5,15 @@ extension RandomAccessCollection {
     }
 }
 
+extension Array where Element: Comparable {
+    /// Whether each element is greater than the one before, which rules out repetitions without any hashing.
+    var isAscending: Bool { zip(self, dropFirst()).allSatisfy { $0 < $1 } }
+}
+
 extension Sequence where Element: Hashable {
     /// The elements without repetitions. Unlike a set's, their order is the same in every run.
     var withoutRepeats: [Element] {
-        var seen: Set<Element> = []
+        var seen = Set<Element>(minimumCapacity: underestimatedCount)
         return filter { seen.insert($0).inserted }
     }
 }
