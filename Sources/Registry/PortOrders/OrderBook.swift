@@ -62,35 +62,39 @@ public final class OrderBook: Sendable {
         return caller.customer
     }
 
-    /// Writes an order's latest step to the numbers that were bound to it.
+    /// Writes each order's latest step to the numbers that were bound to it.
     ///
     /// Nodes that do this work concurrently start at different positions in the list and skip numbers that are already
     /// done.
     ///
-    /// - Returns: Whether all the numbers are now up to date.
-    func settle(_ numbers: [TelephoneNumber], under order: PortOrderRecord) async -> Bool {
-        await settle([(numbers, order)])
-    }
-
-    private func settle(_ orders: [(numbers: [TelephoneNumber], order: PortOrderRecord)]) async -> Bool {
+    /// - Returns: The orders whose numbers may not all be up to date.
+    func settle(_ orders: [(numbers: [TelephoneNumber], order: PortOrderRecord)]) async -> Set<Identifier> {
         let steps = orders.map { SettleNumber(context: records.context(records.ownRequest), order: $0.order) }
         let numbers = orders.indices.flatMap { index in orders[index].numbers.map { (number: $0, step: index) } }
         let start = numbers.count * (records.voters.firstIndex(of: records.node) ?? 0) / max(records.voters.count, 1)
         let rotated = numbers[start...] + numbers[..<start]
+        var unfinished: Set<Identifier> = []
         for part in rotated.parts(of: Records.batchSize) {
-            let commands = part.compactMap { number, step -> Command<NumberRecord>? in
+            let writes = part.compactMap { number, step -> (step: Int, command: Command<NumberRecord>)? in
                 let (key, settle) = (RegisterKeys.key(number), steps[step])
                 if let known = records.local(key, as: NumberRecord.self), settle.isDone(for: known.record) {
                     return nil
                 }
-                return records.forks.guarding(Command(key: key, decide: settle.decide))
+                return (step, records.forks.guarding(Command(key: key, decide: settle.decide)))
             }
-            for (command, outcome) in zip(commands, await records.outcomes(of: commands)) {
-                if case .chosen = outcome { continue }
-                do { _ = try command.answer(outcome).finalRefusal() } catch { return false }
+            for ((step, command), outcome) in zip(writes, await records.outcomes(of: writes.map(\.command))) {
+                switch outcome {
+                case .chosen: break
+                case .unknown, .refused: return Set(orders.map(\.order.id))
+                case .unchanged:
+                    // A forked or unreadable number holds up only its own order.
+                    do { _ = try command.answer(outcome).finalRefusal() } catch {
+                        unfinished.insert(orders[step].order.id)
+                    }
+                }
             }
         }
-        return true
+        return unfinished
     }
 
     /// Writes a step that was just taken to the first of the numbers that it affects, so that the caller's next list

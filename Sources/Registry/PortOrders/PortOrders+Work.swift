@@ -6,11 +6,20 @@ import Wire
 /// Background work for port orders: binding numbers to their orders, closing the orders on time and copying each
 /// step to the numbers' records. Any live node can do this work, and the work is idempotent.
 extension PortOrders {
+    private static let ordersAtOnce: Int = 100
+    /// The most numbers of an order that shares a step with others.
+    private static let smallOrder: Int = 100
+
     package var progress: BackgroundTask {
-        BackgroundTask(
+        var options = BackgroundTask.Options(every: .milliseconds(500), concurrency: 8, batchSize: Self.ordersAtOnce)
+        options.isSlow = { item in
+            guard let order = item.record(as: PortOrderRecord.self) else { return true }
+            return order.state == .placing || order.everBound.count > Self.smallOrder
+        }
+        return BackgroundTask(
             "port-orders",
             on: records,
-            .init(every: .milliseconds(500), concurrency: 8),
+            options,
             list: .index(RegistryIndex.duePortOrders, through: { RegistryIndex.duePortOrders(through: $0) }) { row in
                 RegistryIndex.portOrder(of: row).map { RegisterKeys.key(portOrder: $0) }
             },
@@ -22,9 +31,9 @@ extension PortOrders {
                 else { return nil }
                 return Due(since: Timestamp(millisecondsSinceEpoch: time), by: .inTurn(id.low))
             },
-            step: { [self] item in
-                guard let id = RegisterKeys.portOrder(item.key), !isBeingBound(item) else { return nil }
-                return await Setback.of { try await advance(id) }
+            batch: { [self] items in
+                let ids = items.filter { !isBeingBound($0) }.compactMap { RegisterKeys.portOrder($0.key) }
+                return await advance(ids.withoutRepeats)
             }
         )
     }
@@ -37,12 +46,13 @@ extension PortOrders {
         guard records.isTimeCertain else { return false }
         let prefix = RegistryIndex.portOrders(.gaining, isEnded: false, of: nil)
         for await rows in records.registers.indexPages(prefix: prefix) {
-            for id in rows.compactMap(RegistryIndex.portOrder) {
-                guard let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,
-                    order.state != .placing
-                else { continue }
+            for part in rows.compactMap(RegistryIndex.portOrder).parts(of: Self.ordersAtOnce) {
+                let orders = part.compactMap {
+                    records.local(RegisterKeys.key(portOrder: $0), as: PortOrderRecord.self)?.record
+                }
+                let placed = orders.filter { $0.state != .placing }
                 // A stale order is safe here, because a number never goes back to an earlier step of its order.
-                guard await orderBook.settle(order.numbers, under: order) else { return false }
+                guard await orderBook.settle(placed.map { ($0.numbers, $0) }).isEmpty else { return false }
             }
         }
         return true
@@ -57,15 +67,22 @@ extension PortOrders {
             || Turns(records).turn(for: Due(since: order.placedAt, by: .owner(order.provenance.node))) == nil
     }
 
-    /// Advances an order as far as is currently possible.
-    private func advance(_ id: Identifier) async throws {
-        // Reading the order also records its time-based transitions.
-        let entry = try await PortOrderRecord.latest(id, in: records).value()
-        if entry.record.state == .placing {
-            try await resumeBinding(entry)
-        } else if entry.record.hasLooseEnds {
-            try await tidy(entry)
+    /// Advances orders as far as is currently possible.
+    private func advance(_ ids: [Identifier]) async -> [RegisterKey: Setback] {
+        var setbacks: [RegisterKey: Setback] = [:]
+        var loose: [Versioned<PortOrderRecord>] = []
+        // Reading an order also records its time-based transitions.
+        for (id, answer) in zip(ids, await PortOrderRecord.latest(ids, in: records)) {
+            setbacks[RegisterKeys.key(portOrder: id)] = await Setback.of {
+                let entry = try answer.value()
+                if entry.record.state == .placing {
+                    try await resumeBinding(entry)
+                } else if entry.record.hasLooseEnds {
+                    loose.append(entry)
+                }
+            }
         }
+        return setbacks.merging(await tidy(loose)) { $1 }
     }
 
     /// The route claim that the request has left behind could expire while the numbers wait in the node's queue.
@@ -106,26 +123,37 @@ extension PortOrders {
         let next = try await records.run(RegisterKeys.key(portOrder: order.id), ask.decide).value()
         // Another node may have settled the numbers that left the order before this one bound them.
         let left = Set(order.asked).subtracting(next.record.numbers).subtracting(unbound.values.joined())
-        _ = await orderBook.settle(left.sorted(), under: next.record)
+        _ = await orderBook.settle([(left.sorted(), next.record)])
         // An order with a PIN is already approved.
         await orderBook.settleFirst(next.record.agreed, under: next.record)
         return next
     }
 
-    /// Writes the order's latest step to the records of its numbers.
-    private func tidy(_ entry: Versioned<PortOrderRecord>) async throws {
-        let order = entry.record
-        // Decide this first: the due date may pass while the numbers are being updated.
-        let isLastStep = order.state != .moving || order.dueAt <= records.now
-        guard await orderBook.settle(order.numbers + order.removals.flatMap(\.numbers), under: order) else {
-            throw Setback.temporary("some numbers could not be updated yet")
+    /// Writes each order's latest step to the records of its numbers.
+    private func tidy(_ entries: [Versioned<PortOrderRecord>]) async -> [RegisterKey: Setback] {
+        // Decide this first: a due date may pass while the numbers are being updated.
+        let atLastStep = entries.filter { $0.record.state != .moving || $0.record.dueAt <= records.now }
+        let unfinished = await orderBook.settle(entries.map { ($0.record.everBound, $0.record) })
+        var setbacks: [RegisterKey: Setback] = [:]
+        for id in unfinished {
+            setbacks[RegisterKeys.key(portOrder: id)] = .temporary("some numbers could not be updated yet")
         }
-        guard isLastStep else { return }
-        let tidy = AdvancePortOrder(
-            context: records.context(records.ownRequest),
-            step: .tidy(version: entry.version)
-        )
-        // A refusal means that the order has changed in the meantime.
-        _ = try await records.run(RegisterKeys.key(portOrder: order.id), tidy.decide).finalRefusal()
+        let commands = atLastStep.filter { !unfinished.contains($0.record.id) }.map { entry in
+            let tidy = AdvancePortOrder(
+                context: records.context(records.ownRequest),
+                step: .tidy(version: entry.version)
+            )
+            return Command(key: RegisterKeys.key(portOrder: entry.record.id), decide: tidy.decide)
+        }
+        for (command, answer) in zip(commands, await records.run(oneOrMore: commands)) {
+            // A refusal means that the order has changed in the meantime.
+            do { _ = try answer.finalRefusal() } catch { setbacks[command.key] = error }
+        }
+        return setbacks
     }
+}
+
+extension PortOrderRecord {
+    /// The order's numbers, and those that have left it.
+    fileprivate var everBound: [TelephoneNumber] { numbers + removals.flatMap(\.numbers) }
 }

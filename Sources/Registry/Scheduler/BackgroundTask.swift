@@ -27,6 +27,8 @@ package struct BackgroundTask: Sendable {
         var concurrency: Int
         /// The maximum number of items in one step.
         var batchSize: Int
+        /// Whether an item takes so long that it gets a step of its own, so that no batch waits for it.
+        var isSlow: @Sendable (WorkItem) -> Bool = { _ in false }
         /// Whether the task ends something because its time has come, which a node with a skewed clock must not do.
         var needsClock: Bool
         /// A value that the list depends on. When it changes, the task doesn't wait for the rest of its interval.
@@ -83,6 +85,13 @@ package struct BackgroundTask: Sendable {
     }
 
     var isAllowed: Bool { records.tables.isLoaded && (records.isTimeCertain || !options.needsClock) }
+
+    /// Divides items among steps.
+    func batches(of items: [WorkItem]) -> [[WorkItem]] {
+        let bySlowness = Dictionary(grouping: items, by: options.isSlow)
+        return bySlowness[false, default: []].parts(of: options.batchSize).map(Array.init)
+            + bySlowness[true, default: []].map { [$0] }
+    }
 
     /// Returns a record as the local replica has it now.
     func item(_ key: RegisterKey) -> WorkItem { WorkItem(key: key, version: records.registers.local(key)?.version) }

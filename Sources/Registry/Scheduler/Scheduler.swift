@@ -127,8 +127,8 @@ package final class Scheduler: Sendable {
                     if turn == .takeover { hasTakeovers = true }
                     if turn == share { items.append(item) }
                 }
-                for batch in items.parts(of: task.options.batchSize) {
-                    guard let count = await begin(task, Array(batch), isScheduled: isScheduled) else { return false }
+                for batch in task.batches(of: items) {
+                    guard let count = await begin(task, batch, isScheduled: isScheduled) else { return false }
                     pass.started += count
                 }
                 if isScheduled, task.list.isSweep { try? await Task.sleep(for: Self.sweepPause) }

@@ -81,6 +81,36 @@ struct PortOrderTests {
         #expect(await fixture.registry.portOrders.workOnce() == 0)
     }
 
+    @Test("Of the orders that are due together, an unreadable number holds up only its own")
+    func dueTogether() async throws {
+        let world = try await CustomerWorld(fixture)
+        let ids = [try await world.order([numbers[0]]), try await world.order([numbers[1]])]
+        for id in ids { try await world.approve(id) }
+        let damaged = Version(number: 99, base: .none, content: [0xFF], hash: .none)
+        fixture.registers.overwrite(RegisterKeys.key(numbers[0]), damaged)
+        fixture.clock.advance(days: CustomerWorld.notice)
+        await fixture.registry.portOrders.workOnce()
+        #expect(try await world.portOrder(ids[0]).state == .moving)
+        #expect(try await world.portOrder(ids[1]).state == .completed)
+    }
+
+    @Test("A small order doesn't wait for a large one that is due with it", .timeLimit(.minutes(5)))
+    func dueBesideLargeOrder() async throws {
+        let world = try await CustomerWorld()
+        let (registers, task) = (world.fixture.registers, world.fixture.registry.portOrders.progress)
+        let all = try await world.allocate(102, to: world.acme)
+        let (large, small) = (try await world.order(all.dropLast()), try await world.order(all.suffix(1)))
+        for id in [large, small] { try await world.approve(id) }
+        world.fixture.clock.advance(days: CustomerWorld.notice)
+        registers.pause(RegisterKeys.key(all[0]))
+        async let pass = Scheduler().runOnce(task)
+        await registers.arrival(RegisterKeys.key(all[0]))
+        let state = try? await world.portOrder(small).state
+        registers.resume(RegisterKeys.key(all[0]))
+        let isComplete = await pass.isComplete
+        #expect(isComplete && state == .completed)
+    }
+
     @Test("If no node completed a due order, a request for one of its numbers completes it for all of them")
     func deactivationLate() async throws {
         _ = try await agreed()
