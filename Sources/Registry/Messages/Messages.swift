@@ -120,6 +120,14 @@ public final class Messages: Sendable {
         }
     }
 
+    /// Replicates the progress of many messages, as when they expire or change owner. Returns whether all were stored.
+    package func keep(_ marks: [MessageMark]) async -> Bool {
+        for part in marks.parts(of: Records.requestsAtOnce) {
+            if await Array(part).concurrentMap({ await self.keep($0) }).contains(false) { return false }
+        }
+        return true
+    }
+
     /// Returns a message's delivery progress from the local replica.
     public func mark(_ id: String) -> MessageMark? {
         guard let key = MessageMarks.key(of: id), let accepted = records.registers.local(key) else { return nil }

@@ -6,6 +6,8 @@ import Replication
 extension Records {
     /// How many records long work changes in one step. A step has one timeout, and is held in memory.
     static let batchSize: Int = 2_000
+    /// How many single requests run side by side when they can't be one batch.
+    static let requestsAtOnce: Int = 128
     /// The most reads that count as a single request, and not as bulk work.
     private static let fewReads: Int = 16
 

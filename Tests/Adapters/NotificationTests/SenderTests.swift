@@ -123,6 +123,34 @@ struct SenderTests {
         await task.value
     }
 
+    @Test("Messages that are due together are claimed together", .timeLimit(.minutes(1)))
+    func claims() async throws {
+        let store = GatheringStore()
+        let sender = MessageSender(
+            queue: MessageQueue(node: 1),
+            members: [1],
+            provider: provider,
+            store: store,
+            clock: clock
+        )
+        for cause in 0..<QueuePolicy.concurrency { _ = try await sender.enqueue(Sample.message("\(cause)")) }
+        let task = Task { await sender.run() }
+        while provider.sent.count < QueuePolicy.concurrency, !Task.isCancelled { await Task.yield() }
+        task.cancel()
+        await task.value
+    }
+
+    /// Stores no claim until a lane's worth of them is waiting.
+    private final class GatheringStore: MessageStore {
+        private let claims = Mutex(0)
+
+        func keep(_ writes: [MessageQueue.Write]) async throws {
+            guard case .put(let entry)? = writes.first, case .sending = entry.state else { return }
+            claims.withLock { $0 += 1 }
+            while claims.withLock({ $0 }) < QueuePolicy.concurrency { try await Task.sleep(for: .milliseconds(1)) }
+        }
+    }
+
     /// Responds only after its task is canceled.
     private final class SlowProvider: MessageProvider {
         private let sent = Mutex(0)

@@ -133,8 +133,8 @@ public actor MessageSender {
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
                 await keepHouse()
-                while hasRoom, let entry = await take() {
-                    group.addTask { await self.send(entry) }
+                while case let entries = await takeAll(), !entries.isEmpty {
+                    for entry in entries { group.addTask { await self.send(entry) } }
                 }
                 let now = clock.now
                 // At the concurrency limit, don't wait for the next due time. A finished delivery will wake this loop.
@@ -149,7 +149,7 @@ public actor MessageSender {
     /// Sends all messages that are due now, one at a time.
     public func sendDue() async {
         await keepHouse()
-        while let entry = await take() { await send(entry) }
+        while let entry = reserveNext(), await claim(entry) { await send(entry) }
     }
 
     /// Expires and removes old messages, and takes over the messages of unreachable nodes.
@@ -158,23 +158,43 @@ public actor MessageSender {
         if !writes.isEmpty { try? await store.keep(writes) }
     }
 
-    /// Returns the next message to send, after persisting its sending state.
-    private func take() async -> QueuedMessage? {
-        guard !Task.isCancelled, let entry = queue.next(now: clock.now, busy: busy(at: clock.now)) else { return nil }
-        do {
-            try await store.keep([.put(entry)])
-        } catch {
-            queue.postpone(entry.message.id, now: clock.now)
-            return nil
+    /// Returns the due messages that there is room for. They are claimed together, because each claim waits for a quorum.
+    private func takeAll() async -> [QueuedMessage] {
+        var entries: [QueuedMessage] = []
+        while hasRoom, let entry = reserveNext() { entries.append(entry) }
+        let claimed: Set<MessageID?> = await withTaskGroup(of: MessageID?.self) { group in
+            for entry in entries { group.addTask { await self.claim(entry) ? entry.message.id : nil } }
+            var ids: Set<MessageID?> = []
+            for await id in group { ids.insert(id) }
+            return ids
         }
+        return entries.filter { claimed.contains($0.message.id) }
+    }
+
+    /// Returns the next message to send, and gives it a place in its lane.
+    private func reserveNext() -> QueuedMessage? {
+        guard !Task.isCancelled, let entry = queue.next(now: clock.now, busy: busy(at: clock.now)) else { return nil }
         inFlight[entry.message.recipient.lane, default: 0] += 1
         return entry
     }
 
+    /// Persists a message's sending state. If that fails, postpones the message and returns `false`.
+    private func claim(_ entry: QueuedMessage) async -> Bool {
+        do {
+            try await store.keep([.put(entry)])
+            return true
+        } catch {
+            queue.postpone(entry.message.id, now: clock.now)
+            freePlace(in: entry.message.recipient.lane)
+            return false
+        }
+    }
+
+    private func freePlace(in lane: Lane) { inFlight[lane] = inFlight[lane].flatMap { $0 > 1 ? $0 - 1 : nil } }
+
     private func send(_ entry: QueuedMessage) async {
-        let recipient = entry.message.recipient
         let delivery = await provider.send(entry.message)
-        inFlight[recipient.lane] = inFlight[recipient.lane].flatMap { $0 > 1 ? $0 - 1 : nil }
+        freePlace(in: entry.message.recipient.lane)
         note(delivery, of: entry.message)
         if let write = queue.report(entry.message.id, delivery, now: clock.now) {
             // If this write is lost, the message's lease expires after a restart and the message is sent again.

@@ -28,11 +28,12 @@ final class MarkStore: MessageStore {
     }
 
     func keep(_ writes: [MessageQueue.Write]) async throws {
-        for case .put(let entry) in writes where !entry.message.isSecret && !entry.isUntouched {
-            guard let registry = registry.withLock({ $0 }), await registry.messages.keep(MessageMark(entry)) else {
-                throw NotKept()
-            }
+        let marks = writes.compactMap { write -> MessageMark? in
+            guard case .put(let entry) = write, !entry.message.isSecret, !entry.isUntouched else { return nil }
+            return MessageMark(entry)
         }
+        guard !marks.isEmpty else { return }
+        guard let registry = registry.withLock({ $0 }), await registry.messages.keep(marks) else { throw NotKept() }
     }
 }
 
