@@ -21,6 +21,7 @@ struct BackupPass {
     /// The maximum number of differences in one key range. Beyond this, a peer's registers in the range may not fit in
     /// one response.
     private static let mostDifferences = 2 * ReplicaDriver.stretch
+    private static let readsAtOnce: Int = 128
 
     let driver: ReplicaDriver
     let file: BackupFile
@@ -102,7 +103,7 @@ struct BackupPass {
         try await file.write { [plain] writer in
             for (key, versions) in plain { try writer.add(key, versions) }
         }
-        for key in others.sorted() where !Self.isLeft(key) { try await write(key) }
+        try await write(fromMajority: others.filter { !Self.isLeft($0) }.sorted())
         let (registers, versions, bytes) = try await file.write { ($0.registers, $0.versions, $0.bytes) }
         update { report in
             report.registers = registers
@@ -111,11 +112,33 @@ struct BackupPass {
         }
     }
 
+    private func write(fromMajority keys: [RegisterKey]) async throws {
+        for start in stride(from: 0, to: keys.count, by: Self.readsAtOnce) {
+            let part = keys[start...].prefix(Self.readsAtOnce)
+            let found = try await learn(part)
+            for key in part {
+                if let chosen = found[key] { try await write(key, through: chosen) }
+            }
+        }
+    }
+
+    /// Reads registers side by side. As one batch, they could time out behind bulk work and end the backup.
+    private func learn(_ keys: ArraySlice<RegisterKey>) async throws -> [RegisterKey: Accepted] {
+        try await withThrowingTaskGroup(of: (RegisterKey, Accepted?).self) { group in
+            for key in keys { group.addTask { [driver] in (key, try await driver.decided(key)) } }
+            var found: [RegisterKey: Accepted] = [:]
+            for try await case (let key, let chosen?) in group {
+                driver.learn(key, chosen)
+                found[key] = chosen
+            }
+            return found
+        }
+    }
+
     /// Writes one register's chosen version and its earlier versions. Versions that this node missed are fetched from
     /// peers.
-    private func write(_ key: RegisterKey) async throws {
-        guard var chosen = try await driver.decided(key) else { return }
-        driver.learn(key, chosen)
+    private func write(_ key: RegisterKey, through decided: Accepted) async throws {
+        var chosen = decided
         var last = chosen.version.number
         for _ in 0..<50 where driver.chosenLocally(key)?.version.number ?? 0 < last {
             try await Task.sleep(for: .milliseconds(20))
