@@ -62,6 +62,21 @@ struct RecordImportTests {
         }
     }
 
+    @Test("A hundred rows are sent before the first is answered", .timeLimit(.minutes(1)))
+    func together() async throws {
+        let node = FakeNode { _, _ in .init(delay: .seconds(600)) }
+        let text = "OCN,Company\n" + (1_000..<1_100).map { "\($0),Example\n" }.joined()
+        try await FakeNode.run([node]) { addresses in
+            try await withClient(addresses) {
+                $0.prepareForRecordImport()
+            } _: { client in
+                // Leaving the scope cancels the import.
+                async let _ = Self.run(text, client)
+                while Set(node.asked.map(\.body)).count < 100 { try await Task.sleep(for: .milliseconds(10)) }
+            }
+        }
+    }
+
     @Test("The preview of a replacement lists the values that are replaced, not empty ones, and writes nothing")
     func preview() async throws {
         let table = Table()

@@ -13,6 +13,8 @@ package protocol ImportFormat: Sendable {
     var nothing: String { get }
     /// The maximum number of rows per request.
     var chunkLimit: Int { get }
+    /// The maximum number of chunks in progress.
+    var concurrencyLimit: Int { get }
     /// A version that writes nothing and reports what would be overwritten, or `nil` if there is none.
     var preview: Self? { get }
 
@@ -46,6 +48,7 @@ extension ImportFormat {
     package var kind: String { noun }
     package var nothing: String { "no holder" }
     package var chunkLimit: Int { 20_000 }
+    package var concurrencyLimit: Int { .max }
     package var preview: Self? { nil }
 
     package func following(_ examination: FileExamination) -> Self { self }

@@ -18,8 +18,8 @@ package struct RecordImport<List: NumberingList, Draft: RequestBody, Record: Res
     private let key: @Sendable (List.Entry) -> String
     private let body: @Sendable (List.Entry) -> Model<Draft>
 
-    /// The maximum number of concurrent requests.
-    private static var concurrency: Int { 16 }
+    /// One chunk already uses all of the client's connections.
+    package var concurrencyLimit: Int { 1 }
     package var chunkLimit: Int { 1_000 }
 
     package var preview: Self? {
@@ -42,7 +42,7 @@ package struct RecordImport<List: NumberingList, Draft: RequestBody, Record: Res
                     if body != earlier { outcomes[place] = .rejected(.duplicate) }
                     continue
                 }
-                if inFlight == Self.concurrency, let (place, result) = try await group.next() {
+                if inFlight == client.configuration.connectionsPerNode, let (place, result) = try await group.next() {
                     (outcomes[place], overwrites[place]) = result
                     inFlight -= 1
                 }
@@ -120,6 +120,11 @@ package struct RecordImport<List: NumberingList, Draft: RequestBody, Record: Res
         default: throw error
         }
     }
+}
+
+extension ClientConfiguration {
+    /// Suits an import with one request for each record. Each request waits for a quorum, so many must run together.
+    package mutating func prepareForRecordImport() { (rounds, connectionsPerNode) = (40, 100) }
 }
 
 extension RecordImport

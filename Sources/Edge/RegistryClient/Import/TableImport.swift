@@ -126,13 +126,14 @@ package struct TableImport<Format: ImportFormat>: Sendable {
         var index = ledger.progress.chunks
         var prefix = AcknowledgedPrefix<Chunk.Done>(next: index)
         let importID = ledger.progress.importID
+        let concurrency = min(options.concurrency, format.concurrencyLimit)
         // Limit how many finished chunks can wait for a stalled earlier chunk. At the limit, reading the file pauses.
-        let window = options.concurrency * 4
+        let window = concurrency * 4
         try await withThrowingTaskGroup(of: Chunk.Done.self) { group in
             var inFlight = 0
             var isAtEnd = false
             while true {
-                while !isAtEnd, inFlight < options.concurrency, index - prefix.next < window {
+                while !isAtEnd, inFlight < concurrency, index - prefix.next < window {
                     guard let chunk = try cutter.next(index) else {
                         isAtEnd = true
                         break

@@ -63,7 +63,11 @@ struct BlockImportCommand: AsyncParsableCommand {
     @OptionGroup(title: "Cluster") var client: ClientOptions
 
     func run() async throws {
-        try await client.run(change: { ($0.rounds, $0.isDryRun) = (40, dryRun.isOn) }) { client in
+        let prepare = { (configuration: inout ClientConfiguration) in
+            configuration.prepareForRecordImport()
+            configuration.isDryRun = dryRun.isOn
+        }
+        try await client.run(change: prepare) { client in
             let plans = try await ClusterPlans(client)
             var mapping = try plans.mapping(columns.mapping(), country: origin.country)
             mapping.layout = layout

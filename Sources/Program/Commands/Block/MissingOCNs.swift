@@ -11,9 +11,6 @@ struct MissingOCNs {
     let client: RegistryClient
     let isQuiet: Bool
 
-    /// The maximum number of concurrent requests.
-    private static let concurrency = 32
-
     /// Creates the missing OCNs. `holders` maps each OCN to one of its blocks, which supplies the name and company
     /// type.
     func create(_ holders: [OCN: NumberingLists.BlockList.Entry]) async throws {
@@ -27,7 +24,7 @@ struct MissingOCNs {
         let client = client
         try await withThrowingTaskGroup(of: Void.self) { group in
             for (index, entry) in named.sorted(by: { $0.ocn < $1.ocn }).enumerated() {
-                if index >= MissingOCNs.concurrency { try await group.next() }
+                if index >= client.configuration.connectionsPerNode { try await group.next() }
                 group.addTask { try await MissingOCNs.add(entry, client) }
             }
             try await group.waitForAll()
