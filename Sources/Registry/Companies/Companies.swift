@@ -123,14 +123,23 @@ package struct Companies: Sendable {
     private func shutOut(_ keys: [APIKeyRecord], _ people: [AccountRecord]) async throws(RequestFailure) {
         var request = records.ownRequest
         request.isApproved = true
-        for key in keys {
-            let answer = await apiKeys.revoke(key.id, keepingKeys: true, request)
-            if case .rejected(.revoked) = answer { continue }
-            try answer.value()
+        for part in keys.parts(of: Records.requestsAtOnce) {
+            let answers = await part.map(\.id).concurrentMap { [request] in
+                await apiKeys.revoke($0, keepingKeys: true, request)
+            }
+            for answer in answers {
+                if case .rejected(.revoked) = answer { continue }
+                try answer.value()
+            }
         }
         var draft = AccountDraft()
         draft.isDisabled = true
-        for person in people { try await accounts.change(person.mail, draft, request).value() }
+        for part in people.parts(of: Records.requestsAtOnce) {
+            let answers = await part.map(\.mail).concurrentMap { [draft, request] in
+                await accounts.change($0, draft, request)
+            }
+            for answer in answers { try answer.value() }
+        }
     }
 
     /// Returns a company's administrators and auditors that can still act.

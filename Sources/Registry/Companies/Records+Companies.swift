@@ -27,7 +27,9 @@ extension Records {
 
     /// A mistyped OCN would leave the real carrier unprotected. Carriers are never deleted, so the answer stays true.
     func checkCarriers(of company: MemberCompany) async throws(RequestFailure) {
-        for carrier in company.carriers where await ocn(carrier) == nil { throw .rejected(.ocnUnknown(carrier)) }
+        let unknown = company.carriers.filter { tables.ocn($0) == nil }
+        _ = await ask(for: Set(unknown.map { RegisterKeys.key($0) }))
+        if let carrier = unknown.first(where: { tables.ocn($0) == nil }) { throw .rejected(.ocnUnknown(carrier)) }
     }
 
     /// Tells those who decide about the credentials that others may have created for a company's new carriers.
