@@ -1,6 +1,8 @@
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
+import Replication
 import Testing
 
 /// Each scene prepares `size` items, checks that an operation on them succeeds, and returns its round trips.
@@ -32,6 +34,27 @@ struct RoundTripScenes: Sendable {
             try await withThrowingDiscardingTaskGroup { group in
                 for number in numbers { group.addTask { _ = try world.value(await request(number)) } }
             }
+        }
+    }
+
+    // MARK: - The console
+
+    func logIn() async throws -> Int {
+        let user = try await SharedCluster(fixture).alpha
+        return try await atOnce { _ in
+            await registry.sessions.logIn(.account(user.mail), password: user.password, from: RequestOrigin())
+        }
+    }
+
+    func browse() async throws -> Int {
+        try await requestPorts()
+        let caller = fixture.verizonCaller
+        return try await fixture.roundTrips {
+            #expect(numbers.allSatisfy { registry.routes.route(of: $0).ocn == caller.ocn })
+            let page = try world.value(await registry.numbers.list(HoldingsQuery(limit: size), caller: caller))
+            #expect(page.items.count == size)
+            _ = try world.value(await registry.portQueue.list(PortQueueQuery(limit: size), caller: caller))
+            _ = try #require(await registry.portQueue.counts(for: caller))
         }
     }
 
@@ -130,6 +153,11 @@ struct RoundTripScenes: Sendable {
         return try await atOnce { await registry.ports.request(of: $0, to: nil, pin: nil, telnyx) }
     }
 
+    func approvePorts() async throws -> Int {
+        try await requestPorts()
+        return try await atOnce { await registry.ports.move(of: $0, .approve(dueAt: nil), verizon) }
+    }
+
     func completePorts() async throws -> Int {
         try await requestPorts()
         fixture.clock.advance(days: 30)
@@ -157,9 +185,38 @@ struct RoundTripScenes: Sendable {
         }
     }
 
-    private func placeOrderForEach() async throws {
+    func showPortOrder() async throws -> Int {
         try await order()
-        for number in numbers { _ = try await world.order([number]) }
+        let (id, caller) = (try await world.order(numbers), fixture.verizonCaller)
+        return try await fixture.roundTrips {
+            let entry = try world.value(await registry.portOrders.show(id, caller: caller))
+            _ = await registry.portQueue.timeline(of: entry, caller: caller)
+            _ = await registry.portQueue.verdict(on: entry.record, for: caller)
+        }
+    }
+
+    @discardableResult
+    private func placeOrderForEach() async throws -> [Identifier] {
+        try await order()
+        var ids: [Identifier] = []
+        for number in numbers { ids.append(try await world.order([number])) }
+        return ids
+    }
+
+    func completePortOrders() async throws -> Int {
+        let ids = try await placeOrderForEach()
+        fixture.clock.advance(days: CustomerWorld.notice)
+        let trips = try await fixture.roundTrips { await registry.portOrders.workOnce() }
+        for id in ids { #expect(try await world.portOrder(id).state == .completed) }
+        return trips
+    }
+
+    func copyOpenOrders() async throws -> Int {
+        let ids = try await placeOrderForEach()
+        fixture.clock.advance(days: CustomerWorld.notice - 1)
+        // A read stores the auto-approval in the order, but not in its number.
+        for id in ids { #expect(try await world.portOrder(id).state == .approved) }
+        return try await fixture.roundTrips { #expect(await registry.portOrders.copyOpenOrders()) }
     }
 
     func lockOrdered() async throws -> Int {
@@ -183,7 +240,7 @@ struct RoundTripScenes: Sendable {
     // MARK: - Imports
 
     /// The numbers belong to up to 200 customers.
-    private func importNumbers(into registry: Registry) async throws -> Int {
+    private func importNumbers(into registry: Registry, changing count: Int? = nil) async throws -> Int {
         let rows = try numbers.enumerated().map { line, number in
             var row = NumberImportRow(
                 line: line,
@@ -194,7 +251,7 @@ struct RoundTripScenes: Sendable {
             row.customer = ListedCustomer(name: "Customer \(line % 200)", reference: "A\(line % 200)")
             return row
         }
-        return try await importing(size) { await registry.orders.importNumbers(rows, verizon) }
+        return try await importing(count ?? size) { await registry.orders.importNumbers(rows, verizon) }
     }
 
     private func importing(_ count: Int, _ request: @Sendable () async -> Answer<ImportReport>) async throws -> Int {
@@ -208,6 +265,11 @@ struct RoundTripScenes: Sendable {
     func importNumbers() async throws -> Int { try await importNumbers(into: registry) }
 
     func previewImport() async throws -> Int { try await importNumbers(into: registry.dryRun()) }
+
+    func previewRepeatedImport() async throws -> Int {
+        try await importNumbers()
+        return try await importNumbers(into: registry.dryRun(), changing: 0)
+    }
 
     func importStrangers() async throws -> Int {
         let rows = try numbers.enumerated().map { line, number in
@@ -246,6 +308,61 @@ struct RoundTripScenes: Sendable {
         return try await importing(size) {
             await registry.blocks.importRows(rows, country: "GB", addsOCNs: true, movesInService: false, administrator)
         }
+    }
+
+    // MARK: - The cluster
+
+    func grantAfterMissedClaims() async throws -> Int {
+        _ = try world.value(await registry.countries.put(TestCountry.britishPlan, administrator))
+        let lagging = await fixture.peer(NodeID(2))
+        lagging.registers.fallBehind()
+        @Sendable func grant(_ digits: Int, at node: Registry) async throws {
+            let block = RegistryFixture.block(TestCountry.gb.block("212\(digits)"))
+            _ = try world.value(await node.blocks.change(block, .grant(RegistryFixture.verizon), administrator))
+        }
+        for digits in thousands { try await grant(digits, at: registry) }
+        return try await fixture.roundTrips { try await grant(thousands.upperBound, at: lagging.registry) }
+    }
+
+    func addMissedCarriers() async throws -> Int {
+        let gamma = try await SharedCluster(fixture).gamma
+        gamma.registers.fallBehind()
+        let company = MemberCompany(name: gamma.name, carriers: thousands.map { RegistryFixture.ocn("\($0)") })
+        var draft = OCNDraft()
+        draft.company = "Gamma"
+        for ocn in company.carriers { _ = try world.value(await registry.ocns.put(ocn, draft, administrator)) }
+        return try await fixture.roundTrips {
+            _ = try world.value(await gamma.registry.companies.update(company, gamma.request))
+        }
+    }
+
+    func removeCompany() async throws -> Int {
+        let gamma = try await SharedCluster(fixture).gamma
+        let key = APIKeyDraft(name: "Gamma", role: .systemAdministrator, ocn: nil)
+        var person = AccountDraft()
+        (person.name, person.role) = (key.name, key.role)
+        for index in 0..<size {
+            _ = try world.value(await registry.apiKeys.make(key, gamma.request))
+            let mail = SharedCluster.mail("user\(index)@gamma.example")
+            _ = try world.value(await registry.accounts.make(mail, person, gamma.request))
+        }
+        _ = try await registry.cluster.changeMembership(.remove(NodeID(3)), administrator).get()
+        let trips = try await fixture.roundTrips {
+            try world.value(await registry.companies.remove(gamma.name, administrator))
+        }
+        let tables = registry.records.tables
+        #expect(tables.apiKeys.filter { $0.record.revokedAt != nil }.count == size + 1)
+        #expect(tables.accounts.filter(\.record.isDisabled).count == size + 1)
+        return trips
+    }
+
+    func keepMarks() async throws -> Int {
+        let now = fixture.clock.now
+        let marks = thousands.map { digits in
+            let id = String(repeating: "\(digits)", count: 8)
+            return MessageMark(id: id, owner: 1, queuedAt: now, state: .failed(at: now), attempts: 1, problem: nil)
+        }
+        return try await fixture.roundTrips { #expect(await registry.messages.keep(marks)) }
     }
 
     // MARK: - Mergers

@@ -21,6 +21,8 @@ struct RoundTripTests {
 
     /// The most round trips that each operation may take. A read takes one and a write two.
     static let budgets: [Row] = [
+        Row("Log in", 4, of: [1]) { $0.logIn },
+        Row("Look up routes, and list numbers and ports", 0, of: [10]) { $0.browse },
         Row("Read a number", 1, of: [1]) { $0.read },
         Row("Allocate numbers, a request each", 2) { $0.allocateEach },
         Row("Update a number", 2, of: [1]) { $0.update },
@@ -32,17 +34,26 @@ struct RoundTripTests {
         Row("Port with PINs, a request each", 3, of: [5, 20]) { $0.portWithPINs },
         Row("Port in a list with PINs", 5, of: [5, 50]) { $0.portInWithPINs },
         Row("Request a port", 2, of: [1]) { $0.requestPorts },
+        Row("Approve a port", 2, of: [1]) { $0.approvePorts },
         Row("Complete the ports that are due", 2) { $0.completePorts },
         Row("Place a port order", 8) { $0.placePortOrder },
+        Row("Show a port order", 1) { $0.showPortOrder },
         Row("Approve a port order", 5) { $0.approvePortOrder },
+        Row("Complete the port orders that are due", 7) { $0.completePortOrders },
+        Row("Update the numbers of open port orders at startup", 2) { $0.copyOpenOrders },
         Row("Remove a customer's numbers from a port order", 6) { $0.leavePortOrder },
         Row("Lock numbers in many port orders", 4) { $0.lockOrdered },
         Row("Reverse a port order of many customers", 17) { $0.reverse },
         Row("Import numbers with new customers", 6) { $0.importNumbers },
         Row("Import numbers with unknown customers", 1) { $0.importStrangers },
         Row("Preview an import", 3, of: [10, 1_000]) { $0.previewImport },
+        Row("Preview a file that was already imported", 3) { $0.previewRepeatedImport },
         Row("Import blocks", 5) { $0.importBlocks },
         Row("Import a country's blocks with new carriers", 10) { $0.importCountry },
+        Row("Grant a range at a node that missed many grants", 12, of: [20, 100]) { $0.grantAfterMissedClaims },
+        Row("Give a company carriers that its node has missed", 4) { $0.addMissedCarriers },
+        Row("Remove a company with many administrators", 12) { $0.removeCompany },
+        Row("Store the progress of many messages", 2) { $0.keepMarks },
         Row("Apply the retention period", 5) { $0.applyRetention },
         Row("Merge numbers, customers and blocks", 42, of: [10, 1_300]) { $0.merge },
         Row("Merge chosen blocks", 34) { $0.mergeBlocks },
@@ -53,7 +64,10 @@ struct RoundTripTests {
     func budget(_ row: Row) async throws {
         var counts: [Int] = []
         for size in row.sizes { counts.append(try await row.scene(RoundTripScenes(size: size))()) }
-        #expect(counts.allSatisfy { (1...row.budget).contains($0) }, "\(row.sizes) items took \(counts)")
+        #expect(
+            counts.allSatisfy { (min(1, row.budget)...row.budget).contains($0) },
+            "\(row.sizes) items took \(counts)"
+        )
         #expect(counts.max() == counts.first, "\(row.sizes) items took \(counts)")
     }
 
