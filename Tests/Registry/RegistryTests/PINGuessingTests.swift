@@ -243,6 +243,14 @@ struct PINGuessingTests {
         #expect(fixture.hasher.pinWork == 0)
     }
 
+    @Test("No PIN is compared while too few voters can store its count", arguments: [false, true])
+    func noStorage(asOrder: Bool) async throws {
+        let number = try await allocate(1)[0]
+        fixture.registers.hearPeer(with: .fullDisk)
+        #expect(await port(number, wrong, asOrder: asOrder) == "failed")
+        #expect(fixture.hasher.pinWork == 0)
+    }
+
     @Test("A lagging node learns of the lockout from its first wrong PIN")
     func lagging() async throws {
         let numbers = try await allocate(22)

@@ -136,8 +136,25 @@ struct RoundTripScenes: Sendable {
         return try await atOnce { await registry.ports.request(of: $0, to: nil, pin: pins[$0], telnyx) }
     }
 
-    func portInWithPINs() async throws -> Int {
-        var portIn = PortIn(PortOrderDraft(numbers: numbers, dueAt: nil))
+    func portInWithPINs() async throws -> Int { try await portIn(dueAt: nil) }
+
+    /// A due date makes an order of each number.
+    func portInAsOrders() async throws -> Int { try await portIn(dueAt: fixture.clock.now.adding(days: 2)) }
+
+    func portInAsRoutedOrders() async throws -> Int {
+        try await requireRoute()
+        return try await portInAsOrders()
+    }
+
+    func requireRoute() async throws {
+        _ = try world.value(await registry.policies.set(["porting.requireRoute": "true"], administrator))
+    }
+
+    /// How many records have been read from a quorum.
+    var readCount: Int { fixture.registers.readCount }
+
+    private func portIn(dueAt: Timestamp?) async throws -> Int {
+        var portIn = PortIn(PortOrderDraft(numbers: numbers, dueAt: dueAt))
         portIn.pins = try await pins()
         return try await fixture.roundTrips { [portIn] in
             let (portIns, request) = (registry.portOrders.portIns, telnyx)
