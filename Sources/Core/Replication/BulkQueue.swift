@@ -25,8 +25,6 @@ struct BulkQueue {
     private static let longestWait: UInt64 = 15_000_000
     /// A backlog of this size never causes a refusal, because a hiccup can shrink the window for a moment.
     private static let shortBacklog = 20_000
-    /// A batch of this size is always admitted. It is often a step of a request that is under way.
-    private static let smallBatch = 256
 
     private(set) var window = Window(size: 256, bounds: 64...32_768, target: 150_000)
     /// How many requests have not started.
@@ -35,18 +33,23 @@ struct BulkQueue {
     private var slices: [Slice] = []
     private var flight = 0
     private var isOldestNext = false
+    /// When a slice last left a part of its batch behind.
+    private var splitAt: Moment?
     private var shrunkAt = Moment(microseconds: 0)
     /// When requests last started.
     private(set) var movedAt = Moment(microseconds: 0)
 
     var isBusy: Bool { !slices.isEmpty }
-    var hasRoom: Bool { count > 0 && flight + sliceWeight <= window.size }
+
     private var sliceWeight: Int { min(window.size / 4, 2_048) }
+
+    /// Slices that start together share a frame and are acknowledged together, which leaves the link idle for a round trip.
+    func hasRoom(at now: Moment) -> Bool { count > 0 && flight + sliceWeight <= window.size && splitAt != now }
 
     func admits(_ batch: Batch, base: UInt64) -> Bool {
         let cost: Cost = slices.last?.cost ?? (1, 1)
         let rounds = Int(Self.longestWait / (cost.trips * (base + window.target)))
-        return batch.items.count <= Self.smallBatch
+        return batch.items.count <= Batch.small
             || count <= max(Self.shortBacklog, rounds * window.size / cost.weight)
     }
 
@@ -56,18 +59,18 @@ struct BulkQueue {
     }
 
     /// Takes the requests to start. The oldest and the shortest batch take turns, so neither kind can starve the other.
-    mutating func takeSlice(at now: Moment) -> (batch: Batch, items: Range<Int>, since: Moment) {
+    mutating func takeSlice(at now: Moment) -> (batch: Batch, items: Range<Int>, since: Moment, weight: Int) {
         isOldestNext.toggle()
         movedAt = now
         let index = isOldestNext ? 0 : waiting.indices.min { waiting[$0].rest.count < waiting[$1].rest.count } ?? 0
         let next = waiting[index]
         let items = next.rest.prefix(sliceWeight / next.weight)
         waiting[index].rest.removeFirst(items.count)
-        if waiting[index].rest.isEmpty { waiting.remove(at: index) }
+        if waiting[index].rest.isEmpty { waiting.remove(at: index) } else { splitAt = now }
         let first = next.batch.first + UInt64(items.lowerBound)
         slices.append(Slice(requests: first..<first + UInt64(items.count), began: now, open: items.count, cost: (0, 1)))
         count -= items.count
-        return (next.batch, items, next.since)
+        return (next.batch, items, next.since, next.weight)
     }
 
     /// Charges the window for the slice that has just started, unless that has ended already.

@@ -15,6 +15,8 @@ struct Contest {
         /// Whether a quorum read has already failed to answer the request, in which case the request needs a full Paxos
         /// round.
         var wasRead = false
+        /// The slow voters that hear nothing of the first attempt. They find its result in the log.
+        var spared = NodeSet()
 
         /// The outcome to report if the request is abandoned. The outcome is `.unknown` once an ACCEPT has been sent.
         func givenUp(_ refusal: Outcome.Refusal) -> Outcome { firstSent == nil ? .refused(refusal) : .unknown }

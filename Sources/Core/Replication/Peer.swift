@@ -26,6 +26,7 @@ public struct Peer: Hashable, Sendable {
     /// The round-trip time without queues.
     var leastRoundTrip: UInt64?
     var pages = PagePace()
+    var mergePages = PagePace()
     /// The time at which the peer sent its latest heartbeat, on the peer's monotonic clock.
     var lastSentAt: Moment?
     /// The end of the peer's log on its disk, settled or not, and a time on this node's clock at or after which the peer said so.

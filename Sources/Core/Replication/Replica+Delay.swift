@@ -8,12 +8,16 @@ extension Replica {
     /// Only the nearest majority counts, because any other peer may be the one that is slow.
     func roundTripToQuorum(_ measured: (Peer) -> UInt64?) -> UInt64 {
         configuration.quorum.voters.compactMap {
-            $0 == configuration.node
-                ? 0
-                : isReachable($0) ? peers[$0].flatMap { $0.canStore && !$0.isQuarantined ? measured($0) : nil } : nil
+            $0 == configuration.node ? 0 : canVote($0) ? peers[$0].flatMap(measured) : nil
         }
         .sorted().prefix(configuration.quorum.size).last ?? 0
     }
+
+    func canVote(_ node: NodeID) -> Bool {
+        isReachable(node) && peers[node].map { $0.canStore && !$0.isQuarantined } == true
+    }
+
+    func leastRoundTrip(to node: NodeID) -> UInt64 { min(peers[node]?.leastRoundTrip ?? 0, Self.longestDelay) }
 
     mutating func noteDelay() {
         delay = (

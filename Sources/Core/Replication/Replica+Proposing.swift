@@ -31,6 +31,7 @@ extension Replica {
     mutating func startAttempt(_ key: RegisterKey) {
         let current = contests.with(key) { [now] in
             $0.began = now
+            if $0.current.attempts > 0 { $0.current.spared = NodeSet() }
             return ($0.current.id, $0.current.deadline)
         }
         guard let (request, deadline) = current else { return }
@@ -58,7 +59,7 @@ extension Replica {
             $0.proposer.start(ballot)
         }
         timers.set(.attempt(key, ballot), at: attemptEnd(deadline))
-        broadcast(.prepare(key, ballot), after: commitCovering(ballot.round))
+        broadcast(.prepare(key, ballot), sparing: spared(key), after: commitCovering(ballot.round))
     }
 
     /// Skips phase 1 if this node proposed the register's current version. The quorum that accepted that version's
@@ -188,7 +189,14 @@ extension Replica {
         // Raise the round by a larger amount after each lost attempt, so that no proposer starves.
         rounds.observe(seen.round + UInt64(contests[key]?.current.attempts ?? 0))
         if let place = key.place { loseRange(place.range, ballot) }
-        carryOut(contests[key]?.proposer.refused(by: node, ballot, seen: seen) ?? .wait, key)
+        let action = contests[key]?.proposer.refused(by: node, ballot, seen: seen) ?? .wait
+        // A floor comes from a fence or a restart, so there is no rival to yield to.
+        if case .lost = action, seen == .floor(epoch: seen.epoch, round: seen.round),
+            contests[key]?.current.attempts == 1
+        {
+            return startAttempt(key)
+        }
+        carryOut(action, key)
     }
 
     mutating func carryOut(_ action: Proposer.Action, _ key: RegisterKey) {
@@ -199,7 +207,11 @@ extension Replica {
         case .accept(let ballot, let version):
             noteSending(key, version)
             let message = PeerMessage.accept(key, Accepted(ballot: ballot, version: version))
-            if isRoutine(key, version) { broadcastToQuickestFirst(message) } else { broadcast(message) }
+            if isRoutine(key, version) {
+                broadcastToQuickestFirst(message, sparing: spared(key))
+            } else {
+                broadcast(message, sparing: spared(key))
+            }
         case .chosen(let accepted):
             comeToTurn(key)
             announce(key, accepted)
@@ -245,10 +257,16 @@ extension Replica {
         key.isNumber && version.number == 1 && lines.isEmpty
     }
 
+    private mutating func spared(_ key: RegisterKey) -> NodeSet {
+        contests.with(key) { $0.current.spared } ?? NodeSet()
+    }
+
     private mutating func announce(_ key: RegisterKey, _ accepted: Accepted) {
-        let canWait = isRoutine(key, accepted.version)
+        let (canWait, spared) = (isRoutine(key, accepted.version), spared(key))
         markChosen(key, accepted.ballot)
-        for node in others { send(.chosen(key, accepted.ballot), to: node, canWait: canWait) }
+        for node in others where !spared.contains(node) {
+            send(.chosen(key, accepted.ballot), to: node, canWait: canWait)
+        }
     }
 
     /// Abandons the register's current request.

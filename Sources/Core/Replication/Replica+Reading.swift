@@ -13,12 +13,12 @@ struct ActiveRead {
 
 /// Quorum reads, which fall back to a full Paxos round if the voters disagree.
 extension Replica {
-    mutating func startRead(_ request: UInt64, _ key: RegisterKey, deadline: Moment) {
+    mutating func startRead(_ request: Contest.Request, _ key: RegisterKey) {
         requestCount += 1
-        if case .stopping? = refusing { return end(request, .refused(.stopping)) }
-        guard isOpen else { return end(request, .refused(whyNoQuorum)) }
-        guard requestCount <= configuration.limits.requests else { return end(request, .refused(.overloaded)) }
-        ask(Contest.Request(id: request, change: .identity, deadline: deadline), key)
+        if case .stopping? = refusing { return end(request.id, .refused(.stopping)) }
+        guard isOpen else { return end(request.id, .refused(whyNoQuorum)) }
+        guard requestCount <= configuration.limits.requests else { return end(request.id, .refused(.overloaded)) }
+        ask(request, key)
     }
 
     /// Starts a quorum read on behalf of a request.
@@ -35,18 +35,18 @@ extension Replica {
             quorumRead: QuorumRead(quorum: configuration.quorum)
         )
         readRequests[round] = request.id
-        askVoters(request.id)
+        askVoters(request.id, sparing: request.spared)
     }
 
-    private mutating func askVoters(_ request: UInt64) {
+    private mutating func askVoters(_ request: UInt64, sparing spared: NodeSet = NodeSet()) {
         guard let read = reads[request] else { return }
         timers.set(.readFallback(request: request), at: now.advanced(byMicroseconds: read.pause))
         let message = PeerMessage.read(read.key, read.round, epoch: configuration.epoch)
         let required = commitCovering(read.round)
         if required <= durableThrough, lines.isEmpty {
-            broadcastToQuickestFirst(message)
+            broadcastToQuickestFirst(message, sparing: spared)
         } else {
-            broadcast(message, after: required)
+            broadcast(message, sparing: spared, after: required)
         }
     }
 

@@ -181,7 +181,7 @@ extension Replica {
             through: min(range.through, settled.through),
             withVersions: range.withVersions
         )
-        let base = min(peers[node]?.leastRoundTrip ?? 0, Self.longestDelay)
+        let base = leastRoundTrip(to: node)
         let limit = peers[node]?.pages.limit(for: bounded, at: now, base: base) ?? 1
         let request = Effects.FeedRequest(from: node, range: bounded, merge: nil, limit: limit)
         // A log entry can be known to be chosen before it is written to disk. Wait for the write, so that the peer

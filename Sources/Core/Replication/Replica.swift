@@ -83,6 +83,7 @@ public struct Replica: ~Copyable {
     var quickest: NodeSet?
     var requestCount = 0
     var bulk = BulkQueue()
+    var peerWindows: [PeerWindow] = []
     var fences: [Fence] = []
     var timers = TimerQueue<Timer>()
     var random: SplitMix64
@@ -214,7 +215,7 @@ public struct Replica: ~Copyable {
         case .propose(let request, let key, let change, let deadline):
             propose(Contest.Request(id: request, change: change, deadline: deadline), key)
         case .read(let request, let key, let deadline):
-            startRead(request, key, deadline: deadline)
+            startRead(Contest.Request(id: request, change: .identity, deadline: deadline), key)
         case .batch(let batch):
             admit(batch)
         case .fence(let request, let round, let deadline):
@@ -229,6 +230,7 @@ public struct Replica: ~Copyable {
                 // was down.
                 learn(membership)
             } else if known.contains(node) {
+                if !peerWindows.isEmpty { noteReply(message, from: node) }
                 receive(message, from: node)
             }
         case .durable(let through):
@@ -258,7 +260,7 @@ public struct Replica: ~Copyable {
             nextHeartbeat = nil
         }
         receiveOwnMessages()
-        if bulk.hasRoom { startBulkWork() }
+        if bulk.hasRoom(at: self.now) { startBulkWork() }
     }
 
     mutating func receiveOwnMessages() {
@@ -339,14 +341,16 @@ public struct Replica: ~Copyable {
         held.append((commit, answer))
     }
 
-    mutating func broadcast(_ message: PeerMessage, after required: UInt64 = 0) {
-        for node in configuration.quorum.voters { send(message, to: node, after: required) }
+    mutating func broadcast(_ message: PeerMessage, sparing spared: NodeSet = NodeSet(), after required: UInt64 = 0) {
+        for node in configuration.quorum.voters where !spared.contains(node) {
+            send(message, to: node, after: required)
+        }
     }
 
     /// Sends a request to all voters. The members of the most recent quorum get the request immediately, because they
     /// are likely to reply first again. The messages to the other voters may be deferred.
-    mutating func broadcastToQuickestFirst(_ message: PeerMessage) {
-        for node in configuration.quorum.voters {
+    mutating func broadcastToQuickestFirst(_ message: PeerMessage, sparing spared: NodeSet) {
+        for node in configuration.quorum.voters where !spared.contains(node) {
             send(message, to: node, canWait: quickest.map { !$0.contains(node) } ?? false)
         }
     }

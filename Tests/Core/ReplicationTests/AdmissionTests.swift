@@ -22,6 +22,8 @@ final class AdmissionTests {
     @Test("Bulk work waits for acknowledgments, and a single request doesn't")
     func singleFirst() {
         submit(1_000, first: 1_000)
+        #expect(prepared.count == 16, "each slice has a frame of its own")
+        node.wait(milliseconds: 10)
         #expect(prepared.count == 64 && node.status.requests == 1_000)
         proposeOne()
         #expect(prepared.count == 65)
@@ -79,5 +81,50 @@ final class AdmissionTests {
         let ranges = node.sends.compactMap { if case .prepareRange(_, let ballot) = $0.message { ballot } else { nil } }
         let range = try #require(ranges.first)
         #expect(prepared.count { $0 > range } == 3)
+    }
+
+    @Test("A silent voter is left out of bulk work, but gets single requests and retries")
+    func silentVoter() {
+        submit(2_000, first: 1_000)
+        var seen = 0
+        while node.endings.count < 1_000, node.now.microseconds < 2_000_000 {
+            for send in node.sends[exchange(&seen, with: node.sends.count)...] where send.to == NodeID(2) {
+                switch send.message {
+                case .prepare(let key, let ballot): node.step(.received(.promise(key, ballot, nil), from: send.to))
+                case .accept(let key, let value): node.step(.received(.accepted(key, value.ballot), from: send.to))
+                default: break
+                }
+            }
+            node.wait(milliseconds: 1)
+        }
+        #expect(node.ballotsPrepared(at: NodeID(3)).count == 512)
+        #expect(node.sends.count { if case .chosen = $0.message { $0.to == NodeID(3) } else { false } } == 512)
+        node.forgetOutput()
+        proposeOne()
+        #expect(node.ballotsPrepared(at: NodeID(3)).count == 1)
+        node.wait(milliseconds: 2_500)
+        #expect(
+            node.sends.contains {
+                if case .prepare(let key, _) = $0.message {
+                    $0.to == NodeID(3) && key != TestReplica.key
+                } else {
+                    false
+                }
+            }
+        )
+    }
+
+    @Test(
+        "An attempt that loses to a fence is retried at once, and one that loses to a rival yields",
+        arguments: [true, false]
+    )
+    func fence(isFence: Bool) throws {
+        proposeOne()
+        let first = try #require(prepared.first)
+        let seen = isFence ? Ballot.floor(epoch: 1, round: 50) : Ballot(epoch: 1, round: 50, node: NodeID(2))
+        for peer in [NodeID(2), NodeID(3)] {
+            node.step(.received(.refused(TestReplica.key, first, seen: seen), from: peer))
+        }
+        #expect(prepared.count == (isFence ? 2 : 1))
     }
 }

@@ -53,4 +53,17 @@ struct OverloadTests {
         let result = crawling.run()
         #expect(result.failures == 0 && result.drainTime != nil && result.rate < 20_000 / 60, "\(result)")
     }
+
+    @Test(
+        "A slow node's own requests succeed, and are quick once its peer knows the link",
+        arguments: seeds,
+        [false, true]
+    )
+    func atSlowNode(seed: UInt64, isWarm: Bool) {
+        var limping = study(seed, orders: [0, 0])
+        (limping.bandwidths, limping.singlesNode, limping.isWarm) = ([1_000_000, 1_000_000, 62_500], 2, isWarm)
+        let result = limping.run()
+        #expect(result.violations.isEmpty && result.failures == 0 && result.drainTime != nil, "\(result)")
+        #expect(!isWarm || result.slowestSingle <= 1_000_000, "\(result)")
+    }
 }

@@ -21,6 +21,10 @@ package struct OverloadStudy: Sendable {
     package var roundTrip: UInt64 = 20_000
     /// The node of each order, for up to four orders. They all arrive at once.
     package var orders: [Int] = [0]
+    /// The node of the single requests.
+    package var singlesNode = 1
+    /// If `true`, the first order runs beforehand, so that the nodes know their links.
+    package var isWarm = false
     /// At most 10,000.
     package var orderSize = 5_000
     /// If `false`, every request of an order starts at once, like a single one.
@@ -37,15 +41,20 @@ package struct OverloadStudy: Sendable {
         world.studied = []
         world.startAll()
         world.advance(by: 3_000_000)
+        let placed = Array(orders.enumerated())
+        if isWarm { _ = run(placed.prefix(1), in: &world) }
+        return run(placed.dropFirst(isWarm ? 1 : 0), in: &world)
+    }
+
+    private func run(_ orders: ArraySlice<(offset: Int, element: Int)>, in world: inout World) -> Result {
         let (start, idleBytes, total) = (world.now, world.bytes, orders.count * orderSize)
-        for (place, node) in orders.enumerated() {
-            order(from: Self.singles + place * RegisterRange.size, at: node, in: &world)
-        }
+        let firstSingle = orders.startIndex * Self.singles / 2
+        for (place, node) in orders { order(from: Self.singles + place * RegisterRange.size, at: node, in: &world) }
         var result = Result()
         var (open, done, end, sentAt) = (total, 0, start, [start])
         while world.violations.isEmpty, result.drainTime == nil, world.now < start + Self.timeLimit {
             if open > 0, (world.now - start).isMultiple(of: Self.singlePause) {
-                propose(sentAt.count, at: 1, timeout: 5_000_000, in: &world)
+                propose(firstSingle + sentAt.count, at: singlesNode, timeout: 5_000_000, in: &world)
                 sentAt.append(world.now)
             }
             world.advance(by: Self.step)
@@ -57,7 +66,7 @@ package struct OverloadStudy: Sendable {
                     }
                 if !isDone { result.failures += 1 }
                 if request < Self.singles {
-                    result.slowestSingle = max(result.slowestSingle, world.now - sentAt[Int(request)])
+                    result.slowestSingle = max(result.slowestSingle, world.now - sentAt[Int(request) - firstSingle])
                 } else {
                     (open, done, end) = (open - 1, done + (isDone ? 1 : 0), world.now)
                 }

@@ -7,7 +7,7 @@ import Storage
 /// not block the replica.
 struct PageServer: Sendable {
     /// The size limits of a page.
-    private static let rows = 2_000
+    static let rows = 2_000
 
     private static let bytes = 1 << 20
 
@@ -21,7 +21,13 @@ struct PageServer: Sendable {
             let answer =
                 request.merge.map {
                     PeerMessage.mergePage(
-                        mergePage(after: request.range.after, for: request.from, epoch: $0.epoch, isActive: $0.isActive)
+                        mergePage(
+                            after: request.range.after,
+                            for: request.from,
+                            epoch: $0.epoch,
+                            isActive: $0.isActive,
+                            limit: request.limit
+                        )
                     )
                 } ?? feedPage(request)
             sender([answer], request.from)
@@ -57,8 +63,10 @@ struct PageServer: Sendable {
         )
     }
 
-    func mergePage(after position: UInt64, for node: NodeID, epoch: UInt32, isActive: Bool) -> MergePage {
-        let page = store.mergePage(after: start(after: position, for: node), limit: Self.rows, limitBytes: Self.bytes)
+    func mergePage(after position: UInt64, for node: NodeID, epoch: UInt32, isActive: Bool, limit: Int = rows)
+        -> MergePage
+    {
+        let page = store.mergePage(after: start(after: position, for: node), limit: limit, limitBytes: Self.bytes)
         return MergePage(
             epoch: epoch,
             store: store.identity.store,

@@ -1,7 +1,6 @@
 import Paxos
 import Registry
 import Replication
-import Synchronization
 
 /// Drives a `ReadBarrier`.
 extension ReplicaDriver {
@@ -34,11 +33,12 @@ extension ReplicaDriver {
         defer { tailPages.close(mailbox) }
         var keys: Set<RegisterKey> = []
         var asked: [NodeID: UInt64] = [:]
-        var resendAt = MonotonicClock.now
+        var (resendAt, timeout) = (MonotonicClock.now, Duration.seconds(1))
         let spare = barrier.tails.count - status.quorumSize
         while barrier.tails.count > spare {
             if resendAt <= MonotonicClock.now {
-                (asked, resendAt) = ([:], MonotonicClock.now.advanced(by: .seconds(1)))
+                // A page may only be queued, and asking again would lengthen that queue.
+                (asked, resendAt, timeout) = ([:], MonotonicClock.now.advanced(by: timeout), timeout * 2)
             }
             for (voter, position) in barrier.tails where asked.updateValue(position, forKey: voter) != position {
                 guard voter == node else {
@@ -65,26 +65,4 @@ extension ReplicaDriver {
         guard status.isQuorumReachable, MonotonicClock.now < deadline else { return false }
         return (try? await Task.sleep(for: .milliseconds(10))) != nil
     }
-}
-
-/// Gives every read barrier in progress a copy of the log pages that arrive.
-final class TailPages: Sendable {
-    typealias Delivery = (page: MergePage, from: NodeID)
-
-    private let last = Atomic(0)
-    private let mailboxes = Mutex<[Int: [Delivery]]>([:])
-
-    func open() -> Int {
-        let mailbox = last.add(1, ordering: .relaxed).newValue
-        mailboxes.withLock { $0[mailbox] = [] }
-        return mailbox
-    }
-
-    func close(_ mailbox: Int) { mailboxes.withLock { $0[mailbox] = nil } }
-
-    func deliver(_ page: MergePage, from node: NodeID) {
-        mailboxes.withLock { $0 = $0.mapValues { $0 + [(page, node)] } }
-    }
-
-    func take(_ mailbox: Int) -> [Delivery] { mailboxes.withLock { $0.updateValue([], forKey: mailbox) ?? [] } }
 }

@@ -43,8 +43,6 @@ package final class ReplicaDriver: Sendable {
 
     /// The tick interval for the core's timers.
     static let tickMilliseconds: Int64 = 5
-    /// Up to this many requests count as single ones, which never wait for bulk work.
-    private static let few = 16
 
     package let node: NodeID
     /// The clock that the registry uses.
@@ -152,7 +150,7 @@ package final class ReplicaDriver: Sendable {
 
     func submit(_ changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [Outcome] {
         guard !changes.isEmpty else { return [] }
-        guard changes.count <= Self.few else { return await submitBatch(changes, isRead: false, timeout: timeout) }
+        guard changes.count <= Batch.few else { return await submitBatch(changes, isRead: false, timeout: timeout) }
         let deadline = MonotonicClock.now.advanced(by: timeout)
         return await withCheckedContinuation { continuation in
             inbox.appendAfterTurn(.changes(changes, Waiter(count: changes.count, continuation), deadline: deadline))
@@ -161,7 +159,7 @@ package final class ReplicaDriver: Sendable {
 
     func submitReads(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
         guard !keys.isEmpty else { return [] }
-        guard keys.count <= Self.few else {
+        guard keys.count <= Batch.few else {
             return await submitBatch(keys.map { ($0, .identity) }, isRead: true, timeout: timeout)
         }
         let deadline = MonotonicClock.now.advanced(by: timeout)
