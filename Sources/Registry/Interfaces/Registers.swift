@@ -99,10 +99,7 @@ extension Registers {
     public var mayLackOwnChoice: Bool { true }
 
     public func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
-        await withTaskGroup(of: (Int, Outcome).self) { group in
-            for (index, key) in keys.enumerated() { group.addTask { (index, await read(key, timeout: timeout)) } }
-            return await group.reduce(into: [Outcome](repeating: .unknown, count: keys.count)) { $0[$1.0] = $1.1 }
-        }
+        await keys.concurrentMap { await read($0, timeout: timeout) }
     }
 }
 

@@ -134,6 +134,16 @@ public enum OrderError: Error, Hashable, Sendable {
 }
 
 extension Order.Selection {
+    /// How many numbers are selected, or `nil` for a filter, whose numbers are unknown until they are listed.
+    package var count: Int? {
+        switch self {
+        case .numbers(let numbers): numbers.count
+        case .range(_, let count), .matching(_, let count): count
+        case .block(let block): block.size
+        case .holdings: nil
+        }
+    }
+
     /// Returns the plan by which the order's fields are read. Among several countries, the home country decides.
     package func plan(under policy: NumberingPolicy) -> NumberingPlan? {
         let home = policy.homePlan

@@ -14,10 +14,10 @@ package final class BatchAdmission: Sendable {
     @TaskLocal private static var current: BatchAdmission?
     @TaskLocal private static var mayWait: Bool = true
 
-    /// The node admits this many reads however busy it is. They write nothing, so their request can still be refused.
-    private static let smallRead: Int = 256
-
     private let state: Mutex<State> = Mutex(.new)
+
+    /// Whether a busy node may turn this many changes away.
+    package static func mayRefuse(_ count: Int) -> Bool { count > Batch.small }
 
     /// Runs a request, and returns `nil` if the node refuses its first batch. None of its batches is proposed then.
     package static func unlessRefused<Value, Failure>(_ request: () async throws(Failure) -> Value)
@@ -38,12 +38,12 @@ package final class BatchAdmission: Sendable {
         await $mayWait.withValue(false) { await work() }
     }
 
-    /// Offers a batch to the node, and for up to `limit` offers again what the node refuses. That can also be the rest of
-    /// an admitted batch that has waited too long.
+    /// Offers a batch to the node, and offers again what the node refuses. That ends after a standstill of a whole
+    /// `batchTimeout`, because another node may have taken the work over.
     static func offer<Item>(
         _ items: [Item],
         isRead: Bool = false,
-        upTo limit: Duration,
+        within limits: RegistryLimits,
         _ send: ([Item]) async -> [Outcome]
     ) async
         -> [Outcome]
@@ -51,13 +51,17 @@ package final class BatchAdmission: Sendable {
         guard !items.isEmpty, current?.state.withLock({ $0 }) != .refused else {
             return items.map { _ in .refused(.overloaded) }
         }
+        var offeredAt = ContinuousClock.now
         var outcomes = await send(items)
         var refused = outcomes.indices.filter { isOverloaded(outcomes[$0]) }
-        if isRead, items.count <= smallRead, refused.isEmpty { return outcomes }
+        // A small read says nothing about the node's room and writes nothing, so its request can still be refused.
+        if isRead, !mayRefuse(items.count), refused.isEmpty { return outcomes }
         guard current?.settle(refused.count == items.count ? .refused : .admitted) != .refused else { return outcomes }
-        let deadline = ContinuousClock.now + limit
+        let deadline = ContinuousClock.now + limits.admissionTimeout
         var pause = Duration.milliseconds(20)
         while !refused.isEmpty, mayWait, ContinuousClock.now < deadline, (try? await Task.sleep(for: pause)) != nil {
+            guard ContinuousClock.now < offeredAt + limits.batchTimeout else { break }
+            offeredAt = .now
             for (place, outcome) in zip(refused, await send(refused.map { items[$0] })) { outcomes[place] = outcome }
             refused.removeAll { !isOverloaded(outcomes[$0]) }
             // Refused clients come back after a second, and this work should get in before them.
@@ -85,7 +89,7 @@ package final class BatchAdmission: Sendable {
 extension Records {
     /// Proposes changes as one batch, under the rules of `BatchAdmission`.
     func propose(_ changes: [(key: RegisterKey, change: Change)]) async -> [Outcome] {
-        await BatchAdmission.offer(changes, upTo: limits.admissionTimeout) {
+        await BatchAdmission.offer(changes, within: limits) {
             await registers.propose($0, timeout: limits.batchTimeout)
         }
     }

@@ -8,14 +8,12 @@ extension Records {
     static let batchSize: Int = 2_000
     /// How many single requests run side by side when they can't be one batch.
     static let requestsAtOnce: Int = 128
-    /// The most reads that count as a single request, and not as bulk work.
-    private static let fewReads: Int = 16
 
     /// Reads registers from a quorum, and returns the outcomes in the same order.
     func outcomes(ofReading keys: [RegisterKey]) async -> [Outcome] {
         guard !keys.isEmpty else { return [] }
-        if keys.count <= Self.fewReads { return await registers.read(keys, timeout: limits.commandTimeout) }
-        return await BatchAdmission.offer(keys, isRead: true, upTo: limits.admissionTimeout) {
+        if keys.count <= Batch.few { return await registers.read(keys, timeout: limits.commandTimeout) }
+        return await BatchAdmission.offer(keys, isRead: true, within: limits) {
             await registers.read($0, timeout: limits.batchTimeout)
         }
     }

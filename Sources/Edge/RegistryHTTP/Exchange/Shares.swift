@@ -31,16 +31,17 @@ struct Shares {
     private(set) var count = 0
     private var held: [Owner: Int] = [:]
 
-    /// Takes a slot, unless the owner has already used its share of the `limit` slots.
-    mutating func take(for owner: Owner, limit: Int) -> Bool {
+    /// Takes slots, unless the owner has already used its share of the `limit` slots. They may exceed the share, so that
+    /// small requests can't starve a large one.
+    mutating func take(_ slots: Int = 1, for owner: Owner, limit: Int) -> Bool {
         guard held[owner, default: 0] < limit - count else { return false }
-        held[owner, default: 0] += 1
-        count += 1
+        held[owner, default: 0] += slots
+        count += slots
         return true
     }
 
-    mutating func release(for owner: Owner) {
-        held[owner] = held[owner].flatMap { $0 > 1 ? $0 - 1 : nil }
-        count -= 1
+    mutating func release(_ slots: Int = 1, for owner: Owner) {
+        held[owner] = held[owner].flatMap { $0 > slots ? $0 - slots : nil }
+        count -= slots
     }
 }
