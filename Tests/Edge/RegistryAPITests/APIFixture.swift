@@ -44,6 +44,7 @@ struct APIFixture: Sendable {
         registry: Registry,
         streams: StreamSettings,
         cluster: String = "",
+        orderTurns: Turns? = nil,
         onReading: @escaping @Sendable () -> Void = {}
     ) {
         self.core = core
@@ -56,6 +57,7 @@ struct APIFixture: Sendable {
         }
         configuration.streams = streams
         configuration.cluster = cluster
+        if let orderTurns { configuration.orderTurns = orderTurns }
         let router = RegistryAPI.router(registry: registry, configuration: configuration)
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         app = Application(router: router, logger: logger)

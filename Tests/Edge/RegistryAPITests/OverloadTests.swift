@@ -7,6 +7,7 @@ import RegistryAPI
 import RegistryHTTP
 import RegistryTestSupport
 import Replication
+import TestTiers
 import Testing
 import Wire
 
@@ -93,5 +94,38 @@ struct OverloadTests {
         #expect(try await order(#", "job": true"#).status == 202)
         await api.core.registry.orders.waitForJobs()
         #expect(try await api.must(.get, "/v1/orders/order", as: api.core.verizonToken)["counts"]?["done"] == 3)
+    }
+
+    @Test("A large order waits for its carrier's turn, and holds up no small order and no other carrier")
+    func turns() async throws {
+        let core = try await RegistryFixture()
+        let turns = Turns(limit: 1_000, waitingLimit: 1, timeout: Hang.limit)
+        let api = APIFixture(core, registry: core.registry, streams: StreamSettings(), orderTurns: turns)
+        let order = { @Sendable (line: Int, count: Int, token: String) in
+            let body = #"{"operation": "allocate", "range": {"first": "+1212736\#(line)", "count": \#(count)}}"#
+            return try await api.ask(.post, "/v1/orders", as: token, body)
+        }
+        #expect(await turns.take(for: core.verizonCaller, weight: 500))
+        async let waiting = order(1_000, 300, core.verizonToken)
+        try await poll { turns.counts == (500, 1) }
+        expectOverloaded(try await order(2_000, 300, core.verizonToken))
+        #expect(try await order(2_000, 20, core.verizonToken)["counts"]?["done"] == 20)
+        #expect(try await order(3_000, 300, core.telnyxToken)["counts"]?["done"] == 300)
+        turns.end(for: core.verizonCaller, weight: 500)
+        let reply = try await waiting
+        #expect(reply["counts"]?["done"] == 300 && turns.counts == (0, 0))
+    }
+
+    @Test("What has stood still for its whole timeout is not offered again")
+    func standstill() async throws {
+        var limits = RegistryFixture.limits
+        limits.batchTimeout = .milliseconds(10)
+        let api = try await APIFixture(limits: limits)
+        api.core.registers.beforeNextWrite(prefix: RegisterKeys.key(RegistryFixture.number("+12127361002")).text) {
+            api.core.registers.prepare(.refused(.overloaded))
+        }
+        let body = #"{"operation": "allocate", "range": {"first": "+12127361000", "count": 3}}"#
+        let counts = try await api.ask(.post, "/v1/orders", as: api.core.verizonToken, body)["counts"]
+        #expect(counts?["done"] == 2 && counts?["unavailable"] == 1)
     }
 }
