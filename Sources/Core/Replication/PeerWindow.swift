@@ -13,7 +13,7 @@ struct PeerWindow {
     /// Marks whose replies were lost stay until the link is idle, or until there are this many.
     private static let markLimit = 16_384
 
-    /// Catching up costs several times the bytes of a vote, so a voter is left out only once this many microseconds are queued.
+    /// Catching up costs several times the bytes of a vote, so a voter may be this many microseconds late.
     private static let tooLate: UInt64 = 1_500_000
 
     private static let firstWindow = 256
@@ -26,6 +26,7 @@ struct PeerWindow {
     private var sent = 0
     private var acknowledged = 0
     private var movedAt = Moment(microseconds: 0)
+    private var askedAt = Moment(microseconds: 0)
     /// The round trip without queues.
     private var base: UInt64 = 0
     /// How long the latest reply took.
@@ -38,7 +39,9 @@ struct PeerWindow {
     /// Returns the weight that the voter can take now. A voter that has fallen far behind gets only its window, until that is as large as
     /// the window of the `majority`.
     mutating func room(at now: Moment, base: UInt64, majority: Int) -> Int {
-        self.base = base
+        // A reply that was lost before a break says nothing about the link today.
+        if askedAt.advanced(byMicroseconds: Replica.longestDelay) <= now { acknowledged = sent }
+        (self.base, askedAt) = (base, now)
         let silence = sent > acknowledged ? now.microseconds - movedAt.microseconds : 0
         if silence >= Replica.longestDelay { acknowledge(Mark(sent: sent, flight: 0, time: movedAt), at: now) }
         let flight = sent - acknowledged

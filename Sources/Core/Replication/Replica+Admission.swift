@@ -35,11 +35,12 @@ extension Replica {
         for index in items {
             for share in shares where share.items.upperBound == index { spared.insert(peerWindows[share.peer].node) }
             let (key, change) = batch.items[index]
+            // Every node decides by its own copy of blocks, carriers and credentials, so it must hear of those at once.
             let request = Contest.Request(
                 id: batch.first + UInt64(index),
                 change: change,
                 deadline: deadline,
-                spared: spared
+                spared: key.isNumber ? spared : NodeSet()
             )
             if batch.isRead { startRead(request, key) } else { propose(request, key) }
             receiveOwnMessages()
@@ -62,7 +63,9 @@ extension Replica {
     private mutating func shares(of items: Range<Int>, weight: Int) -> [(peer: Int, items: Range<Int>)] {
         let voters = configuration.quorum.voters.filter { $0 != configuration.node }
         if !voters.elementsEqual(peerWindows.lazy.map(\.node)) {
-            peerWindows = voters.map { PeerWindow($0, seed: configuration.seed) }
+            peerWindows = voters.map { voter in
+                peerWindows.first { $0.node == voter } ?? PeerWindow(voter, seed: configuration.seed)
+            }
         }
         let needed = voters.indices.filter { canVote(voters[$0]) }
             .sorted { peerWindows[$0].window.size > peerWindows[$1].window.size }

@@ -130,11 +130,13 @@ extension Replica {
     mutating func serveMerge(_ epoch: UInt32, after cursor: UInt64, to node: NodeID) {
         // A store that may have lost a vote must not count toward the majority that a peer merges from.
         guard standing == .voting, latestMembership.epoch == epoch else { return }
-        let (range, base) = (FeedRange(after: cursor, through: .max, withVersions: true), leastRoundTrip(to: node))
-        let limit = peers[node]?.mergePages.limit(for: range, at: now, base: base) ?? 1
+        let (rest, base) = (
+            FeedRange(after: cursor, through: settled.last, withVersions: true), leastRoundTrip(to: node)
+        )
+        let limit = peers[node]?.mergePages.limit(for: rest, at: now, base: base) ?? 1
         let request = Effects.FeedRequest(
             from: node,
-            range: range,
+            range: FeedRange(after: cursor, through: .max, withVersions: true),
             merge: Effects.Merge(epoch: epoch, isActive: configuration.epoch == epoch),
             limit: limit
         )

@@ -36,10 +36,11 @@ extension Replica {
     /// Whether this node has what the cluster has decided, apart from the last few seconds.
     ///
     /// Every decision is in the logs of a majority, so after an absence the node must read a majority's logs to their
-    /// ends. From then on it hears of decisions directly. A busy node may trail a peer's log without lacking anything,
-    /// so trailing counts only once the node has found a version missing.
+    /// ends. From then on it hears of decisions directly, unless its link is too slow. A busy node may trail a peer's
+    /// log without lacking anything, so trailing counts only once the node has found a version missing.
     var isCaughtUp: Bool {
-        if let source = catchingUpFrom, isReachable(source), let peer = peers[source], peer.lag > 0 {
+        for source in others where isReachable(source) {
+            guard let peer = peers[source], peer.lag > 0, source == catchingUpFrom || peer.adopted > 0 else { continue }
             guard let last = peer.caughtUpAt, now <= last.advanced(byMicroseconds: configuration.timing.catchUp) else {
                 return false
             }

@@ -83,9 +83,12 @@ final class AdmissionTests {
         #expect(prepared.count { $0 > range } == 3)
     }
 
-    @Test("A silent voter is left out of bulk work, but gets single requests and retries")
-    func silentVoter() {
-        submit(2_000, first: 1_000)
+    @Test(
+        "A silent voter is left out of bulk work on numbers, but gets single requests and retries",
+        arguments: ["n", "f"]
+    )
+    func silentVoter(kind: String) {
+        submit(8_000, first: 1_000, prefix: kind)
         var seen = 0
         while node.endings.count < 1_000, node.now.microseconds < 2_000_000 {
             for send in node.sends[exchange(&seen, with: node.sends.count)...] where send.to == NodeID(2) {
@@ -97,6 +100,7 @@ final class AdmissionTests {
             }
             node.wait(milliseconds: 1)
         }
+        guard kind == "n" else { return #expect(node.ballotsPrepared(at: NodeID(3)) == prepared) }
         #expect(node.ballotsPrepared(at: NodeID(3)).count == 512)
         #expect(node.sends.count { if case .chosen = $0.message { $0.to == NodeID(3) } else { false } } == 512)
         node.forgetOutput()
