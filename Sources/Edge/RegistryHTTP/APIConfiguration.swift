@@ -46,7 +46,7 @@ public struct APIConfiguration: Sendable {
     /// The threads and the limits for uploads, shared by the API and the console.
     package var uploads = Uploads()
     /// The numbers of the orders in progress. One carrier's half keeps the largest window for bulk work nearly full.
-    package var orderTurns: Turns = Turns(limit: 60_000, waitingLimit: 256, timeout: .seconds(15))
+    package var orderQueue: RequestQueue = RequestQueue(limit: 60_000, waitingLimit: 256, timeout: .seconds(15))
 
     public init(
         members: @escaping @Sendable () -> [ClusterMember] = { [] },

@@ -44,7 +44,7 @@ struct APIFixture: Sendable {
         registry: Registry,
         streams: StreamSettings,
         cluster: String = "",
-        orderTurns: Turns? = nil,
+        orderQueue: RequestQueue? = nil,
         onReading: @escaping @Sendable () -> Void = {}
     ) {
         self.core = core
@@ -57,7 +57,7 @@ struct APIFixture: Sendable {
         }
         configuration.streams = streams
         configuration.cluster = cluster
-        if let orderTurns { configuration.orderTurns = orderTurns }
+        if let orderQueue { configuration.orderQueue = orderQueue }
         let router = RegistryAPI.router(registry: registry, configuration: configuration)
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         app = Application(router: router, logger: logger)

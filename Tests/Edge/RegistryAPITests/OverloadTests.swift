@@ -99,8 +99,8 @@ struct OverloadTests {
     @Test("A large order waits for its carrier's turn, and holds up no small order and no other carrier")
     func turns() async throws {
         let core = try await RegistryFixture()
-        let turns = Turns(limit: 1_000, waitingLimit: 1, timeout: Hang.limit)
-        let api = APIFixture(core, registry: core.registry, streams: StreamSettings(), orderTurns: turns)
+        let turns = RequestQueue(limit: 1_000, waitingLimit: 1, timeout: Hang.limit)
+        let api = APIFixture(core, registry: core.registry, streams: StreamSettings(), orderQueue: turns)
         let order = { @Sendable (line: Int, count: Int, token: String) in
             let body = #"{"operation": "allocate", "range": {"first": "+1212736\#(line)", "count": \#(count)}}"#
             return try await api.ask(.post, "/v1/orders", as: token, body)

@@ -38,7 +38,7 @@ struct OrderController: Controller {
         guard !order.isAllOrNothing || unread.isEmpty else { throw unread[0].problem }
         // Building an order takes a tenth of its work, so a busy node must turn it away before that.
         let weight = min(order.selection.count ?? 0, records.limits.orderSize)
-        let turns = BatchAdmission.mayRefuse(weight) ? configuration.orderTurns : nil
+        let turns = BatchAdmission.mayRefuse(weight) ? configuration.orderQueue : nil
         guard await turns?.take(for: command.caller, weight: weight) ?? true else { throw Problem(.overloaded) }
         defer { turns?.end(for: command.caller, weight: weight) }
         do throws(OrderError) {

@@ -22,14 +22,14 @@ package final class Uploads: Sendable {
         }
     }
 
-    private let turns: Turns
+    private let turns: RequestQueue
     private let lanes = (0..<max(1, ProcessInfo.processInfo.activeProcessorCount / 2)).map { _ in Lane() }
     private let arrivals: Atomic<Int> = Atomic(0)
 
     /// One carrier gets at most half of each limit. The default timeout is shorter than the 10 seconds after which a
     /// node closes a connection whose body has stalled.
     package init(limit: Int = 8, waitingLimit: Int = 128, timeout: Duration = .seconds(8)) {
-        turns = Turns(limit: limit, waitingLimit: waitingLimit, timeout: timeout)
+        turns = RequestQueue(limit: limit, waitingLimit: waitingLimit, timeout: timeout)
     }
 
     /// The number of uploads that are being handled, and the number that wait for their turn.

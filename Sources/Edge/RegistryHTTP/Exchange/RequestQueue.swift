@@ -2,7 +2,7 @@ import Numbering
 import Synchronization
 
 /// Makes costly requests wait until there is room for them, and shares that room among carriers.
-package final class Turns: Sendable {
+package final class RequestQueue: Sendable {
     private struct Waiter {
         let id: Int
         let owner: Shares.Owner
