@@ -27,7 +27,8 @@ COLUMNS = [
     "Bytes per number, calm",
     "Bytes per number, overloaded",
     "Unknown outcomes",
-    "Refused numbers",
+    "Retries after `overloaded`",
+    "Numbers refused in the end",
     "Failed single allocations",
     "Single allocation, p99 (s)",
 ]
@@ -53,7 +54,7 @@ CASES = {
     "all-nodes": Case("2 Mbit/s, orders at all nodes", 2, 3, (1, 3)),
     # A longer delay could limit the rate before the CPUs do.
     "cpu": Case("Fast links, overloaded CPUs", 0, 1, (1, 4, 8, 16), round_trip_seconds=0.002),
-    "slow-node": Case("Fast links, but one node at 500 kbit/s", 0, 1, (1, 4, 8, 16), slow_megabits=0.5),
+    "slow-node": Case("One node at 500 kbit/s, orders at the others", 0, 2, (1, 4, 8, 16), slow_megabits=0.5),
 }
 
 
@@ -63,6 +64,7 @@ class Result:
     singles: Counter[str]
     seconds: float
     p99_seconds: float
+    retries: int
     peer_bytes: int
     seconds_until_quiet: float
 
@@ -85,13 +87,13 @@ class Result:
 
 
 class Load:
-    """One carrier's orders, and another carrier's single allocations at every node that isn't the slow one."""
+    """One carrier's orders, and another carrier's single allocations at every node."""
 
     def __init__(self, administrator: Client, relay: Relay, case: Case) -> None:
         self._relay, self._case = relay, case
         self._bulk, self._other = administrator.add_carrier("1000"), administrator.add_carrier("1001")
         self._codes = iter(co_codes(["209", "210", "212", "213", "214", "215"]))
-        codes = [next(self._codes) for _ in range(2 if case.slow_megabits else 3)]
+        codes = [next(self._codes) for _ in range(3)]
         self._singles = ((f"{code}{line:04d}", node) for line in itertools.count() for node, code in enumerate(codes))
         relay.set_round_trip(case.round_trip_seconds)
         relay.set_bandwidth([case.megabits] * 3)
@@ -124,6 +126,7 @@ class Load:
             singles=Counter(single.result()[0] for single in singles),
             seconds=max(order.result()[1] for order in orders) - start,
             p99_seconds=times[math.ceil(0.99 * len(times)) - 1],
+            retries=self._bulk.retries + self._other.retries,
             peer_bytes=self._relay.total_bytes() - before,
             seconds_until_quiet=last_busy - start,
         )
@@ -176,6 +179,9 @@ def row(administrator: Client, relay: Relay, case: Case, seconds: float) -> str:
     best, calm = max(trial.rate for trial in trials), trials[0].bytes_per_number
     if not best:
         sys.exit("WRONG: even the calm cluster allocated nothing")
+    if case.slow_megabits:
+        # The peers must first find out that the link has become slow. Until then, the slow node's requests can fail.
+        load.run(case.trials[-1], slow_megabits=case.slow_megabits)
     interval = ORDER_SIZE / (OVERLOAD * best)
     count = math.ceil(seconds / interval)
     result = load.run(count, interval, case.slow_megabits)
@@ -190,6 +196,7 @@ def row(administrator: Client, relay: Relay, case: Case, seconds: float) -> str:
         f"{calm:,.0f}",
         f"{'' if result.has_drained else 'over '}{result.bytes_per_number / calm:.2f} times",
         f"{numbers['unknown']:,}",
+        f"{result.retries:,}",
         f"{numbers.total() - numbers['done'] - numbers['unknown']:,}",
         f"{singles.total() - singles['done']} of {singles.total()}",
         f"{result.p99_seconds:.2f}",

@@ -119,6 +119,7 @@ def table(administrator: Client, relay: Relay, names: Sequence[str]) -> Iterator
     yield f"| Operation | Without delay (s) | With {1000 * ROUND_TRIP_SECONDS:.0f} ms per trip (s) | Round trips |"
     yield "|---|---|---|---|"
     near = {name: median_seconds(name, prepare(name)) for name in names}
+    time.sleep(5)  # A merger ends with a fence, which would cancel the range promises that the next line obtains.
     prepared = {name: prepare(name) for name in names}
     relay.set_round_trip(ROUND_TRIP_SECONDS)
     time.sleep(3)  # Lets the nodes measure the new delay.
