@@ -9,6 +9,9 @@ extension PortOrders {
         /// It is `nil` if the order is for all numbers that the PIN covers.
         let listed: WantedNumbers?
         let request: RegistryRequest
+
+        /// With a check character, twelve chosen digits look like a generated PIN.
+        fileprivate var mayBeChosen: Bool { pin.secret.allSatisfy(\.isNumber) }
     }
 
     /// The result of a comparison, which stays a secret until it is confirmed.
@@ -80,7 +83,7 @@ extension PortOrders {
         guard var wanted = trial.listed else { return Match(wanted: try await numbers(by: trial.pin, gaining)) }
         let (now, carrier) = (records.now, records.tables.ocn(gaining)?.record)
         var held = wanted.records.compactMap { $0?.settled(at: now) }
-        if trial.pin.kind == .chosen {
+        if trial.mayBeChosen {
             // Only a portable number counts wrong PINs, and a PIN this short must not be guessed at any other.
             held.removeAll { !NumberRecord.obstacles(toOrdering: $0, from: nil, to: gaining, carrier, at: now).isEmpty }
             // No record has this hash, so the report has only obstacles, whatever the PIN.
@@ -103,27 +106,27 @@ extension PortOrders {
         let isRight = try await ports.secrets.hasher.matches(pin: trial.pin, wanted.pinHash)
         guard let first else { throw .rejected(.wrongPIN(attemptsLeft: attemptsLeft(of: gaining))) }
         let miss = miss(at: first, gaining, trial.request)
-        guard isRight else {
-            throw .rejected(refusal(after: await records.run(RegisterKeys.key(first.number), miss.decide), gaining))
-        }
         let match = Match(wanted: wanted, miss: miss)
-        // If a guessable PIN is refused, the rest of its list must go on exactly as after a wrong one.
-        return trial.pin.kind == .chosen ? Match(wanted: try await confirm(match, of: .chosen).value()) : match
+        // A guessable PIN takes one path, right or wrong, so that neither a failure nor the rest of its list reveals it.
+        if trial.mayBeChosen { return Match(wanted: try await confirm(match, of: .chosen, isRight: isRight).value()) }
+        if isRight { return match }
+        throw .rejected(refusal(after: await records.run(RegisterKeys.key(first.number), miss.decide), gaining))
     }
 
     /// Makes a correct PIN take its turn behind the wrong ones that were compared at the same time. Otherwise, parallel
     /// guesses would get around the number's limit. A read would not wait for their writes, so this is a command.
-    private func confirm(_ match: Match, of kind: PortingPIN.Kind) async -> Answer<WantedNumbers> {
+    private func confirm(_ match: Match, of kind: PortingPIN.Kind, isRight: Bool = true) async -> Answer<WantedNumbers>
+    {
         guard let miss = match.miss else { return .done(match.wanted, isReplay: false) }
+        let passes: @Sendable (NumberRecord) -> Bool = { isRight && miss.admitsCorrectPIN(kind, at: $0) }
         let answer = await records.run(RegisterKeys.key(miss.number)) { (current: NumberRecord?, version: UInt64) in
-            if let current, miss.admitsCorrectPIN(kind, at: current) { return .repeated(current) }
+            if let current, passes(current) { return .repeated(current) }
             return miss.decide(current: current, version: version)
         }
         switch answer {
-        case .done(let entry, _) where miss.admitsCorrectPIN(kind, at: entry.record):
-            return .done(match.wanted, isReplay: false)
+        case .done(let entry, _) where passes(entry.record): return .done(match.wanted, isReplay: false)
         case .done, .rejected: return .rejected(refusal(after: answer, miss.gaining))
-        // The command writes nothing, so the client can safely retry.
+        // No order was placed, so the client can safely retry.
         case .unknown: return .unavailable(.noQuorum)
         case .unavailable, .unreadable: return answer.map { _ in match.wanted }
         }

@@ -169,17 +169,28 @@ struct PINGuessingTests {
     @Test("An order learns nothing about a chosen PIN while a pending port keeps the number from counting")
     func uncounted() async throws {
         let number = try await allocate(1)[0]
-        let pin = try await pin(of: number, chosen: PINText("480215"))
+        let pin = try await pin(of: number, chosen: PINText("480215937146"))
         let code = await order(number, pin) {
             _ = await fixture.registry.ports.request(of: number, to: nil, pin: nil, gaining("ask"))
         }
         #expect(code == "wrong-pin")
-        for guess in [pin, try PINText("480216")] {
+        for guess in [pin, try PINText("480215937146-C"), try PINText("480216")] {
             let draft = PortOrderDraft(numbers: [number], pin: guess, dueAt: nil)
             let report = try await fixture.registry.portOrders.place(draft, gaining("later")).done()
             #expect(report.order == nil && report.obstacles[number]?.count == 1)
         }
         #expect(fixture.hasher.pinWork == 0)
+    }
+
+    @Test(
+        "An order's chosen PIN fails alike, right or wrong, if its number can't be written",
+        arguments: ["480215", "480216"]
+    )
+    func unwritable(guess: String) async throws {
+        let number = try await allocate(1)[0]
+        _ = try await pin(of: number, chosen: PINText("480215"))
+        fixture.registers.prepare(.unknown(isWritten: false), .refused(.overloaded))
+        for _ in 0..<2 { #expect(await port(number, try PINText(guess), asOrder: true) == "failed") }
     }
 
     /// The due date makes an order of each number.
