@@ -24,9 +24,18 @@ struct JobRunner {
                 try? await undoLatePart(of: job)
                 throw error
             }
-            guard let saved else { return try await undoLatePart(of: job) }
+            guard let saved else { return try await leave(job) }
             job = saved
         }
+    }
+
+    /// Leaves a job to the node that has taken it over. Nothing comes back to a job that has ended, so this keeps trying.
+    private func leave(_ job: OrderJob) async throws {
+        for _ in 1..<Self.attempts {
+            if (try? await undoLatePart(of: job)) != nil { return }
+            try await Task.sleep(for: .seconds(1))
+        }
+        try await undoLatePart(of: job)
     }
 
     /// While a part waited in this node's queue, another node may have taken the job over and rolled it back.

@@ -88,9 +88,9 @@ extension PortOrders {
     /// The route claim that the request has left behind could expire while the numbers wait in the node's queue.
     private func resumeBinding(_ entry: Versioned<PortOrderRecord>) async throws {
         let claims = RouteClaims(records: records)
-        let turn = try await claims.take(RouteScope(isWithdrawal: false, carrier: entry.record.gaining))
+        let turn = try await claims.take(RouteScope(ordering: entry.record.asked, to: entry.record.gaining))
         let setback = await Setback.of { _ = try await records.deciding(confirming: []) { try await bind(entry) } }
-        await claims.end(turn, isUnknown: setback != nil)
+        await claims.end(turn, isUnknown: setback == Answer<Void>.unknown.setback)
         if let setback { throw setback }
     }
 
