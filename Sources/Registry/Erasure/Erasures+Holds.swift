@@ -9,9 +9,6 @@ extension Erasures {
     /// Returns for each record a failure unless it is free of legal holds now.
     typealias HoldCheck = ([RegisterKey]) async -> [RequestFailure?]
 
-    /// The most reads or changes that never wait in the node's queue.
-    private static let unqueued: Int = 16
-
     /// Writes erasures. With a `check`, it writes a few at a time right after checking them, because a hold could be
     /// placed while a batch waits.
     func write(_ changes: [(key: RegisterKey, change: Change)], unlessHeld check: HoldCheck?) async -> [Answer<
@@ -19,7 +16,7 @@ extension Erasures {
     >] {
         guard let check else { return await records.outcomes(ofProposing: changes).map(Self.version) }
         var answers: [Answer<Version?>] = []
-        for part in changes.parts(of: Self.unqueued) {
+        for part in changes.parts(of: Batch.few) {
             let failures = await check(part.map(\.key))
             let free = zip(part, failures).filter { $1 == nil }.map(\.0)
             var outcomes = await records.registers.propose(free, timeout: records.limits.commandTimeout)[...]
@@ -72,9 +69,9 @@ extension Erasures {
                 }
             }
         }
-        guard numbers.count > Self.unqueued, failures.contains(nil) else { return failures }
+        guard numbers.count > Batch.few, failures.contains(nil) else { return failures }
         // The first numbers may have changed while the others waited to be read.
-        guard await records.registers.catchUpWithMajority(timeout: records.limits.commandTimeout) else {
+        guard await records.registers.catchUpWithMajority(timeout: records.limits.batchTimeout) else {
             return failures.map { $0 ?? .unavailable(.overloaded) }
         }
         for (group, key, version) in seen where failures[group] == nil && records.has(key, version: version + 1) {

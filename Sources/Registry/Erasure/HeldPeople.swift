@@ -9,6 +9,8 @@ final class HeldPeople {
     private let holds: LegalHolds
     /// The numbers that `names` covers, so that a long erasure reads each history once.
     private var known: Set<RegisterKey> = []
+    /// The time in which the last read of a majority's logs counts as recent.
+    private var recent: Range<Timestamp>?
 
     init(_ holds: LegalHolds) async throws(RequestFailure) {
         self.holds = holds
@@ -26,7 +28,7 @@ final class HeldPeople {
     /// Returns `false` if the node is too far behind to tell.
     private func addNewHolds(isFirst: Bool) async -> Bool {
         let records = holds.records
-        guard (try? await records.catchUp()) != nil else { return false }
+        guard await catchUp() else { return false }
         for key in await holds.keys(isForNewErasure: isFirst, besides: known) {
             guard let current = records.registers.local(key)?.version else { continue }
             known.insert(key)
@@ -34,6 +36,16 @@ final class HeldPeople {
                 names.formUnion([record.provenance.actor, record.customer?.code].compactMap(\.self))
             }
         }
+        return true
+    }
+
+    /// Only a majority's logs are sure to have every hold. Reading them takes a heartbeat, which is too slow for every
+    /// few records, so the peers' announcements have to do for the next second.
+    private func catchUp() async -> Bool {
+        let (records, now) = (holds.records, holds.records.now)
+        if recent?.contains(now) == true { return (try? await records.catchUp()) != nil }
+        guard await records.registers.catchUpWithMajority(timeout: records.limits.batchTimeout) else { return false }
+        recent = now..<now.adding(milliseconds: 1_000)
         return true
     }
 }

@@ -10,7 +10,7 @@ import Wire
 struct LateHoldTests {
     private let world: CustomerWorld
     /// How many changes a node starts at once, without its queue.
-    private let unqueued: Int = 16
+    private let unqueued: Int = Batch.few
     private var fixture: RegistryFixture { world.fixture }
     private var registry: Registry { fixture.registry }
     private var verizon: RegistryRequest { world.request(fixture.verizonCaller) }
@@ -94,6 +94,20 @@ struct LateHoldTests {
         fixture.registers.resume(last)
         #expect(await isComplete)
         #expect(erasedCount([RegisterKeys.key(portOrder: id)]) == 0)
+    }
+
+    @Test("It keeps a customer from a node that has not heard of it")
+    func laggingNode() async throws {
+        let numbers = try await world.allocate(1, to: world.acme)
+        _ = try world.value(await registry.numbers.release(numbers[0], verizon))
+        _ = try world.value(await registry.customers.remove(world.acme, verizon))
+        let peer = await fixture.peer(NodeID(2))
+        peer.registers.fallBehind()
+        await hold(numbers)
+        guard case .unavailable = await peer.registry.erasures.erase(.id(world.acme), administrator) else {
+            throw Unexpected()
+        }
+        #expect(erasedCount([RegisterKeys.key(world.acme)]) == 0)
     }
 
     @Test("It stops the erasure of an account that changed the number")

@@ -30,6 +30,8 @@ public final class MemoryRegisters: Registers {
         var store = MemoryStore()
         /// What the nodes that are behind know.
         var behind: [NodeID: MemoryStore] = [:]
+        /// The nodes among them that lack only the notifications.
+        var unnotified: Set<NodeID> = []
         /// How far the feed is served, and what it contains of other stores' feeds.
         var settledThrough = UInt64.max
         var contained: [StoreID: UInt64] = [:]
@@ -155,7 +157,10 @@ public final class MemoryRegisters: Registers {
 
     /// From now on this node's records, index, history and feed stay as they are, or as they were in `earlier`.
     public func fallBehind(to earlier: MemoryStore? = nil) {
-        state.withLock { $0.behind[node] = earlier ?? $0.store }
+        state.withLock {
+            $0.behind[node] = earlier ?? $0.store
+            $0.unnotified.remove(node)
+        }
     }
 
     /// Makes this node the only voter, so that it serves routes without having heard from a peer.
@@ -186,7 +191,10 @@ public final class MemoryRegisters: Registers {
 
     /// Gives this node's store everything that it missed, a moment before the node is notified of it.
     public func catchUpSilently() {
-        state.withLock { $0.behind[node] = $0.store }
+        state.withLock {
+            $0.behind[node] = $0.store
+            $0.unnotified.insert(node)
+        }
     }
 
     /// Writes content directly to a register, bypassing the commands.
@@ -376,7 +384,9 @@ public final class MemoryRegisters: Registers {
     public func catchUpWithMajority(timeout: Duration) async -> Bool {
         // A heartbeat, the logs, and the registers that they list.
         await counter?.wait(trips: 3)
-        return state.withLock { $0.isQuorumReachable && !$0.isBehind && $0.behind[node] == nil }
+        return state.withLock {
+            $0.isQuorumReachable && !$0.isBehind && ($0.behind[node] == nil || $0.unnotified.contains(node))
+        }
     }
 
     public func local(_ key: RegisterKey) -> Accepted? {
