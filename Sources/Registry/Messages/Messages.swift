@@ -122,10 +122,14 @@ public final class Messages: Sendable {
 
     /// Replicates the progress of many messages, as when they expire or change owner. Returns whether all were stored.
     package func keep(_ marks: [MessageMark]) async -> Bool {
+        var kept = 0
         for part in marks.parts(of: Records.requestsAtOnce) {
-            if await Array(part).concurrentMap({ await self.keep($0) }).contains(false) { return false }
+            let count = await Array(part).concurrentMap { await self.keep($0) }.count { $0 }
+            // One failure can mean that another node has finished that message.
+            guard count > 0 else { break }
+            kept += count
         }
-        return true
+        return kept == marks.count
     }
 
     /// Returns a message's delivery progress from the local replica.

@@ -133,8 +133,9 @@ public actor MessageSender {
         await withDiscardingTaskGroup { group in
             while !Task.isCancelled {
                 await keepHouse()
-                while case let entries = await takeAll(), !entries.isEmpty {
-                    for entry in entries { group.addTask { await self.send(entry) } }
+                // Each claim waits for a quorum, so claims run side by side too.
+                while hasRoom, let entry = reserveNext() {
+                    group.addTask { if await self.claim(entry) { await self.send(entry) } }
                 }
                 let now = clock.now
                 // At the concurrency limit, don't wait for the next due time. A finished delivery will wake this loop.
@@ -158,19 +159,6 @@ public actor MessageSender {
         if !writes.isEmpty { try? await store.keep(writes) }
     }
 
-    /// Returns the due messages that there is room for. They are claimed together, because each claim waits for a quorum.
-    private func takeAll() async -> [QueuedMessage] {
-        var entries: [QueuedMessage] = []
-        while hasRoom, let entry = reserveNext() { entries.append(entry) }
-        let claimed: Set<MessageID?> = await withTaskGroup(of: MessageID?.self) { group in
-            for entry in entries { group.addTask { await self.claim(entry) ? entry.message.id : nil } }
-            var ids: Set<MessageID?> = []
-            for await id in group { ids.insert(id) }
-            return ids
-        }
-        return entries.filter { claimed.contains($0.message.id) }
-    }
-
     /// Returns the next message to send, and gives it a place in its lane.
     private func reserveNext() -> QueuedMessage? {
         guard !Task.isCancelled, let entry = queue.next(now: clock.now, busy: busy(at: clock.now)) else { return nil }
@@ -185,7 +173,10 @@ public actor MessageSender {
             return true
         } catch {
             queue.postpone(entry.message.id, now: clock.now)
+            // Without a quorum, claims fail at once, and the sender would spin through its whole queue.
+            try? await Task.sleep(for: .milliseconds(50))
             freePlace(in: entry.message.recipient.lane)
+            wakeUp()
             return false
         }
     }
