@@ -124,7 +124,10 @@ package struct RecordImport<List: NumberingList, Draft: RequestBody, Record: Res
 
 extension ClientConfiguration {
     /// Suits an import with one request for each record. Each request waits for a quorum, so many must run together.
-    package mutating func prepareForRecordImport() { (rounds, connectionsPerNode) = (40, 100) }
+    /// A user's `concurrency` counts bulk requests, and one of those stands for 16 records.
+    package mutating func prepareForRecordImport(concurrency: Int? = nil) {
+        (rounds, connectionsPerNode) = (40, min(100, concurrency.map { 16 * $0 } ?? .max))
+    }
 }
 
 extension RecordImport

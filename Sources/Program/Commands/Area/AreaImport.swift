@@ -85,7 +85,7 @@ struct AreaImport: AsyncParsableCommand {
     }
 
     private func load(_ path: String) async throws {
-        try await client.run(change: { $0.prepareForRecordImport() }) { client in
+        try await client.run(change: { $0.prepareForRecordImport(concurrency: options.concurrency) }) { client in
             var run = ImportRun(
                 path: path,
                 options: options,

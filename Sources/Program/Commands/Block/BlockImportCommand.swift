@@ -64,7 +64,7 @@ struct BlockImportCommand: AsyncParsableCommand {
 
     func run() async throws {
         let prepare = { (configuration: inout ClientConfiguration) in
-            configuration.prepareForRecordImport()
+            configuration.prepareForRecordImport(concurrency: options.concurrency)
             configuration.isDryRun = dryRun.isOn
         }
         try await client.run(change: prepare) { client in
