@@ -76,23 +76,21 @@ public final class OrderBook: Sendable {
         var unfinished: Set<Identifier> = []
         for part in rotated.parts(of: Records.batchSize) {
             let writes = part.compactMap { number, step -> (step: Int, command: Command<NumberRecord>)? in
+                guard !unfinished.contains(orders[step].order.id) else { return nil }
                 let (key, settle) = (RegisterKeys.key(number), steps[step])
                 if let known = records.local(key, as: NumberRecord.self), settle.isDone(for: known.record) {
                     return nil
                 }
                 return (step, records.forks.guarding(Command(key: key, decide: settle.decide)))
             }
-            for ((step, command), outcome) in zip(writes, await records.outcomes(of: writes.map(\.command))) {
-                switch outcome {
-                case .chosen: break
-                case .unknown, .refused: return Set(orders.map(\.order.id))
-                case .unchanged:
-                    // A forked or unreadable number holds up only its own order.
-                    do { _ = try command.answer(outcome).finalRefusal() } catch {
-                        unfinished.insert(orders[step].order.id)
-                    }
-                }
+            let outcomes = await records.outcomes(of: writes.map(\.command))
+            for ((step, command), outcome) in zip(writes, outcomes) {
+                if case .chosen = outcome { continue }
+                // A contended, forked or unreadable number holds up only its own order.
+                do { _ = try command.answer(outcome).finalRefusal() } catch { unfinished.insert(orders[step].order.id) }
             }
+            // Without a quorum, each further part would only wait for its timeout.
+            if !unfinished.isEmpty, !records.status.isQuorumReachable { return Set(orders.map(\.order.id)) }
         }
         return unfinished
     }

@@ -155,5 +155,5 @@ extension PortOrders {
 
 extension PortOrderRecord {
     /// The order's numbers, and those that have left it.
-    fileprivate var everBound: [TelephoneNumber] { numbers + removals.flatMap(\.numbers) }
+    var everBound: [TelephoneNumber] { numbers + removals.flatMap(\.numbers) }
 }

@@ -97,7 +97,7 @@ public struct PortEntry: Sendable {
     {
         subject = .order(order.id)
         numbers =
-            order.removals.isEmpty ? order.numbers : .sortedOnce(order.numbers + order.removals.flatMap(\.numbers))
+            order.removals.isEmpty ? order.numbers : .sortedOnce(order.everBound)
         count = order.count > 0 ? order.count : numbers.count
         gaining = order.gaining
         losing = order.losing
