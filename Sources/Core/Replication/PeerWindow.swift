@@ -13,7 +13,7 @@ struct PeerWindow {
     /// Marks whose replies were lost stay until the link is idle, or until there are this many.
     private static let markLimit = 16_384
 
-    /// Catching up costs several times the bytes of a vote, so a voter may be this many microseconds late.
+    /// Catching up costs several times the bytes of a vote, so a voter may be this many microseconds later than the others.
     private static let tooLate: UInt64 = 1_500_000
 
     private static let firstWindow = 256
@@ -38,7 +38,7 @@ struct PeerWindow {
 
     /// Returns the weight that the voter can take now. A voter that has fallen far behind gets only its window, until that is as large as
     /// the window of the `majority`.
-    mutating func room(at now: Moment, base: UInt64, majority: Int) -> Int {
+    mutating func room(at now: Moment, base: UInt64, majority: (window: Int, delay: UInt64)) -> Int {
         // A reply that was lost before a break says nothing about the link today.
         if askedAt.advanced(byMicroseconds: Replica.longestDelay) <= now { acknowledged = sent }
         (self.base, askedAt) = (base, now)
@@ -47,7 +47,9 @@ struct PeerWindow {
         let flight = sent - acknowledged
         // By the time that a much slower link shows its delay, it would be full for a long while.
         let limit = 8 * largestWindow
-        isSlow = flight >= limit || max(silence, delay) > base + Self.tooLate || isSlow && window.size < majority
+        isSlow =
+            flight >= limit || max(silence, delay) > max(base, 2 * majority.delay) + Self.tooLate
+            || isSlow && window.size < majority.window
         return max(0, (isSlow ? window.size : limit) - flight)
     }
 

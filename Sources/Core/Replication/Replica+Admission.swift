@@ -74,7 +74,7 @@ extension Replica {
             let room = peerWindows[peer].room(
                 at: now,
                 base: leastRoundTrip(to: voters[peer]),
-                majority: bulk.window.size
+                majority: (bulk.window.size, delay.latest)
             )
             return (peer, needed.contains(peer) ? items : items.prefix(room / weight))
         }

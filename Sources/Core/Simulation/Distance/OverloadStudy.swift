@@ -40,7 +40,11 @@ package struct OverloadStudy: Sendable {
         var world = World(options)
         world.studied = []
         world.startAll()
-        world.advance(by: 3_000_000)
+        world.advance(by: 1_000_000)
+        // The first numbers in a range take a second trip, which says nothing about queues.
+        for key in Self.singles - 4..<Self.singles { propose(key, at: singlesNode, timeout: 5_000_000, in: &world) }
+        world.advance(by: 2_000_000)
+        world.studied = []
         let placed = Array(orders.enumerated())
         if isWarm { _ = run(placed.prefix(1), in: &world) }
         return run(placed.dropFirst(isWarm ? 1 : 0), in: &world)
