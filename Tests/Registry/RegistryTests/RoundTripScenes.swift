@@ -331,7 +331,10 @@ struct RoundTripScenes: Sendable {
 
     func grantAfterMissedClaims() async throws -> Int {
         _ = try world.value(await registry.countries.put(TestCountry.britishPlan, administrator))
-        let lagging = await fixture.peer(NodeID(2))
+        // A node that stays behind never sees the grant's second phase end.
+        var limits = RegistryFixture.limits
+        limits.deactivationTimeout = .zero
+        let lagging = await fixture.peer(NodeID(2), limits: limits)
         lagging.registers.fallBehind()
         @Sendable func grant(_ digits: Int, at node: Registry) async throws {
             let block = RegistryFixture.block(TestCountry.gb.block("212\(digits)"))
