@@ -5,8 +5,9 @@ import math
 import sys
 import time
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import AbstractContextManager
 from dataclasses import dataclass
 
 from region_client import Client, RequestError, co_codes
@@ -173,18 +174,18 @@ class Load:
         return last_busy
 
 
-def row(administrator: Client, relay: Relay, case: Case, seconds: float) -> str:
-    load = Load(administrator, relay, case)
-    trials = [load.run(count) for count in case.trials]
+def row(cluster: Callable[[], AbstractContextManager[tuple[Client, Relay]]], case: Case, seconds: float) -> str:
+    with cluster() as (administrator, relay):
+        load = Load(administrator, relay, case)
+        trials = [load.run(count) for count in case.trials]
     best, calm = max(trial.rate for trial in trials), trials[0].bytes_per_number
     if not best:
         sys.exit("WRONG: even the calm cluster allocated nothing")
-    if case.slow_megabits:
-        # The peers must first find out that the link has become slow. Until then, the slow node's requests can fail.
-        load.run(case.trials[-1], slow_megabits=case.slow_megabits)
     interval = ORDER_SIZE / (OVERLOAD * best)
     count = math.ceil(seconds / interval)
-    result = load.run(count, interval, case.slow_megabits)
+    # New nodes know nothing about their links. Those of the trials would take the slow one for a fast one.
+    with cluster() as (administrator, relay):
+        result = Load(administrator, relay, case).run(count, interval, case.slow_megabits)
     numbers, singles = result.numbers, result.singles
     replicated = result.replicated_rate / max(trial.replicated_rate for trial in trials)
     cells = [
