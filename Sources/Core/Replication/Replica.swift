@@ -256,6 +256,8 @@ public struct Replica: ~Copyable {
             refusing = refusal
             nextHeartbeat = nil
         case .resume:
+            // A full disk has dropped decisions, so this is the end of an absence.
+            for node in others { peers[node]?.caughtUpAt = nil }
             refusing = nil
             nextHeartbeat = nil
         }

@@ -67,6 +67,18 @@ struct FeedTests {
         #expect(node.status.isCaughtUp)
     }
 
+    @Test("A node whose disk was full is behind until it has read what it missed")
+    func caughtUpAfterFullDisk() {
+        var node = TestReplica(voters: 3)
+        node.step(.stop(.diskFull))
+        node.heartbeat(from: peer, settledThrough: 2)
+        node.wait(milliseconds: 100)
+        node.step(.resume)
+        #expect(!node.status.isCaughtUp)
+        node.step(.received(.feed(store: StoreID(2), after: 0, entries: [], next: 2, head: 2), from: peer))
+        #expect(node.status.isCaughtUp)
+    }
+
     @Test("A quarantined peer's log does not show that a node is caught up")
     func quarantinedPeer() {
         var node = TestReplica(voters: 3)
