@@ -1,11 +1,14 @@
 import Numbering
 import Paxos
 import Replication
+import Synchronization
 
 /// Orders whose numbers the registry picks. The order's plan lists them, so that a retry continues with the same ones.
 extension Orders {
     /// The maximum number of rounds for replacing numbers that other callers allocated first.
     private static let pickingRounds = 5
+    /// How often an order searches again because another one at this node has just picked the same numbers.
+    private static let pickingRaces: Int = 32
     /// The maximum number of search pages that one order reads.
     private static let pickingPages = 1_000
 
@@ -31,13 +34,15 @@ extension Orders {
         var plan = OrderPlan(digest: digest.value, numbers: [])
         var results: [OrderReport.Result] = []
         let start = records.now
+        var own: [TelephoneNumber] = []
+        defer { picks.withLock { $0.subtract(own) } }
         for round in 0..<Self.pickingRounds {
             // Numbers with an unknown outcome may have been allocated, so they are not replaced.
             let missing = count - results.count { !$0.outcome.isLost }
             guard missing > 0, !results.contains(where: { isLongAllocated($0, before: start) }) else { break }
             plan = try await extend(plan, request, part: part) { [query, plan] in
                 guard round == 0, order.isAllOrNothing else {
-                    return await pick(query, count: missing, besides: Set(plan.numbers))
+                    return await pickApart(query, count: missing, besides: Set(plan.numbers), noting: &own)
                 }
                 return isRefused ? [] : trial.map(\.number)
             }
@@ -127,6 +132,27 @@ extension Orders {
             excluded.formUnion(lost.map(\.number))
         }
         return trial
+    }
+
+    /// Avoids the numbers of this node's other orders, because orders that run together would all pick the same ones.
+    private func pickApart(
+        _ query: AvailableQuery,
+        count: Int,
+        besides excluded: Set<TelephoneNumber>,
+        noting own: inout [TelephoneNumber]
+    ) async -> [TelephoneNumber] {
+        var found: [TelephoneNumber] = []
+        for _ in 0..<Self.pickingRaces where found.count < count {
+            let taken = picks.withLock { $0 }
+            let more = await pick(query, count: count - found.count, besides: taken.union(excluded))
+            let won = picks.withLock { picks in more.filter { picks.insert($0).inserted } }
+            found += won
+            own += won
+            if won.count == more.count { break }
+        }
+        guard found.count < count, picks.withLock({ $0.count }) > own.count else { return found }
+        // The other orders may fail, or be attempts of this one.
+        return found + (await pick(query, count: count - found.count, besides: excluded.union(found)))
     }
 
     func pick(

@@ -10,6 +10,8 @@ public final class Orders: Sendable {
     let freeNumbers: FreeNumbers
     package let scheduler: Scheduler
     let notesInFlight = Atomic(0)
+    /// The numbers that orders at this node have picked and are allocating.
+    let picks: Mutex<Set<TelephoneNumber>> = Mutex([])
 
     init(records: Records, numbers: Numbers, freeNumbers: FreeNumbers, scheduler: Scheduler) {
         self.records = records

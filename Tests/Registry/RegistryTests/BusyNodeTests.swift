@@ -97,4 +97,23 @@ struct BusyNodeTests {
         #expect(await !fixture.registry.erasures.applyRetention(days: 30))
         #expect(await fixture.registry.erasures.applyRetention(days: 30))
     }
+
+    @Test("Orders that wait together don't pick the same numbers")
+    func ordersTogether() async throws {
+        let order = Order(
+            operation: .allocate,
+            selection: .matching(AvailableQuery(place: .areaCode(212), limit: 3), count: 3)
+        )
+        // Counting round trips makes every order pick before any of them writes.
+        _ = try await fixture.roundTrips {
+            try await withThrowingTaskGroup(of: OrderReport.self) { group in
+                for _ in 0..<8 {
+                    group.addTask {
+                        try await fixture.registry.orders.place(order, world.request(fixture.verizonCaller))
+                    }
+                }
+                for try await report in group { #expect(report.results.count(where: \.isDone) == 3) }
+            }
+        }
+    }
 }
