@@ -331,7 +331,7 @@ struct RoundTripScenes: Sendable {
 
     func grantAfterMissedClaims() async throws -> Int {
         _ = try world.value(await registry.countries.put(TestCountry.britishPlan, administrator))
-        // A node that stays behind never sees the grant's second phase end.
+        // No background work runs here, so a grant's second phase would never end.
         var limits = RegistryFixture.limits
         limits.deactivationTimeout = .zero
         let lagging = await fixture.peer(NodeID(2), limits: limits)
@@ -340,7 +340,8 @@ struct RoundTripScenes: Sendable {
             let block = RegistryFixture.block(TestCountry.gb.block("212\(digits)"))
             _ = try world.value(await node.blocks.change(block, .grant(RegistryFixture.verizon), administrator))
         }
-        for digits in thousands { try await grant(digits, at: registry) }
+        let other = await fixture.peer(NodeID(3), limits: limits)
+        for digits in thousands { try await grant(digits, at: other.registry) }
         return try await fixture.roundTrips { try await grant(thousands.upperBound, at: lagging.registry) }
     }
 
