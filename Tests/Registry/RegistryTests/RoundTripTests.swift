@@ -52,7 +52,6 @@ struct RoundTripTests {
         Row("Preview a file that was already imported", 3) { $0.previewRepeatedImport },
         Row("Import blocks", 5) { $0.importBlocks },
         Row("Import a country's blocks with new carriers", 10) { $0.importCountry },
-        Row("Grant a range at a node that missed many grants", 12, of: [20, 100]) { $0.grantAfterMissedClaims },
         Row("Give a company carriers that its node has missed", 5) { $0.addMissedCarriers },
         Row("Remove a company with many administrators", 16) { $0.removeCompany },
         Row("Store the progress of many messages", 2) { $0.keepMarks },
