@@ -329,6 +329,22 @@ struct RoundTripScenes: Sendable {
 
     // MARK: - The cluster
 
+    func grantAfterMissedClaims() async throws -> Int {
+        _ = try world.value(await registry.countries.put(TestCountry.britishPlan, administrator))
+        // The lagging node confirms nothing, so a grant's second phase would never end.
+        var limits = RegistryFixture.limits
+        limits.deactivationTimeout = .zero
+        let lagging = await fixture.peer(NodeID(2), limits: limits)
+        lagging.registers.fallBehind()
+        @Sendable func grant(_ digits: Int, at node: Registry) async throws {
+            let block = RegistryFixture.block(TestCountry.gb.block("212\(digits)"))
+            _ = try world.value(await node.blocks.change(block, .grant(RegistryFixture.verizon), administrator))
+        }
+        let other = await fixture.peer(NodeID(3), limits: limits)
+        for digits in thousands { try await grant(digits, at: other.registry) }
+        return try await fixture.roundTrips { try await grant(thousands.upperBound, at: lagging.registry) }
+    }
+
     func addMissedCarriers() async throws -> Int {
         let gamma = try await SharedCluster(fixture).gamma
         gamma.registers.fallBehind()

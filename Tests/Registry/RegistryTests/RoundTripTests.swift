@@ -52,6 +52,8 @@ struct RoundTripTests {
         Row("Preview a file that was already imported", 3) { $0.previewRepeatedImport },
         Row("Import blocks", 5) { $0.importBlocks },
         Row("Import a country's blocks with new carriers", 10) { $0.importCountry },
+        // It reads claims (3), the block (1) and a majority's logs (3), and writes its claim (2) and the block (2).
+        Row("Grant a range at a node that missed many grants", 11, of: [20, 100]) { $0.grantAfterMissedClaims },
         Row("Give a company carriers that its node has missed", 5) { $0.addMissedCarriers },
         Row("Remove a company with many administrators", 16) { $0.removeCompany },
         Row("Store the progress of many messages", 2) { $0.keepMarks },

@@ -84,8 +84,12 @@ extension RegistryFixture {
         let counter = RoundTripCounter { [hasher] in hasher.isIdle }
         registers.state.withLock { $0.counter = counter }
         defer { registers.state.withLock { $0.counter = nil } }
-        try await withTaskExecutorPreference(counter) { try await work() }
-        return counter.trips
+        // Background work runs the count up whenever this task is on another executor.
+        return try await withTaskExecutorPreference(counter) {
+            let start = counter.trips
+            try await work()
+            return counter.trips - start
+        }
     }
 }
 
