@@ -54,6 +54,9 @@ public final class Orders: Sendable {
         }
     }
 
+    /// The most numbers that `place` works on for an order.
+    package func weight(of order: Order) -> Int { min(order.selection.count ?? 0, records.limits.orderSize) }
+
     private func check(_ count: Int) throws(OrderError) {
         guard count <= records.limits.orderSize else { throw .tooLarge(count: count, limit: records.limits.orderSize) }
     }

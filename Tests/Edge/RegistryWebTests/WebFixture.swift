@@ -35,6 +35,7 @@ struct WebFixture: Sendable {
         policy: NumberingPolicy = NumberingPolicy(),
         porting: PortingPolicy = PortingPolicy(),
         certificates: [CertificateTerm] = [],
+        orderQueue: RequestQueue? = nil,
         onReading: @escaping @Sendable () -> Void = {}
     ) async throws {
         core = try await RegistryFixture(policy: policy, porting: porting)
@@ -44,6 +45,7 @@ struct WebFixture: Sendable {
             return numbering()
         }
         api.certificates = { certificates }
+        if let orderQueue { api.orderQueue = orderQueue }
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
         var configuration = WebConfiguration(api: api, isSecure: isSecure)
         configuration.assetFolders = []

@@ -36,18 +36,12 @@ struct OrderController: Controller {
             return try await submit(order, command)
         }
         guard !order.isAllOrNothing || unread.isEmpty else { throw unread[0].problem }
-        // Building an order takes a tenth of its work, so a busy node must turn it away before that.
-        let weight = min(order.selection.count ?? 0, records.limits.orderSize)
-        let turns = BatchAdmission.mayRefuse(weight) ? configuration.orderQueue : nil
-        guard await turns?.take(for: command.caller, weight: weight) ?? true else { throw Problem(.overloaded) }
-        defer { turns?.end(for: command.caller, weight: weight) }
         do throws(OrderError) {
             let isCounted = order.isDryRun && order.operation != .allocate
             let watch = RouteWatch(isCounting: isCounted || ChangePreview.current != nil)
-            let report = try await BatchAdmission.unlessRefused { () async throws(OrderError) in
-                try await watch.observing { () async throws(OrderError) in try await orders.place(order, command) }
+            let report = try await watch.observing { () async throws(OrderError) in
+                try await orders.place(order, command, through: configuration.orderQueue)
             }
-            guard let report else { throw .overloaded }
             try Self.check(report)
             orders.noteLater { [order] in await $0.note(order, report, command) }
             return reply(report, order, isCounted ? watch.impact : nil, unread: unread, command)

@@ -1,6 +1,7 @@
 import Hummingbird
 import Numbering
 import Registry
+import RegistryContract
 import RegistryHTTP
 
 /// Says what a bulk action does: as a whole, and to each number, with old and new values.
@@ -30,12 +31,17 @@ struct BulkChange {
     }
 
     /// Notes what a background job would do to some of its numbers.
-    mutating func read(_ selected: [TelephoneNumber]) async {
+    mutating func read(_ selected: [TelephoneNumber]) async throws {
         guard order.operation != .allocate, let command = try? request.command() else { return }
         var trial = order
         (trial.selection, trial.isDryRun) = (.numbers(selected), true)
-        let orders = request.site.orders
-        _ = await observing { [trial] in try? await orders.place(trial, command) }
+        let (orders, queue) = (request.site.orders, request.site.configuration.api.orderQueue)
+        do {
+            _ = try await observing { [trial] in try await orders.place(trial, command, through: queue) }
+        } catch {
+            // Without the old values, the page would suggest that the job loses nothing.
+            if case OrderError.overloaded = error { throw Explanation(Problem(.overloaded)) }
+        }
     }
 
     /// The action for a count of numbers, such as “Release 7 numbers”.

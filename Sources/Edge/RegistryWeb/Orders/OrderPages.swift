@@ -27,7 +27,7 @@ struct OrderPages: Sendable {
     func run(_ order: Order, _ request: PageRequest) async throws -> OrderReport {
         do {
             let command = try request.command()
-            let report = try await orders.place(order, command)
+            let report = try await orders.place(order, command, through: request.site.configuration.api.orderQueue)
             await orders.note(order, report, command)
             return report
         } catch let error as OrderError {
@@ -83,7 +83,7 @@ struct OrderPages: Sendable {
         let results = await orders.results(of: job, from: first, limit: 1_000)
         let isTrial = job.step.isTrial
         var change = BulkChange(job.carriedOut, request)
-        if job.isDryRun { await change.read(results.filter(\.isDone).map(\.number)) }
+        if job.isDryRun { try await change.read(results.filter(\.isDone).map(\.number)) }
         let counts = [
             ("done", job.counts.done), ("will change", job.counts.possible), ("rejected", job.counts.rejected),
             ("released", job.counts.released), ("outcome unknown", job.counts.unknown),
