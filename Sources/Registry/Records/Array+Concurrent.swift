@@ -1,12 +1,23 @@
 extension Array where Element: Sendable {
     /// Transforms all elements at the same time, and keeps their order. The caller must limit their count.
-    func concurrentMap<Value: Sendable>(_ transform: @escaping @Sendable (Element) async -> Value) async -> [Value] {
-        if count == 1 { return [await transform(self[0])] }
-        return await withTaskGroup(of: (Int, Value).self) { group in
-            for (index, element) in enumerated() { group.addTask { (index, await transform(element)) } }
-            var values = [Value?](repeating: nil, count: count)
-            for await (index, value) in group { values[index] = value }
-            return values.compactMap { $0 }
+    package func concurrentMap<Value: Sendable, Failure>(
+        _ transform: @escaping @Sendable (Element) async throws(Failure) -> Value
+    ) async throws(Failure) -> [Value] {
+        if count == 1 { return [try await transform(self[0])] }
+        let results = await withTaskGroup(of: (Int, Result<Value, Failure>).self) { group in
+            for (index, element) in enumerated() {
+                group.addTask {
+                    do throws(Failure) { return (index, .success(try await transform(element))) } catch {
+                        return (index, .failure(error))
+                    }
+                }
+            }
+            var results = [Result<Value, Failure>?](repeating: nil, count: count)
+            for await (index, result) in group { results[index] = result }
+            return results
         }
+        var values: [Value] = []
+        for case let result? in results { values.append(try result.get()) }
+        return values
     }
 }

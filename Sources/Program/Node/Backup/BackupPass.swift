@@ -114,24 +114,11 @@ struct BackupPass {
 
     private func write(fromMajority keys: [RegisterKey]) async throws {
         for start in stride(from: 0, to: keys.count, by: Self.readsAtOnce) {
-            let part = keys[start...].prefix(Self.readsAtOnce)
-            let found = try await learn(part)
-            for key in part {
-                if let chosen = found[key] { try await write(key, through: chosen) }
-            }
-        }
-    }
-
-    /// Reads registers side by side. As one batch, they could time out behind bulk work and end the backup.
-    private func learn(_ keys: ArraySlice<RegisterKey>) async throws -> [RegisterKey: Accepted] {
-        try await withThrowingTaskGroup(of: (RegisterKey, Accepted?).self) { group in
-            for key in keys { group.addTask { [driver] in (key, try await driver.decided(key)) } }
-            var found: [RegisterKey: Accepted] = [:]
-            for try await case (let key, let chosen?) in group {
-                driver.learn(key, chosen)
-                found[key] = chosen
-            }
-            return found
+            let part = Array(keys[start...].prefix(Self.readsAtOnce))
+            // As one batch, the reads could time out behind bulk work and end the backup.
+            let found = try await part.concurrentMap { [driver] in try await driver.decided($0) }
+            for case (let key, let chosen?) in zip(part, found) { driver.learn(key, chosen) }
+            for case (let key, let chosen?) in zip(part, found) { try await write(key, through: chosen) }
         }
     }
 
