@@ -17,8 +17,13 @@ struct Command<Record: StoredRecord>: Sendable {
 
     /// Converts the command into a change for the consensus layer.
     ///
-    /// If `written` is given, it receives the record that the command would write.
-    func change(noting written: WrittenRecord<Record>? = nil, hasOlderMembers: Bool) -> Change {
+    /// If `written` is given, it receives the record that the command would write. With a `clock`, the change gives
+    /// up once it is outdated. Like a timeout, that makes the answer unknown, because an earlier attempt may have written.
+    func change(
+        noting written: WrittenRecord<Record>? = nil,
+        hasOlderMembers: Bool,
+        clock: (@Sendable () -> Timestamp)? = nil
+    ) -> Change {
         let decide = decide
         return Change(remembered: UInt64(RequestRing.capacity)) { base in
             // Leave an unreadable record unchanged. `answer` reports that the record is unreadable.
@@ -26,6 +31,7 @@ struct Command<Record: StoredRecord>: Sendable {
             if case .some(.none) = current { return nil }
             guard case .write(var record) = decide(current ?? nil, base?.number ?? 0) else { return nil }
             if let base, let former = current ?? nil {
+                if let clock, record.isOutdated(replacing: former, version: base.number, clock: clock) { return nil }
                 record.follow(former, version: base.number, hasOlderMembers: hasOlderMembers)
             }
             let content = record.content(over: base?.content)

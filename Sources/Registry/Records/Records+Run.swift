@@ -128,7 +128,7 @@ extension Records {
     func outcomes<Record>(of commands: [Command<Record>]) async -> [Outcome] {
         guard !commands.isEmpty else { return [] }
         let isMixed = hasMembers(below: .fifth)
-        let changes = commands.map { (key: $0.key, change: $0.observed.change(hasOlderMembers: isMixed)) }
+        let changes = commands.map { (key: $0.key, change: $0.observed.change(hasOlderMembers: isMixed, clock: clock)) }
         let outcomes = await propose(changes)
         await awaitOwn(zip(changes.lazy.map(\.key), outcomes))
         return outcomes

@@ -20,7 +20,7 @@ public final class Records: Sendable {
     /// The commands in progress, which deactivations wait for.
     let inFlight = CommandsInFlight()
     let majority: MajorityReads
-    private let clock: @Sendable () -> Timestamp
+    let clock: @Sendable () -> Timestamp
     /// Whether this is a dry run, which must not update `tables`.
     let isDryRun: Bool
 

@@ -17,6 +17,9 @@ protocol StoredRecord: RegistryRecord {
     /// Whether a time-based transition has occurred by `time`.
     func isOvertaken(by time: Timestamp) -> Bool
 
+    /// Whether this decided record has waited so long that writing it now could undo what has happened since.
+    func isOutdated(replacing former: Self, version: UInt64, clock: () -> Timestamp) -> Bool
+
     /// Completes a decided record with what follows from the version that it replaces, whichever command decided it.
     mutating func follow(_ former: Self, version: UInt64, hasOlderMembers: Bool)
 
@@ -38,6 +41,7 @@ protocol StoredRecord: RegistryRecord {
 extension StoredRecord {
     func enter(_ tables: ReferenceData, version: UInt64) {}
     func isOvertaken(by time: Timestamp) -> Bool { false }
+    func isOutdated(replacing former: Self, version: UInt64, clock: () -> Timestamp) -> Bool { false }
     mutating func follow(_ former: Self, version: UInt64, hasOlderMembers: Bool) {}
     static func guarding(_ command: Command<Self>, at now: Timestamp) -> Command<Self> { command }
     static func dependencies(of refusals: [Refusal], in records: Records) async -> [Refusal: Answer<
