@@ -17,7 +17,7 @@ struct AvailableSearch {
     let query: AvailableQuery
     let now: Timestamp
     /// Numbers to treat as taken, such as those that an order has already planned.
-    var excluded: Set<TelephoneNumber> = []
+    var isExcluded: @Sendable (TelephoneNumber) -> Bool = { _ in false }
 
     private(set) var found: [TelephoneNumber] = []
     private(set) var next: AvailableCursor?
@@ -157,7 +157,7 @@ struct AvailableSearch {
     private mutating func collect(_ candidates: [TelephoneNumber], in area: UInt16, _ phase: AvailableCursor.Phase)
         async
     {
-        for number in await free(among: candidates) where !excluded.contains(number) {
+        for number in await free(among: candidates) where !isExcluded(number) {
             guard found.count < limit else {
                 next = AvailableCursor(areaCode: area, phase: phase, position: number)
                 return

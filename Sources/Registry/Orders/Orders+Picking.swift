@@ -19,9 +19,11 @@ extension Orders {
         let ocn = try holder(order, request)
         query.ocn = ocn
         var trial: [OrderReport.Result] = []
+        var own: [TelephoneNumber] = []
+        defer { picks.withLock { $0.subtract(own) } }
         let planned = knownPlan(request, part: part)?.numbers ?? []
         if order.isDryRun || order.isAllOrNothing && planned.isEmpty {
-            trial = try await checkedPick(order, query, count: count, request)
+            trial = try await checkedPick(order, query, count: count, noting: &own, request)
         }
         let isRefused = order.isAllOrNothing && trial.count(where: \.isDone) < count
         let unplaced = OrderReport(state: .notDone, results: isRefused ? trial.map(\.skipped) : trial.withoutReplaced)
@@ -34,8 +36,6 @@ extension Orders {
         var plan = OrderPlan(digest: digest.value, numbers: [])
         var results: [OrderReport.Result] = []
         let start = records.now
-        var own: [TelephoneNumber] = []
-        defer { picks.withLock { $0.subtract(own) } }
         for round in 0..<Self.pickingRounds {
             // Numbers with an unknown outcome may have been allocated, so they are not replaced.
             let missing = count - results.count { !$0.outcome.isLost }
@@ -78,10 +78,14 @@ extension Orders {
         digest.combine("\(ocn) \(count) \(query.place) \(query.pattern) consecutive")
         var plan = OrderPlan(digest: digest.value, numbers: [])
         var report: OrderReport?
+        var own: [TelephoneNumber] = []
+        defer { picks.withLock { $0.subtract(own) } }
         for _ in 0..<Self.pickingRounds {
             let tried = plan.numbers
             let isPlanned = !order.isDryRun && knownPlan(request, part: 0)?.numbers.count ?? 0 > tried.count
-            let trial = isPlanned ? [] : try await checkedPick(order, query, count: count, besides: Set(tried), request)
+            let trial =
+                isPlanned
+                ? [] : try await checkedPick(order, query, count: count, besides: Set(tried), noting: &own, request)
             let isPossible = trial.allSatisfy(\.isDone)
             if report == nil, !trial.isEmpty {
                 report = OrderReport(state: .notDone, results: isPossible ? trial : trial.map(\.skipped))
@@ -121,11 +125,18 @@ extension Orders {
         _ query: AvailableQuery,
         count: Int,
         besides tried: Set<TelephoneNumber> = [],
+        noting own: inout [TelephoneNumber],
         _ request: RegistryRequest
     ) async throws(OrderError) -> [OrderReport.Result] {
         var (excluded, trial) = (tried, [OrderReport.Result]())
         for _ in 0..<Self.pickingRounds {
-            let picked = await pick(query, count: count, besides: excluded)
+            // Each round picks all numbers again.
+            picks.withLock { $0.subtract(own) }
+            own = []
+            let picked =
+                order.isDryRun
+                ? await pick(query, count: count, besides: excluded)
+                : await pickApart(query, count: count, besides: excluded, noting: &own)
             trial = try await deciding(order, picked, request) { await dryRun(of: $0) }
             let lost = trial.filter(\.outcome.isLost)
             if lost.isEmpty { break }
@@ -143,9 +154,14 @@ extension Orders {
     ) async -> [TelephoneNumber] {
         var found: [TelephoneNumber] = []
         for _ in 0..<Self.pickingRaces where found.count < count {
-            let taken = picks.withLock { $0 }
-            let more = await pick(query, count: count - found.count, besides: taken.union(excluded))
-            let won = picks.withLock { picks in more.filter { picks.insert($0).inserted } }
+            let more = await pick(query, count: count - found.count) { [self] number in
+                excluded.contains(number) || picks.withLock { $0.contains(number) }
+            }
+            let won = picks.withLock { picks -> [TelephoneNumber] in
+                // A part of a run is of no use.
+                if query.isConsecutive, !picks.isDisjoint(with: more) { return [] }
+                return more.filter { picks.insert($0).inserted }
+            }
             found += won
             own += won
             if won.count == more.count { break }
@@ -160,12 +176,20 @@ extension Orders {
         count: Int,
         besides excluded: Set<TelephoneNumber>
     ) async -> [TelephoneNumber] {
+        await pick(query, count: count) { excluded.contains($0) }
+    }
+
+    private func pick(
+        _ query: AvailableQuery,
+        count: Int,
+        unless isExcluded: @escaping @Sendable (TelephoneNumber) -> Bool
+    ) async -> [TelephoneNumber] {
         var query = query
         var found: [TelephoneNumber] = []
         // A search returns a cursor when its work budget runs out, but an order must keep searching.
         for _ in 0..<Self.pickingPages {
             var search = AvailableSearch(freeNumbers, query: query, now: records.now, limit: count - found.count)
-            search.excluded = excluded
+            search.isExcluded = isExcluded
             await search.run()
             found += search.found
             query.cursor = search.next

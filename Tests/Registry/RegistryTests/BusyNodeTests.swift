@@ -98,12 +98,11 @@ struct BusyNodeTests {
         #expect(await fixture.registry.erasures.applyRetention(days: 30))
     }
 
-    @Test("Orders that wait together don't pick the same numbers")
-    func ordersTogether() async throws {
-        let order = Order(
-            operation: .allocate,
-            selection: .matching(AvailableQuery(place: .areaCode(212), limit: 3), count: 3)
-        )
+    @Test("Orders that wait together don't pick the same numbers", arguments: [false, true], [false, true])
+    func ordersTogether(isConsecutive: Bool, isAllOrNothing: Bool) async throws {
+        var query = AvailableQuery(place: .areaCode(212), limit: 3)
+        query.isConsecutive = isConsecutive
+        let order = Order(operation: .allocate, selection: .matching(query, count: 3), isAllOrNothing: isAllOrNothing)
         // Counting round trips makes every order pick before any of them writes.
         _ = try await fixture.roundTrips {
             try await withThrowingTaskGroup(of: OrderReport.self) { group in
