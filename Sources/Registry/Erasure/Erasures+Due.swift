@@ -44,7 +44,7 @@ extension Erasures {
                     as: PortOrderRecord.self
                 )
             else { continue }
-            due.append((item.key, order.everBound))
+            due.append((item.key, order.allNumbers))
         }
         return await unlessHeld(due) { await erase(orders: $0, unlessHeld: $1, records.ownRequest) }
     }

@@ -87,7 +87,7 @@ public final class Erasures: Sendable {
             let key = RegisterKeys.key(portOrder: id)
             var numbers: [TelephoneNumber] = []
             try await check(key, request) { (order: PortOrderRecord, version) in
-                numbers = order.everBound
+                numbers = order.allNumbers
                 return scope(of: order, version, caller)
             }
             if request.respectsHolds, let failure = await checkHolds(onEach: [numbers])[0] { throw failure }

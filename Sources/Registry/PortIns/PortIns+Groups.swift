@@ -25,7 +25,7 @@ extension PortIns {
         }
         var keys: [TelephoneNumber: GroupKey] = [:]
         for (slot, order) in placed {
-            for number in order.everBound { keys[number] = .placed(slot: slot) }
+            for number in order.allNumbers { keys[number] = .placed(slot: slot) }
         }
         guard keys.keys.allSatisfy(seen.contains) else { throw RequestFailure.rejected(.requestIDReused(.requestPort)) }
         let (context, open) = (records.context(request), listed.filter { keys[$0] == nil })

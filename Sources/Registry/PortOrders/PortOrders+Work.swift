@@ -14,7 +14,7 @@ extension PortOrders {
         var options = BackgroundTask.Options(every: .milliseconds(500), concurrency: 8, batchSize: Self.ordersAtOnce)
         options.isSlow = { item in
             guard let order = item.record(as: PortOrderRecord.self) else { return true }
-            return order.state == .placing || order.everBound.count > Self.smallOrder
+            return order.state == .placing || order.allNumbers.count > Self.smallOrder
         }
         return BackgroundTask(
             "port-orders",
@@ -133,7 +133,7 @@ extension PortOrders {
     private func tidy(_ entries: [Versioned<PortOrderRecord>]) async -> [RegisterKey: Setback] {
         // Decide this first: a due date may pass while the numbers are being updated.
         let atLastStep = entries.filter { $0.record.state != .moving || $0.record.dueAt <= records.now }
-        let unfinished = await orderBook.settle(entries.map { ($0.record.everBound, $0.record) })
+        let unfinished = await orderBook.settle(entries.map { ($0.record.allNumbers, $0.record) })
         var setbacks: [RegisterKey: Setback] = [:]
         for id in unfinished {
             setbacks[RegisterKeys.key(portOrder: id)] = .temporary("some numbers could not be updated yet")
@@ -151,9 +151,4 @@ extension PortOrders {
         }
         return setbacks
     }
-}
-
-extension PortOrderRecord {
-    /// The order's numbers, and those that have left it.
-    var everBound: [TelephoneNumber] { numbers + removals.flatMap(\.numbers) }
 }

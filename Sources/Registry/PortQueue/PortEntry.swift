@@ -96,8 +96,7 @@ public struct PortEntry: Sendable {
     init(_ order: PortOrderRecord, uncorrected: Int, customer: CustomerID?, _ policy: PortingPolicy, at now: Timestamp)
     {
         subject = .order(order.id)
-        numbers =
-            order.removals.isEmpty ? order.numbers : .sortedOnce(order.everBound)
+        numbers = order.allNumbers
         count = order.count > 0 ? order.count : numbers.count
         gaining = order.gaining
         losing = order.losing

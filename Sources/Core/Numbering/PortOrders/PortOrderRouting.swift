@@ -162,7 +162,7 @@ extension PortOrderRouting {
 
 extension PortOrderRecord {
     /// The numbers that are or were in the order, in ascending order.
-    var allNumbers: [TelephoneNumber] { numbers.merged(with: .sortedOnce(removals.flatMap(\.numbers))) }
+    package var allNumbers: [TelephoneNumber] { numbers.merged(with: .sortedOnce(removals.flatMap(\.numbers))) }
 
     /// Returns the routing that an order of `numbers` starts from if it corrects this one.
     public func routing(forCorrecting numbers: [TelephoneNumber]) -> PortOrderRouting {
