@@ -4,8 +4,12 @@ import itertools
 import os
 import re
 
+import hypothesis
 import schemathesis
 from hypothesis import strategies as st
+
+# Schemathesis sets a target for every case, and the optimizer of Hypothesis 6.179.0 then crashes on some seeds.
+hypothesis.target = lambda observation, *, label="": observation
 
 # Rows that can be read; what can't be is left to the project's own tests.
 ROWS = st.sampled_from(
