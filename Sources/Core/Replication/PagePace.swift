@@ -19,7 +19,7 @@ struct PagePace: Hashable, Sendable {
             return Self.bounds.lowerBound / Self.versionWeight
         }
         if let last, last.after < range.after, range.after < last.through {
-            window.note(window.size, delay: now.microseconds - servedAt.microseconds, base: base)
+            window.noteRare(window.size, delay: now.microseconds - servedAt.microseconds, base: base)
         }
         (last, servedAt) = (range, now)
         return window.size / (range.withVersions ? Self.versionWeight : 1)

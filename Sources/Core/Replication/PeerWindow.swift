@@ -71,10 +71,7 @@ struct PeerWindow {
         (acknowledged, movedAt) = (mark.sent, now)
         delay = now.microseconds - min(now, mark.time).microseconds
 
-        // A link that has become much slower gives few replies, so a very late one counts several times.
-        for _ in 0...min(delay / (2 * (base + window.target)), 7) {
-            window.note(mark.flight, delay: delay, base: base)
-        }
+        window.noteRare(mark.flight, delay: delay, base: base)
         largestWindow = max(largestWindow, window.size)
     }
 }

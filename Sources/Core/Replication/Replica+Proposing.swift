@@ -293,10 +293,11 @@ extension Replica {
 
     // MARK: - Timeouts
 
-    /// Starts a new attempt, unless `ballot` is no longer the ballot of the current attempt.
-    mutating func retry(_ key: RegisterKey, after ballot: Ballot) {
-        guard contests.with(key, { $0.proposer.ballot == ballot }) ?? false else { return }
-        startAttempt(key)
+    /// Waits longer if the delay has grown since the attempt began, because a retry would discard the votes on their way.
+    mutating func attemptTimedOut(_ key: RegisterKey, _ ballot: Ballot) {
+        guard let contest = contests[key], contest.proposer.ballot == ballot else { return }
+        let due = min(contest.began.advanced(byMicroseconds: attemptTime), contest.current.deadline)
+        if now < due, contest.lost != ballot { timers.set(.attempt(key, ballot), at: due) } else { startAttempt(key) }
     }
 
     /// Caps the backoff at about one second. Seven nodes competing over a slow network need a backoff that long to stop
@@ -321,9 +322,8 @@ extension Replica {
 
     /// Resumes a preempted or deferred request now that the competing proposal is chosen.
     mutating func winnerIsKnown(_ key: RegisterKey) {
-        guard let (passing, lost) = contests.with(key, { ($0.passing, $0.lost) }) else { return }
-        guard passing == nil else { return startAttempt(key) }
-        if let lost { retry(key, after: lost) }
+        let isWaiting = contests.with(key) { $0.passing != nil || $0.lost != nil && $0.lost == $0.proposer.ballot }
+        if isWaiting == true { startAttempt(key) }
     }
 
     mutating func deadlinePassed(_ key: RegisterKey, _ request: UInt64) {

@@ -401,7 +401,7 @@ public struct Replica: ~Copyable {
     private mutating func tick() {
         while let timer = timers.popDue(now) {
             switch timer {
-            case .attempt(let key, let ballot): retry(key, after: ballot)
+            case .attempt(let key, let ballot): attemptTimedOut(key, ballot)
             case .turn(let key, let first): turnPassed(key, first)
             case .deadline(let key, let request): deadlinePassed(key, request)
             case .range(let range, let ballot): rangeTimedOut(range, ballot)

@@ -28,4 +28,9 @@ struct Window: Hashable, Sendable {
         size = max(wanted, delay > base + target ? size / 2 : size)
         size = min(max(size, bounds.lowerBound), bounds.upperBound)
     }
+
+    /// Like `note`, where a link that has become much slower gives few round trips. A very late one counts several times.
+    mutating func noteRare(_ amount: Int, delay: UInt64, base: UInt64) {
+        for _ in 0...min(delay / (2 * (base + target)), 7) { note(amount, delay: delay, base: base) }
+    }
 }

@@ -19,6 +19,24 @@ final class AdmissionTests {
         )
     }
 
+    private func hear(nearest: UInt64) {
+        for (peer, roundTrip) in [(2, nearest), (3, 900_000)] as [(UInt64, UInt64)] {
+            let heartbeat = Heartbeat(
+                store: StoreID(peer),
+                round: 0,
+                settledThrough: 0,
+                sentAt: node.now,
+                echo: Moment(microseconds: node.now.microseconds - roundTrip),
+                run: peer,
+                answeredRun: node.run,
+                witness: StoreWitness(feedSequence: 0, roundBound: 0),
+                seen: [:],
+                epoch: 1
+            )
+            node.step(.received(.heartbeat(heartbeat), from: NodeID(UInt16(peer))))
+        }
+    }
+
     @Test("Bulk work waits for acknowledgments, and a single request doesn't")
     func singleFirst() {
         submit(1_000, first: 1_000)
@@ -53,26 +71,23 @@ final class AdmissionTests {
         arguments: [1_000, 700_000] as [UInt64]
     )
     func timers(nearest: UInt64) {
-        for (peer, roundTrip) in [(2, nearest), (3, 900_000)] as [(UInt64, UInt64)] {
-            let heartbeat = Heartbeat(
-                store: StoreID(peer),
-                round: 0,
-                settledThrough: 0,
-                sentAt: node.now,
-                echo: Moment(microseconds: node.now.microseconds - roundTrip),
-                run: peer,
-                answeredRun: node.run,
-                witness: StoreWitness(feedSequence: 0, roundBound: 0),
-                seen: [:],
-                epoch: 1
-            )
-            node.step(.received(.heartbeat(heartbeat), from: NodeID(UInt16(peer))))
-        }
+        hear(nearest: nearest)
         proposeOne()
         node.step(.read(request: 2, RegisterKey("f1"), deadline: node.now.advanced(byMicroseconds: 5_000_000)))
         node.wait(milliseconds: 1_200)
         #expect((prepared.count == 1) == (nearest > 1_000))
         #expect((node.roundsAsked(of: NodeID(2)).count == 1) == (nearest > 1_000))
+    }
+
+    @Test("An attempt waits longer if the delay grows after it began, and is then retried")
+    func growingDelay() {
+        proposeOne()
+        node.wait(milliseconds: 800)
+        hear(nearest: 500_000)
+        node.wait(milliseconds: 1_100)
+        #expect(prepared.count == 1)
+        node.wait(milliseconds: 200)
+        #expect(prepared.count == 2)
     }
 
     @Test("Asking for a range doesn't preempt the node's own attempts")

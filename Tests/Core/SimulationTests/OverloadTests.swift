@@ -46,6 +46,15 @@ struct OverloadTests {
         #expect(result.rate * 5 >= healthy.rate * 4, "\(healthy) \(result)")
     }
 
+    @Test("A link that becomes slow under load doesn't hold up the majority", arguments: seeds)
+    func suddenSlowdown(seed: UInt64) {
+        var limping = study(seed, orders: [0, 0, 0, 0])
+        limping.laterBandwidths = [250_000, 250_000, 50_000]
+        let result = limping.run()
+        #expect(result.violations.isEmpty && result.failures == 0 && result.drainTime != nil, "\(result)")
+        #expect(result.rate * 5 >= 250_000 / 108 * 4, "\(result)")
+    }
+
     @Test("An admitted order finishes, even if that takes twice its timeout")
     func longWait() {
         var crawling = study(0, orders: [0, 0, 0, 0])

@@ -25,6 +25,8 @@ package struct OverloadStudy: Sendable {
     package var singlesNode = 1
     /// If `true`, the first order runs beforehand, so that the nodes know their links.
     package var isWarm = false
+    /// The bandwidths from three seconds into the load, if they change.
+    package var laterBandwidths: [UInt64]?
     /// At most 10,000.
     package var orderSize = 5_000
     /// If `false`, every request of an order starts at once, like a single one.
@@ -61,6 +63,7 @@ package struct OverloadStudy: Sendable {
                 propose(firstSingle + sentAt.count, at: singlesNode, timeout: 5_000_000, in: &world)
                 sentAt.append(world.now)
             }
+            if let laterBandwidths, world.now == start + 3_000_000 { world.options.bandwidths = laterBandwidths }
             world.advance(by: Self.step)
             for (request, outcome) in world.studied ?? [] {
                 let isDone =

@@ -3,7 +3,7 @@ import Replication
 
 /// One simulated cluster with its clients, faults and checkers.
 struct World {
-    let options: SimulationOptions
+    var options: SimulationOptions
     let keys: KeyTable
     /// The quorum of the first epoch.
     let quorum: Quorum
