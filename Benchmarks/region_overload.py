@@ -48,6 +48,8 @@ class Case:
     # The last node's Mbit/s during the overload only, so that the comparison is with a healthy cluster.
     slow_megabits: float = 0
     round_trip_seconds: float = 0.08
+    # Whether the nodes have come to know the slow link as a fast one.
+    is_sudden: bool = False
 
 
 CASES = {
@@ -56,6 +58,7 @@ CASES = {
     # A longer delay could limit the rate before the CPUs do.
     "cpu": Case("Fast links, overloaded CPUs", 0, 1, (1, 4, 8, 16), round_trip_seconds=0.002),
     "slow-node": Case("One node at 500 kbit/s, orders at the others", 0, 2, (1, 4, 8, 16), slow_megabits=0.5),
+    "slowdown": Case("One node drops to 500 kbit/s", 0, 2, (1, 4, 8, 16), slow_megabits=0.5, is_sudden=True),
 }
 
 
@@ -185,7 +188,10 @@ def row(cluster: Callable[[], AbstractContextManager[tuple[Client, Relay]]], cas
     count = math.ceil(seconds / interval)
     # New nodes know nothing about their links. Those of the trials would take the slow one for a fast one.
     with cluster() as (administrator, relay):
-        result = Load(administrator, relay, case).run(count, interval, case.slow_megabits)
+        load = Load(administrator, relay, case)
+        if case.is_sudden:
+            load.run(case.trials[-1])
+        result = load.run(count, interval, case.slow_megabits)
     numbers, singles = result.numbers, result.singles
     replicated = result.replicated_rate / max(trial.replicated_rate for trial in trials)
     cells = [
