@@ -3,7 +3,8 @@ import Paxos
 /// A change to a register, expressed as a pure function from the current version to the new content.
 ///
 /// The function may run several times and on different base versions, so it must depend only on its argument and on the
-/// values it captured.
+/// values it captured. Its owner may withdraw it at any time by making it return `nil`. The owner must then treat the
+/// outcome as unknown, because an earlier attempt can still take effect.
 public struct Change: Sendable {
     /// The number of later versions for which a record remembers this request's ID (rule 27).
     ///
