@@ -297,7 +297,9 @@ extension Replica {
     mutating func attemptTimedOut(_ key: RegisterKey, _ ballot: Ballot) {
         guard let contest = contests[key], contest.proposer.ballot == ballot else { return }
         let due = min(contest.began.advanced(byMicroseconds: attemptTime), contest.current.deadline)
-        if now < due, contest.lost != ballot { timers.set(.attempt(key, ballot), at: due) } else { startAttempt(key) }
+        guard now < due, contest.lost != ballot else { return startAttempt(key) }
+        // The delay may shrink again.
+        timers.set(.attempt(key, ballot), at: min(due, now.advanced(byMicroseconds: configuration.timing.attempt)))
     }
 
     /// Caps the backoff at about one second. Seven nodes competing over a slow network need a backoff that long to stop

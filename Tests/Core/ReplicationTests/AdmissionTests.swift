@@ -79,13 +79,14 @@ final class AdmissionTests {
         #expect((node.roundsAsked(of: NodeID(2)).count == 1) == (nearest > 1_000))
     }
 
-    @Test("An attempt waits longer if the delay grows after it began, and is then retried")
+    @Test("An attempt waits longer if the delay grows after it began, until it shrinks")
     func growingDelay() {
         proposeOne()
         node.wait(milliseconds: 800)
-        hear(nearest: 500_000)
+        hear(nearest: 800_000)
         node.wait(milliseconds: 1_100)
         #expect(prepared.count == 1)
+        hear(nearest: 1_000)
         node.wait(milliseconds: 200)
         #expect(prepared.count == 2)
     }

@@ -53,6 +53,7 @@ struct OverloadTests {
         let result = limping.run()
         #expect(result.violations.isEmpty && result.failures == 0 && result.drainTime != nil, "\(result)")
         #expect(result.rate * 5 >= 250_000 / 108 * 4, "\(result)")
+        #expect(result.drainTime ?? 0 > 5_000_000, "the slow node must have fallen behind")
     }
 
     @Test("An admitted order finishes, even if that takes twice its timeout")
