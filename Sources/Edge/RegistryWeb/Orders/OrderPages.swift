@@ -83,7 +83,8 @@ struct OrderPages: Sendable {
         let results = await orders.results(of: job, from: first, limit: 1_000)
         let isTrial = job.step.isTrial
         var change = BulkChange(job.carriedOut, request)
-        if job.isDryRun { try await change.read(results.filter(\.isDone).map(\.number)) }
+        // The page of a running job reloads itself, which would fill the carrier's place in the order queue.
+        if job.isDryRun, job.step.isEnd { try await change.read(results.filter(\.isDone).map(\.number)) }
         let counts = [
             ("done", job.counts.done), ("will change", job.counts.possible), ("rejected", job.counts.rejected),
             ("released", job.counts.released), ("outcome unknown", job.counts.unknown),
