@@ -33,12 +33,14 @@ extension Replica {
         isQuorumReachable && latestMembership.quorum.isVoter(configuration.node) && (openAtEntry.isEmpty || isFull)
     }
 
-    /// Whether this node has what the cluster has decided, apart from the last few seconds.
-    ///
+    /// Whether this node has what the cluster has decided, apart from the last few seconds. Local reads show
+    /// only what has reached the store.
+    var isCaughtUp: Bool { hasReadLogs && catchUpCommit <= durableThrough }
+
     /// Every decision is in the logs of a majority, so after an absence the node must read a majority's logs to their
     /// ends. From then on it hears of decisions directly, unless its link is too slow. A busy node may trail a peer's
     /// log without lacking anything, so trailing counts only once the node has found a version missing.
-    var isCaughtUp: Bool {
+    private var hasReadLogs: Bool {
         for source in others where isReachable(source) {
             guard let peer = peers[source], peer.lag > 0, source == catchingUpFrom || peer.adopted > 0 else { continue }
             guard let last = peer.caughtUpAt, now <= last.advanced(byMicroseconds: configuration.timing.catchUp) else {
@@ -228,6 +230,7 @@ extension Replica {
         // will fetch that entry.
         if next < head, hasMoved { peer.pullsAfter = peer.pageCommit }
         peer.pageCommit = commit
+        if !hasReadLogs { catchUpCommit = commit }
         if next >= head {
             if catchingUpFrom == node {
                 effects.events.append(.caughtUp(from: node, adopted: peer.adopted))

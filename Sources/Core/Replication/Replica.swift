@@ -97,6 +97,8 @@ public struct Replica: ~Copyable {
     /// lacks. Only this peer is asked for log pages that include the versions themselves. If this node caught up from
     /// two peers at once, the requests to each peer would wait for the other peer, and catch-up would stall.
     var catchingUpFrom: NodeID?
+    /// The commit of the last page that this node read while it was behind.
+    var catchUpCommit: UInt64 = 0
     /// All other nodes that this node communicates with.
     var others: [NodeID] = []
     /// The stores of this node and of `others`, according to the membership.

@@ -67,6 +67,20 @@ struct FeedTests {
         #expect(node.status.isCaughtUp)
     }
 
+    @Test("A node that was away is behind until it has stored what it missed", arguments: [false, true])
+    func caughtUpOnceStored(wasAway: Bool) {
+        var node = TestReplica(voters: 3)
+        if wasAway { node.wait(milliseconds: 2_000) }
+        node.heartbeat(from: peer, settledThrough: 1)
+        node.wait(milliseconds: 100)
+        node.holdsWrites = true
+        let entry = FeedEntry(sequence: 1, key: TestReplica.key, ballot: accepted.ballot, version: accepted.version)
+        node.step(.received(.feed(store: StoreID(2), after: 0, entries: [entry], next: 1, head: 1), from: peer))
+        #expect(node.status.isCaughtUp == !wasAway)
+        node.sync()
+        #expect(node.status.isCaughtUp)
+    }
+
     @Test("A node whose disk was full is behind until it has read what it missed")
     func caughtUpAfterFullDisk() {
         var node = TestReplica(voters: 3)
