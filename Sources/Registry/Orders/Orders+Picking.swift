@@ -5,9 +5,9 @@ import Synchronization
 
 /// Orders whose numbers the registry picks. The order's plan lists them, so that a retry continues with the same ones.
 extension Orders {
-    /// The maximum number of rounds for replacing numbers that other callers allocated first.
+    /// The most rounds for replacing refused numbers, unless `mayRaceAgain` allows more.
     private static let pickingRounds = 5
-    /// How often an order searches again because another one at this node has just picked the same numbers.
+    /// How often an order searches again because another one has just picked the same numbers.
     private static let pickingRaces: Int = 32
     /// The maximum number of search pages that one order reads.
     private static let pickingPages = 1_000
@@ -36,10 +36,11 @@ extension Orders {
         var plan = OrderPlan(digest: digest.value, numbers: [])
         var results: [OrderReport.Result] = []
         let start = records.now
-        for round in 0..<Self.pickingRounds {
+        for round in 0..<Self.pickingRaces {
             // Numbers with an unknown outcome may have been allocated, so they are not replaced.
             let missing = count - results.count { !$0.outcome.isLost }
             guard missing > 0, !results.contains(where: { isLongAllocated($0, before: start) }) else { break }
+            guard round < Self.pickingRounds || mayRaceAgain(for: missing, after: results) else { break }
             plan = try await extend(plan, request, part: part) { [query, plan] in
                 guard round == 0, order.isAllOrNothing else {
                     return await pickApart(query, count: missing, besides: Set(plan.numbers), noting: &own)
@@ -62,6 +63,12 @@ extension Orders {
             order,
             request
         )
+    }
+
+    /// Orders at other nodes pick the same numbers, and can win many times in a row. The plan must still fit in its record.
+    private func mayRaceAgain(for missing: Int, after results: [OrderReport.Result]) -> Bool {
+        guard case .rejected(.taken)? = results.last(where: \.outcome.isLost)?.outcome else { return false }
+        return results.count + missing <= Self.pickingRounds * records.limits.orderSize
     }
 
     /// Allocates the first available run, or the next one if another caller takes one of its numbers first. A run is given

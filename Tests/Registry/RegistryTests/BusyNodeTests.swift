@@ -115,4 +115,16 @@ struct BusyNodeTests {
             }
         }
     }
+
+    @Test("An order goes on while another node's orders keep taking its numbers")
+    func ordersAtOtherNodes() async throws {
+        let lagging = await fixture.peer(NodeID(2))
+        lagging.registers.fallBehind()
+        for (node, count) in [(fixture.registry, 30), (lagging.registry, 3)] {
+            let query = AvailableQuery(place: .areaCode(212), limit: count)
+            let order = Order(operation: .allocate, selection: .matching(query, count: count))
+            let report = try await node.orders.place(order, world.request(fixture.verizonCaller))
+            #expect(report.results.count(where: \.isDone) == count)
+        }
+    }
 }
