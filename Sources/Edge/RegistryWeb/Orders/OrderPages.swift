@@ -80,7 +80,7 @@ struct OrderPages: Sendable {
     private func show(_ request: PageRequest) async throws -> Response {
         let job = try await orders.job(try id(request), caller: request.person()).value(request.site)
         let first = request.query["from"].flatMap { Int($0) }.map { max(0, $0) } ?? 0
-        let results = await orders.results(of: job, from: first, limit: 1_000)
+        let results = job.step == .listing ? [] : await orders.results(of: job, from: first, limit: 1_000)
         let isTrial = job.step.isTrial
         var change = BulkChange(job.carriedOut, request)
         // The page of a running job reloads itself, which would fill the carrier's place in the order queue.
