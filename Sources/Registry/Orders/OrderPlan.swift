@@ -1,6 +1,7 @@
 import Crypto
 import Numbering
 import Replication
+import Wire
 
 /// The numbers that an order picked, stored in their own record.
 ///
@@ -8,9 +9,9 @@ import Replication
 /// allocates a planned number first, a replacement is appended. The record contains a tag, the request digest and the
 /// numbers in the sequence in which they were picked. Each number is stored as its difference from the previous number,
 /// in base-128 zigzag encoding.
-struct OrderPlan: Equatable {
+package struct OrderPlan: Equatable {
     var digest: UInt32
-    var numbers: [TelephoneNumber]
+    package var numbers: [TelephoneNumber]
 
     private static let tag = Array("plan1".utf8)
 
@@ -30,9 +31,15 @@ struct OrderPlan: Equatable {
         RegisterKey("q" + Hexadecimal.encode(Array(SHA256.hash(data: Array("order \(name)".utf8)).prefix(16))))
     }
 
-    init(digest: UInt32, numbers: [TelephoneNumber]) {
+    package init(digest: UInt32, numbers: [TelephoneNumber]) {
         self.digest = digest
         self.numbers = numbers
+    }
+
+    /// Appends numbers, unless that would make the record too large for other nodes to receive.
+    package mutating func add(_ more: [TelephoneNumber]) {
+        numbers += more
+        if content.count > RecordCodec.byteLimit { numbers.removeLast(more.count) }
     }
 
     /// Decodes a plan, or returns `nil` if this node cannot read it.

@@ -65,10 +65,11 @@ extension Orders {
         )
     }
 
-    /// Orders at other nodes pick the same numbers, and can win many times in a row. The plan must still fit in its record.
+    /// Orders at other nodes pick the same numbers, and can win many times in a row.
     private func mayRaceAgain(for missing: Int, after results: [OrderReport.Result]) -> Bool {
-        guard case .rejected(.taken)? = results.last(where: \.outcome.isLost)?.outcome else { return false }
-        return results.count + missing <= Self.pickingRounds * records.limits.orderSize
+        let lost = results.filter(\.outcome.isLost).suffix(missing)
+        return lost.contains { if case .rejected(.taken) = $0.outcome { true } else { false } }
+            && results.count + missing <= Self.pickingRounds * records.limits.orderSize
     }
 
     /// Allocates the first available run, or the next one if another caller takes one of its numbers first. A run is given
@@ -230,7 +231,7 @@ extension Orders {
         let key = planKey(request, part: part)
         var longer = plan
         if knownPlan(request, part: part).map({ $0.numbers.count <= plan.numbers.count }) ?? true {
-            longer.numbers += await picking()
+            longer.add(await picking())
         }
         let content = longer == plan ? nil : longer.content
         let length = plan.numbers.count

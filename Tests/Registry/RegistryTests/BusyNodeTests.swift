@@ -127,4 +127,12 @@ struct BusyNodeTests {
             #expect(report.results.count(where: \.isDone) == count)
         }
     }
+
+    @Test("An order's plan never outgrows its record", arguments: [(1, 30_000), (10_000, 20_000)] as [(UInt64, Int)])
+    func planSize(gap: UInt64, fitting: Int) {
+        var plan = OrderPlan(digest: 0, numbers: [])
+        let numbers = (0..<10_000 as Range<UInt64>).compactMap { TelephoneNumber(value: 12_122_000_000 + $0 * gap) }
+        for _ in 0..<3 { plan.add(numbers) }
+        #expect(plan.numbers.count == fitting)
+    }
 }

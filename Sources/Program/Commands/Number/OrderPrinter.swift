@@ -41,7 +41,7 @@ struct OrderPrinter {
         explain(report.undo)
         if isSearch, results.count < wanted {
             Terminal.say("Only \(results.count) available numbers match the search and fit the carrier's quota.")
-            Terminal.say("Check the search. If other orders took numbers at the same time, order the rest again.")
+            Terminal.say("Check the search. Other orders may also have taken numbers at the same time.")
         }
         if outcomes.contains(.unknown) {
             Terminal.complain("The outcome is unknown for some numbers. Retry with --request-id \(report.id)")
