@@ -1,6 +1,7 @@
 import Numbering
 import Registry
 import RegistryTestSupport
+import Replication
 import Testing
 
 /// Nodes can be far apart, so what an operation costs is how often it waits for a quorum.
@@ -94,5 +95,18 @@ struct RoundTripTests {
     @Test("Requests in a loop are counted one after the other")
     func loop() async throws {
         #expect(try await RoundTripScenes(size: 5).read() == 5)
+    }
+
+    @Test("A background task's last round trip doesn't leave the counted work waiting")
+    func background() async throws {
+        let fixture = try await RegistryFixture()
+        let trips = try await fixture.roundTrips {
+            let reading = Task { await fixture.registers.read(RegisterKey("f1"), timeout: .seconds(1)) }
+            // No round trip passes meanwhile, so the read gets in first.
+            for _ in 0..<1_000 { await Task.yield() }
+            _ = await fixture.registers.catchUpWithMajority(timeout: .seconds(1))
+            _ = await reading.value
+        }
+        #expect((3...4).contains(trips), "the read runs beside the other three trips, or after them")
     }
 }

@@ -67,13 +67,11 @@ final class RoundTripCounter: TaskExecutor {
     }
 
     private func wait(until end: Int) async {
-        await withCheckedContinuation { continuation in
-            state.withLock { state in
-                state.waiting.append((end, continuation))
-                state.jobs += 1
+        // A caller that woke up on another executor would end no job here, so nothing would wake the next one.
+        await withTaskExecutorPreference(self) {
+            await withCheckedContinuation { continuation in
+                state.withLock { $0.waiting.append((end, continuation)) }
             }
-            // The caller may be on another executor, so no job of its own need end here.
-            queue.async { [self] in for ready in endJob() { ready.resume() } }
         }
     }
 }
