@@ -21,7 +21,7 @@ extension APIKeys {
         let now = records.now
         let caller = try records.tables.caller(of: known, at: now)
         uses.note(known.key, by: caller, at: now)
-        return caller
+        return records.bounded(caller)
     }
 
     /// Authenticates an API key token, with a quorum read if a newer record of the key could make it valid.

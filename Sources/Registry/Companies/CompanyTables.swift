@@ -4,10 +4,21 @@ import Wire
 
 /// The newest charter and proposals that this node has seen.
 final class CompanyTables: Sendable {
-    private let knownCharter = Mutex<Versioned<Charter>?>(nil)
+    private let knownCharter = Mutex<(entry: Versioned<Charter>, owners: [OCN: String])?>(nil)
     private let knownProposals = Mutex<[String: Versioned<Proposal>]>([:])
 
-    var charter: Versioned<Charter>? { knownCharter.withLock { $0 } }
+    var charter: Versioned<Charter>? { knownCharter.withLock { $0?.entry } }
+
+    /// Returns `nil` unless several companies share the cluster.
+    func boundary(of company: String?, isEnforced: @autoclosure () -> Bool) -> CompanyBoundary? {
+        guard let (entry, owners) = knownCharter.withLock({ $0 }), entry.record.companies.count > 1 else { return nil }
+        return CompanyBoundary(
+            company: company,
+            founder: entry.record.founder,
+            owners: owners,
+            force: isEnforced() ? .enforced : .advisory
+        )
+    }
 
     /// In no particular order.
     var proposals: [Versioned<Proposal>] { knownProposals.withLock { Array($0.values) } }
@@ -16,7 +27,9 @@ final class CompanyTables: Sendable {
 
     func note(_ record: Charter?, _ version: UInt64) {
         guard let record else { return }
-        knownCharter.withLock { if $0?.version ?? 0 < version { $0 = Versioned(record, version: version) } }
+        knownCharter.withLock {
+            if $0?.entry.version ?? 0 < version { $0 = (Versioned(record, version: version), record.owners) }
+        }
     }
 
     func note(_ record: Proposal?, _ version: UInt64) {

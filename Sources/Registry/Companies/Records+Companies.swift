@@ -21,6 +21,29 @@ extension Records {
         return entry.record
     }
 
+    /// Returns an administrator or auditor with its company's boundary, as far as this node knows it.
+    package func bounded(_ caller: Caller, assumingApprovals: Bool = false) -> Caller {
+        guard caller.role.isForAllCarriers,
+            let boundary = tables.companies.boundary(
+                of: caller.credential.company,
+                isEnforced: assumingApprovals || tables.policy.requiresApproval
+            )
+        else { return caller }
+        var caller = caller
+        caller.credential.boundary = boundary
+        return caller
+    }
+
+    /// Like `bounded`, before a change. A quorum confirms the boundary, because an operator can make its own node lag.
+    package func confirmingBoundary(of caller: Caller) async -> Caller {
+        guard caller.role.isForAllCarriers, knownCharter != nil else { return caller }
+        guard status.isQuorumReachable else { return bounded(caller, assumingApprovals: true) }
+        guard case .impossible = await ask(for: [RegisterKeys.charter, RegisterKeys.policy]) else {
+            return bounded(caller)
+        }
+        return bounded(caller, assumingApprovals: true)
+    }
+
     func custody() async throws(RequestFailure) -> Custody {
         Custody(charter: try await charter(), nodeCompany: nodeCompany)
     }

@@ -51,7 +51,7 @@ public final class PortQueue: Sendable {
         var matching: [PortEntry] = []
         for var entry in entries where seen.insert(entry.subject).inserted && query.admits(entry, of: ocn) {
             // Remove what the caller may not see before searching, so that a search cannot reveal it either.
-            let stake = Stake(isPortCarrier: caller.isCarrier(entry.gaining) || caller.isCarrier(entry.losing))
+            let stake = Stake(of: caller, between: entry.gaining, and: entry.losing)
             if !NumberPort.detailsAccess.admits(caller, with: stake) { (entry.reference, entry.details) = (nil, .none) }
             if let id = entry.customer, caller.isCarrier(id.ocn) {
                 entry.customerName = names[id] ?? customers.known(id, caller: caller)?.name

@@ -4,6 +4,11 @@ import Wire
 extension Records {
     /// Returns a caller with the rights that it has now, or `nil` if its API key or account no longer works.
     func present(_ author: Caller) async -> Caller? {
+        guard let caller = await working(author) else { return nil }
+        return await confirmingBoundary(of: caller)
+    }
+
+    private func working(_ author: Caller) async -> Caller? {
         // Work that waited for a node to come back must not rest on what that node knew before.
         if author.actor.hasPrefix("key:"), let key = RegisterKeys.key(apiKey: String(author.actor.dropFirst(4))) {
             _ = await ask(for: [key])
@@ -13,8 +18,9 @@ extension Records {
         guard let mail = MailAddress(author.actor) else { return author }
         _ = await ask(for: [RegisterKeys.key(mail)])
         guard let account = tables.account(mail)?.record else { return author }
-        return account.isDisabled
-            ? nil : Caller(role: account.role, ocn: account.ocn, actor: author.actor, customer: account.customer)
+        var caller = Caller(role: account.role, ocn: account.ocn, actor: author.actor, customer: account.customer)
+        caller.credential.company = account.company
+        return account.isDisabled ? nil : caller
     }
 
     /// Returns the author of a change, limited to the details that this reader of the history or the change feed may

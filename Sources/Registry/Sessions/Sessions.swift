@@ -59,7 +59,7 @@ public final class Sessions: Sendable {
         }
         guard let caller = await holder(of: session.record, at: now) else { throw .revoked }
         uses.note(session, by: caller, at: now, every: policy.lastUseInterval)
-        return Authentication(caller: caller, session: token.id)
+        return Authentication(caller: records.bounded(caller), session: token.id)
     }
 
     private func session(_ id: Identifier) async -> Versioned<SessionRecord>? {

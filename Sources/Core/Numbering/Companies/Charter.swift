@@ -45,6 +45,11 @@ package struct Charter: RegistryRecord {
 
     package subscript(name: String) -> MemberCompany? { companies.first { $0.name == name } }
 
+    /// The company of each carrier that has one.
+    package var owners: [OCN: String] {
+        Dictionary(companies.flatMap { company in company.carriers.map { ($0, company.name) } }) { first, _ in first }
+    }
+
     /// Returns `nil` for a carrier that no member company has.
     package func company(of ocn: OCN?) -> String? {
         ocn.flatMap { ocn in companies.first { $0.carriers.contains(ocn) }?.name }

@@ -173,6 +173,6 @@ extension PortReversalRecord: ClassifiedRecord {
     )
 
     public func stake(of caller: Caller) -> Stake {
-        Stake(isPortCarrier: caller.isCarrier(port.gaining) || caller.isCarrier(port.losing))
+        Stake(of: caller, between: port.gaining, and: port.losing)
     }
 }

@@ -22,7 +22,7 @@ extension BlockRecord: ClassifiedRecord {
         ]
     )
 
-    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(holder)) }
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, in: holder) }
 }
 
 extension OCNRecord: ClassifiedRecord {
@@ -44,7 +44,7 @@ extension OCNRecord: ClassifiedRecord {
         }
     ]
 
-    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, in: ocn) }
 
     /// Whether a caller can see `contacts`. Output code uses this method to distinguish an empty contact list from a
     /// hidden one.
@@ -56,7 +56,7 @@ extension OCNRecord: ClassifiedRecord {
 extension CarrierCertificate: ClassifiedRecord {
     public static let open = PropertyClass(.public, ["ocn", "certificate", "removedAt"])
 
-    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, in: ocn) }
 }
 
 extension PortOrderRecord: ClassifiedRecord {
@@ -88,8 +88,7 @@ extension PortOrderRecord: ClassifiedRecord {
     public static let secrets = ["pin", "reschedulings", "hasLooseEnds"]
 
     public func stake(of caller: Caller) -> Stake {
-        let isGaining = caller.isCarrier(gaining)
-        return Stake(isCarrier: isGaining, isPortCarrier: isGaining || caller.isCarrier(losing))
+        Stake(of: caller, in: gaining, port: (gaining, losing))
     }
 
     /// Returns the port order as a subscriber or customer sees it, with only the numbers that belong to that caller.
@@ -115,7 +114,7 @@ extension PortOrderRecord: ClassifiedRecord {
 extension CustomerRecord: ClassifiedRecord {
     public static let open = PropertyClass(.own, ["id", "name", "reference", "contact", "isRemoved"])
 
-    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(id.ocn)) }
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, in: id.ocn) }
 }
 
 extension AccountRecord: ClassifiedRecord {
@@ -130,7 +129,7 @@ extension AccountRecord: ClassifiedRecord {
     public static let secrets = ["password", "accessCode"]
 
     public func stake(of caller: Caller) -> Stake {
-        Stake(isCarrier: caller.isCarrier(ocn), isOwner: caller.account == mail)
+        Stake(of: caller, inCredentialOf: self.caller, isOwner: caller.account == mail)
     }
 }
 
@@ -161,7 +160,7 @@ extension APIKeyRecord: ClassifiedRecord {
     )
     public static let secrets = ["salt", "secretHash"]
 
-    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, inCredentialOf: self.caller) }
 }
 
 extension HookRecord: ClassifiedRecord {
@@ -171,7 +170,7 @@ extension HookRecord: ClassifiedRecord {
     )
     public static let secrets = ["secret", "formerSecret"]
 
-    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, in: ocn) }
 }
 
 extension IdentityProviderRecord: ClassifiedRecord {
@@ -181,7 +180,7 @@ extension IdentityProviderRecord: ClassifiedRecord {
     )
     public static let secrets = ["clientSecret", "generation"]
 
-    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, in: ocn) }
 }
 
 extension BlockRequestRecord: ClassifiedRecord {
@@ -193,5 +192,5 @@ extension BlockRequestRecord: ClassifiedRecord {
         ]
     )
 
-    public func stake(of caller: Caller) -> Stake { Stake(isCarrier: caller.isCarrier(ocn)) }
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, in: ocn) }
 }

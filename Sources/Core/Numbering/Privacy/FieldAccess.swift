@@ -32,18 +32,20 @@ public enum FieldAccess: String, CaseIterable, Sendable {
     ///   - stake: How the caller relates to the record.
     /// - Returns: Whether the field may be shown.
     public func admits(_ caller: Caller?, with stake: Stake) -> Bool {
-        guard let role = caller?.role else { return self == .public }
-        let isAdministrator = role == .systemAdministrator
+        guard let caller else { return self == .public }
+        let overseesAll = caller.role.isForAllCarriers && caller.enforcedBoundary == nil
+        let (oversees, overseesPort) = (overseesAll || stake.overseesCarrier, overseesAll || stake.overseesPort)
+        let isAdministrator = caller.role == .systemAdministrator
         return switch self {
         case .public: true
-        case .semiRestricted: !role.isServed || stake.isOwner
-        case .restricted: stake.isCarrier || role.isForAllCarriers
-        case .managed: stake.isCarrier || isAdministrator
+        case .semiRestricted: !caller.role.isServed || stake.isOwner
+        case .restricted: stake.isCarrier || oversees
+        case .managed: stake.isCarrier || isAdministrator && oversees
         case .own: stake.isCarrier
-        case .portParties: stake.isPortCarrier || stake.isCarrier || stake.isOwner || role.isForAllCarriers
-        case .portCarriers: stake.isPortCarrier || isAdministrator
-        case .personal: stake.isOwner || stake.isCarrier || role.isForAllCarriers
-        case .personalAccount: stake.isOwner || stake.isCarrier || isAdministrator
+        case .portParties: stake.isPortCarrier || stake.isCarrier || stake.isOwner || oversees || overseesPort
+        case .portCarriers: stake.isPortCarrier || isAdministrator && overseesPort
+        case .personal: stake.isOwner || stake.isCarrier || oversees
+        case .personalAccount: stake.isOwner || stake.isCarrier || isAdministrator && oversees
         case .secret: false
         }
     }
@@ -57,10 +59,34 @@ public struct Stake: Sendable {
     public let isPortCarrier: Bool
     /// Whether the caller is the record's subscriber, customer or account user.
     public let isOwner: Bool
+    /// Whether the record's carrier, or one of its port's, is on the caller's side of a `CompanyBoundary`. A stake that
+    /// doesn't say gives a company's administrator nothing.
+    fileprivate var overseesCarrier: Bool = false
+    fileprivate var overseesPort: Bool = false
 
     public init(isCarrier: Bool = false, isPortCarrier: Bool = false, isOwner: Bool = false) {
         self.isCarrier = isCarrier
         self.isPortCarrier = isPortCarrier
         self.isOwner = isOwner
+    }
+
+    /// The stake in a record of a carrier, which may have a port.
+    package init(of caller: Caller?, in carrier: OCN?, port: (OCN, OCN)? = nil, isOwner: Bool = false) {
+        let between = port.map { Stake(of: caller, between: $0, and: $1) } ?? Stake()
+        self.init(isCarrier: caller?.isCarrier(carrier) == true, isPortCarrier: between.isPortCarrier, isOwner: isOwner)
+        overseesCarrier = caller?.oversees(carrier) == true
+        overseesPort = between.overseesPort
+    }
+
+    /// The stake in a port.
+    package init(of caller: Caller?, between gaining: OCN, and losing: OCN) {
+        self.init(isPortCarrier: caller?.isCarrier(gaining) == true || caller?.isCarrier(losing) == true)
+        overseesPort = caller?.oversees(gaining) == true || caller?.oversees(losing) == true
+    }
+
+    /// The stake in the account or API key of `holder`.
+    package init(of caller: Caller, inCredentialOf holder: Caller, isOwner: Bool = false) {
+        self.init(isCarrier: caller.isCarrier(holder.ocn), isOwner: isOwner)
+        overseesCarrier = caller.role.isForAllCarriers && !caller.isBarred(from: holder)
     }
 }

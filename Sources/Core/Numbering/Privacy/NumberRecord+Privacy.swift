@@ -47,8 +47,9 @@ extension NumberRecord {
     private func stake(of caller: Caller?) -> Stake {
         guard let caller else { return Stake() }
         return Stake(
-            isCarrier: caller.isCarrier(ocn),
-            isPortCarrier: port?.isBetweenCarriers(including: caller) ?? false,
+            of: caller,
+            in: ocn,
+            port: port.map { ($0.gaining, $0.losing) },
             isOwner: caller.isServed(with: self)
         )
     }
@@ -60,19 +61,15 @@ extension NumberPort {
 
     /// Whether a caller can see `details`.
     public func showsDetails(to caller: Caller?) -> Bool {
-        Self.detailsAccess.admits(caller, with: Stake(isPortCarrier: caller.map(isBetweenCarriers) ?? false))
+        Self.detailsAccess.admits(caller, with: Stake(of: caller, between: gaining, and: losing))
     }
 
     /// Returns the part of `routing` that a caller who can see the port can also see.
     public func routing(for caller: Caller?) -> PortRouting {
-        let stake = Stake(isCarrier: caller?.isCarrier(gaining) ?? false)
+        let stake = Stake(of: caller, in: gaining)
         var shown = PortRouting.privateAccess.admits(caller, with: stake) ? routing : routing.publicFacts
         if !NumberProperty.customer.access.admits(caller, with: stake) { shown.customer = nil }
         return shown
-    }
-
-    fileprivate func isBetweenCarriers(including caller: Caller) -> Bool {
-        caller.isCarrier(gaining) || caller.isCarrier(losing)
     }
 }
 

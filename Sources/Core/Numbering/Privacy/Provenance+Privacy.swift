@@ -27,7 +27,10 @@ extension Provenance {
         case .customer:
             author.map { reader.isCarrier($0.ocn) || $0.customer != nil && $0.customer == reader.customer } ?? false
         case .carrier, .ocnManager:
-            NumberProperty.provenance.access.admits(reader, with: Stake(isCarrier: reader.isCarrier(author?.ocn)))
+            NumberProperty.provenance.access.admits(
+                reader,
+                with: author.map { Stake(of: reader, in: $0.ocn) } ?? Stake()
+            )
         case .systemAdministrator, .auditor:
             // Nodes and API keys are not people, so their names are not personal data.
             reader.role.isForAllCarriers || MailAddress(actor) == nil

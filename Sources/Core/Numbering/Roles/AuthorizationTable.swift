@@ -65,7 +65,10 @@ public enum AuthorizationTable {
         }
         switch permission(for: operation, role: caller.role) {
         case .any:
-            return
+            // Toward another member company, an administrator has the rights that any carrier has.
+            if caller.isBarred(from: resource.ocn), permission(for: operation, role: .carrier) != .any {
+                throw .otherOCN
+            }
         case .denied:
             throw .roleNotPermitted(caller.role, operation)
         case .ownOCN:

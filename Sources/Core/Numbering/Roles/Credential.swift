@@ -13,6 +13,8 @@ public struct Credential: Emptiable, Hashable, Sendable {
     public var linkedCustomers: [CustomerID] = []
     /// See `AccountRecord.company`.
     package var company: String?
+    /// Set for the administrators and auditors of a shared cluster, when they authenticate.
+    package var boundary: CompanyBoundary?
 
     /// A credential with no details.
     public static let none = Credential()

@@ -1,0 +1,60 @@
+/// Separates what belongs to other member companies from what an administrator or auditor oversees, which is its own
+/// company's carriers and those of no member.
+package struct CompanyBoundary: Hashable, Sendable {
+    package enum Force: Sendable {
+        /// Approvals are off, so the boundary only keeps a bulk selection from crossing it by accident.
+        case advisory
+        case enforced
+        /// The request is examined as a referee would make it. What crosses the boundary is proposed, not written.
+        case proposing
+    }
+
+    /// The caller's company.
+    package let company: String
+    package var force: Force
+    private let founder: String
+    private let owners: [OCN: String]
+
+    /// `owners` is the charter's, which the caller keeps because it takes time to build.
+    package init(company: String?, founder: String, owners: [OCN: String], force: Force) {
+        self.company = company ?? founder
+        self.founder = founder
+        self.owners = owners
+        self.force = force
+    }
+
+    /// The carriers of the other members.
+    package var otherCarriers: Set<OCN> { Set(owners.lazy.filter { $0.value != company }.map(\.key)) }
+
+    /// The carriers of the caller's company, in ascending order.
+    package var ownCarriers: [OCN] { owners.filter { $0.value == company }.keys.sorted() }
+
+    /// Returns the member that has a carrier, unless that is the caller's company.
+    package func otherCompany(of ocn: OCN?) -> String? { other(ocn.flatMap { owners[$0] }) }
+
+    /// Returns the company that an account or API key acts for, unless that is the caller's.
+    package func otherCompany(of holder: Caller) -> String? {
+        holder.role.isForAllCarriers ? other(holder.credential.company ?? founder) : otherCompany(of: holder.ocn)
+    }
+
+    private func other(_ name: String?) -> String? { name == company ? nil : name }
+}
+
+extension Caller {
+    /// The boundary that approvals hold this caller to, if any.
+    package var enforcedBoundary: CompanyBoundary? {
+        credential.boundary?.force == .enforced ? credential.boundary : nil
+    }
+
+    /// Whether approvals leave this administrator or auditor only a stranger's rights toward a carrier.
+    package func isBarred(from ocn: OCN?) -> Bool { enforcedBoundary?.otherCompany(of: ocn) != nil }
+
+    /// The same for the holder of an account or API key.
+    package func isBarred(from holder: Caller) -> Bool { enforcedBoundary?.otherCompany(of: holder) != nil }
+
+    /// Whether the caller has an administrator's or auditor's rights toward a carrier. `nil` stands for no carrier.
+    package func oversees(_ ocn: OCN?) -> Bool { role.isForAllCarriers && !isBarred(from: ocn) }
+
+    /// Whether the caller has a system administrator's rights toward a carrier.
+    package func administers(_ ocn: OCN?) -> Bool { role == .systemAdministrator && !isBarred(from: ocn) }
+}
