@@ -46,6 +46,13 @@ extension Caller {
         credential.boundary?.force == .enforced ? credential.boundary : nil
     }
 
+    /// The caller as it asks for a referee's decision. It passes the authorization table, but writes nothing across its boundary.
+    package var proposing: Caller {
+        var caller = self
+        if enforcedBoundary != nil { caller.credential.boundary?.force = .proposing }
+        return caller
+    }
+
     /// Whether approvals leave this administrator or auditor only a stranger's rights toward a carrier.
     package func isBarred(from ocn: OCN?) -> Bool { enforcedBoundary?.otherCompany(of: ocn) != nil }
 

@@ -71,7 +71,7 @@ public struct Stake: Sendable {
     }
 
     /// The stake in a record of a carrier, which may have a port.
-    package init(of caller: Caller?, in carrier: OCN?, port: (OCN, OCN)? = nil, isOwner: Bool = false) {
+    package init(of caller: Caller?, in carrier: OCN?, port: (OCN, OCN?)? = nil, isOwner: Bool = false) {
         let between = port.map { Stake(of: caller, between: $0, and: $1) } ?? Stake()
         self.init(isCarrier: caller?.isCarrier(carrier) == true, isPortCarrier: between.isPortCarrier, isOwner: isOwner)
         overseesCarrier = caller?.oversees(carrier) == true
@@ -79,9 +79,9 @@ public struct Stake: Sendable {
     }
 
     /// The stake in a port.
-    package init(of caller: Caller?, between gaining: OCN, and losing: OCN) {
+    package init(of caller: Caller?, between gaining: OCN, and losing: OCN?) {
         self.init(isPortCarrier: caller?.isCarrier(gaining) == true || caller?.isCarrier(losing) == true)
-        overseesPort = caller?.oversees(gaining) == true || caller?.oversees(losing) == true
+        overseesPort = caller?.oversees(gaining) == true || losing != nil && caller?.oversees(losing) == true
     }
 
     /// The stake in the account or API key of `holder`.
