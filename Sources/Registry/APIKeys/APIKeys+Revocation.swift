@@ -20,6 +20,7 @@ extension APIKeys {
         keepingKeys: Bool = false,
         _ request: RegistryRequest
     ) async -> Answer<APIKeyRevocation> {
+        let request = request.proposing
         let caller = request.caller
         let revoke = RevokeAPIKey(context: records.context(request), id: id, keepsKeys: keepingKeys)
         return await .of {
@@ -98,7 +99,7 @@ extension APIKeys {
         var ends: [String: APIKeyEnd] = [:]
         for id in Set(keys.flatMap(\.makers)) { ends[id] = records.tables.end(ofAPIKey: id) }
         ends[maker] = end
-        let context = records.context(records.ownRequest(of: caller))
+        let context = records.context(records.ownRequest(of: caller.unbounded))
         let settle = SettleAPIKey(context: context, ends: ends, leaving: isLeaving ? maker : nil)
         let commands = keys.map { Command(key: RegisterKeys.key(madeAPIKey: $0.id), decide: settle.decide) }
         var settled: [APIKeyRecord] = []

@@ -58,7 +58,7 @@ public final class APIKeys: Sendable {
         var proposed = draft
         proposed.scopes = draft.scopes ?? widestScopes(draft.role, caller: request.caller)
         proposed.expiresAt = draft.expiresAt ?? request.caller.credential.expiresAt
-        return await add(adding(key, draft, request), or: .addKey(key, proposed), request).map { made in
+        return await add(adding(key, draft, request.proposing), or: .addKey(key, proposed), request).map { made in
             // Another attempt of this request may have created the API key first, with a different secret.
             var made = made
             made.token = token.matches(made.key.record) ? token : nil
@@ -111,6 +111,7 @@ public final class APIKeys: Sendable {
         expiresAt: Timestamp??,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<APIKeyRecord>> {
+        let request = request.proposing
         let context = records.context(request)
         let edit: [String?] = [
             name, scopes.map { Set($0.map(\.rawValue)).sorted().joined(separator: ",") },
@@ -148,7 +149,7 @@ public final class APIKeys: Sendable {
         let command = Command<APIKeyRecord>(key: key) { [records] current, version in
             // As in `show`, an API key that the caller may not see is reported as not found.
             guard let current,
-                records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: current.ocn)) == nil
+                records.administers(current, caller)
             else { return .refuse(.notFound) }
             return decide(current, version)
         }
@@ -169,9 +170,7 @@ public final class APIKeys: Sendable {
         if let denial = records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn)) {
             return .rejected(denial)
         }
-        let visible = records.tables.apiKeys.filter { key in
-            records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: key.record.ocn)) == nil
-        }
+        let visible = records.tables.apiKeys.filter { records.administers($0.record, caller) }
         return .done(visible.map(effective), isReplay: false)
     }
 
@@ -181,7 +180,7 @@ public final class APIKeys: Sendable {
             return .rejected(denial)
         }
         guard let key = records.tables.apiKey(id),
-            records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: key.record.ocn)) == nil
+            records.administers(key.record, caller)
         else { return .rejected(.notFound) }
         return .done(effective(key), isReplay: false)
     }

@@ -55,8 +55,9 @@ public final class Accounts: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<AccountRecord>> {
         let answer: Answer<Versioned<AccountRecord>> = await records.deciding(for: draft.ocn ?? nil) {
+            if request.caller.isBarred(from: draft.customer?.ocn) { return .rejected(.denied(.otherOCN)) }
             if let customer = draft.customer { _ = try await customers.id(of: .id(customer), at: customer.ocn) }
-            let put = put(mail, draft, over: nil, records.context(request))
+            let put = put(mail, draft, over: nil, records.context(request.proposing))
             let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
                 let decision = put.decide(current: current, version: version)
                 guard current != nil else { return decision }
@@ -90,7 +91,7 @@ public final class Accounts: Sendable {
         _ draft: AccountDraft,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<AccountRecord>> {
-        let context = records.context(request)
+        let context = records.context(request.proposing)
         if let denial = denial(of: request.caller) { return .rejected(denial) }
         return await records.deciding(for: draft.ocn ?? nil) {
             await manage(mail, orPropose: .updateAccount(mail, draft), request) { current, version in
@@ -111,7 +112,8 @@ public final class Accounts: Sendable {
     ) async -> Answer<Versioned<AccountRecord>> {
         if let denial = denial(of: request.caller) { return .rejected(denial) }
         let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { [records] current, version in
-            guard let current, records.administers(current, request.caller) else { return .refuse(.notFound) }
+            guard let current, records.administers(current, change == nil ? request.caller : request.caller.proposing)
+            else { return .refuse(.notFound) }
             return decide(current, version)
         }
         return await records.run(command, orPropose: change, request)
@@ -143,7 +145,7 @@ public final class Accounts: Sendable {
     public func removePasskeys(of mail: MailAddress, _ request: RegistryRequest) async -> Answer<
         Versioned<AccountRecord>
     > {
-        let remove = RemovePasskeys(context: records.context(request), id: nil)
+        let remove = RemovePasskeys(context: records.context(request.proposing), id: nil)
         return await manage(mail, orPropose: .removePasskeys(mail), request, remove.decide)
     }
 
@@ -152,7 +154,7 @@ public final class Accounts: Sendable {
     public func forgetIdentity(of mail: MailAddress, _ request: RegistryRequest) async -> Answer<
         Versioned<AccountRecord>
     > {
-        let forget = ForgetIdentity(context: records.context(request))
+        let forget = ForgetIdentity(context: records.context(request.proposing))
         return await manage(mail, orPropose: .removeIdentity(mail), request, forget.decide)
     }
 

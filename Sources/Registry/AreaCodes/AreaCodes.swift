@@ -32,16 +32,27 @@ public final class AreaCodes: Sendable {
             }
             draft.timeZone = zone
         }
-        let put = PutAreaCode(
-            context: records.context(request),
-            areaCode: areaCode,
-            draft: draft,
-            mustExist: mustExist,
-            policy: policy
-        )
         let key = RegisterKeys.key(areaCode)
-        let answer = await records.run(key, put.decide)
-        return await deactivations.closed(answer, key)
+        func command(_ request: RegistryRequest) -> Command<AreaCodeRecord> {
+            let put = PutAreaCode(
+                context: records.context(request),
+                areaCode: areaCode,
+                draft: draft,
+                mustExist: mustExist,
+                policy: policy
+            )
+            return Command(key: key, decide: put.decide)
+        }
+        return await records.refereed(request) {
+            await deactivations.closed(records.run(command($0)), key)
+        } orPropose: { request in
+            guard let (old, new) = try await records.votable(command(request)) else { return nil }
+            var proposed = draft
+            if draft.agingEdit != nil { proposed.agingPolicy = new.agingPolicy }
+            // The voters are not shown a status that stays, so it must not undo a closure in the meantime.
+            if old?.status == new.status { proposed.status = nil }
+            return Motion(act: .areaCode(areaCode, proposed), preview: Records.preview(from: old, to: new))
+        }
     }
 
     /// Returns the history of an area code. Only system administrators can read the history.

@@ -58,7 +58,8 @@ extension Blocks {
         // CO code between them would split that message.
         let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
         return await records.deciding {
-            var commands = grants(of: rows, addsOCNs: addsOCNs, context: context)
+            let codeHolders = try await codeHolders(of: rows.lazy.map(\.prefix), for: request.caller)
+            var commands = grants(of: rows, in: codeHolders, addsOCNs: addsOCNs, context: context)
             let hasNumbers = await hasNumbers(near: rows)
             if hasNumbers {
                 for (index, row) in rows.enumerated() where !movesInService {
@@ -138,7 +139,12 @@ extension Blocks {
         }
     }
 
-    private func grants(of rows: [BlockImportRow], addsOCNs: Bool, context: CommandContext) -> [Command<BlockRecord>] {
+    private func grants(
+        of rows: [BlockImportRow],
+        in codeHolders: [BlockPrefix: OCN],
+        addsOCNs: Bool,
+        context: CommandContext
+    ) -> [Command<BlockRecord>] {
         var kinds: [GrantKind: GrantDecision] = [:]
         return rows.map { row in
             let kind = GrantKind(holder: row.ocn, areaCode: row.prefix.areaCode)
@@ -146,7 +152,7 @@ extension Blocks {
             if let known = kinds[kind] {
                 decide = known
             } else {
-                decide = grant(like: row, addsOCNs: addsOCNs, context: context)
+                decide = grant(like: row, in: codeHolders, addsOCNs: addsOCNs, context: context)
                 kinds[kind] = decide
             }
             return Command(key: RegisterKeys.key(row.prefix)) { decide(row, $0, $1) }
@@ -163,7 +169,12 @@ extension Blocks {
 
     /// Returns a decision function for all blocks that one carrier receives in one area code. The carrier and the area
     /// code are looked up only once.
-    private func grant(like row: BlockImportRow, addsOCNs: Bool, context: CommandContext) -> GrantDecision {
+    private func grant(
+        like row: BlockImportRow,
+        in codeHolders: [BlockPrefix: OCN],
+        addsOCNs: Bool,
+        context: CommandContext
+    ) -> GrantDecision {
         var common = blockPut(row.prefix, holder: row.ocn, addsHolder: addsOCNs, context: context)
         // Skip the two-phase deactivation, because an import of a million blocks cannot wait for every node to confirm
         // each block.
@@ -182,6 +193,7 @@ extension Blocks {
             put.prefix = row.prefix
             put.routingNumber = row.routingNumber
             put.rateCenter = row.rateCenter
+            put.codeHolder = codeHolders[row.prefix.wholeCode]
             return put.decide(current: current, version: version)
         }
     }

@@ -87,6 +87,39 @@ public final class Blocks: Sendable {
         rateCenter: RateCenter? = nil,
         _ request: RegistryRequest
     ) async -> Answer<BlockGrant> {
+        await records.refereed(request) {
+            await make(change, to: prefix, mustExist: mustExist, rateCenter: rateCenter, $0)
+        } orPropose: { _ in
+            let holder = try await standing(of: prefix).holder
+            return Motion(
+                act: .block(prefix, change, company: records.knownCharter?.company(of: holder)),
+                preview: [.init("carrier", old: records.title(of: holder), new: records.title(of: change.holder))]
+            )
+        }
+    }
+
+    /// Reads a block's own record from a quorum, and who holds the block or the wider one that it is part of.
+    func standing(of prefix: BlockPrefix) async throws(RequestFailure) -> (own: BlockRecord?, holder: OCN?) {
+        let wider = prefix.isRange ? ranges(overlapping: prefix) : [prefix.wholeCode]
+        let found = try await records.latest(blocks: ([prefix] + wider).withoutRepeats)
+        return (found[prefix]?.record, found[prefix]?.record.holder ?? wider.first.flatMap { found[$0]?.record.holder })
+    }
+
+    /// Returns `PutBlock.codeHolder` by CO code. A quorum answers, because an operator can make its own node lag.
+    func codeHolders(of blocks: some Sequence<BlockPrefix>, for caller: Caller) async throws(RequestFailure)
+        -> [BlockPrefix: OCN]
+    {
+        guard caller.enforcedBoundary != nil else { return [:] }
+        return try await records.latest(blocks: Set(blocks.map(\.wholeCode)).sorted()).compactMapValues(\.record.holder)
+    }
+
+    private func make(
+        _ change: BlockChange,
+        to prefix: BlockPrefix,
+        mustExist: Bool,
+        rateCenter: RateCenter?,
+        _ request: RegistryRequest
+    ) async -> Answer<BlockGrant> {
         let context = records.context(request)
         if let denial = records.denial(of: .manageBlocks, caller: request.caller, resource: .common) {
             return .rejected(denial)
@@ -115,7 +148,9 @@ public final class Blocks: Sendable {
         let decided: Answer<Versioned<BlockRecord>> = await records.deciding(about: prefix.numbers.lowerBound) {
             guard prefix.isRange else {
                 let whole = records.block(key) == nil ? records.block(RegisterKeys.key(prefix.wholeCode))?.record : nil
-                return await records.run(Self.command(put(within: whole)))
+                var put = put(within: whole)
+                put.codeHolder = try await codeHolders(of: [prefix], for: request.caller)[prefix.wholeCode]
+                return await records.run(Self.command(put))
             }
             var isRetry: Bool?
             let ranges = try await RangeChange([prefix], in: self) { _, around in

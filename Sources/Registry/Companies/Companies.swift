@@ -76,7 +76,7 @@ package struct Companies: Sendable {
                         "carriers' API keys that end with them",
                         new: owned.isEmpty ? "none" : owned.map(\.id).listed
                     ),
-                ],
+                ] + (charter.companies.count == 3 ? [.init("warning", new: Charter.warningForTwo)] : []),
                 request
             )
             try await shutOut(keys, people)
@@ -114,17 +114,16 @@ package struct Companies: Sendable {
         guard nodes.isEmpty else { throw refusal("\(name) still has nodes: first remove node \(nodes.listed)") }
         if charter.companies.count <= Charter.fewestForApprovals, try await records.requiresApproval() {
             throw refusal(
-                "approvals need \(Charter.fewestForApprovals) companies: admit another first"
+                "approvals need \(Charter.fewestForApprovals) companies: admit another first, or turn approvals off"
             )
         }
     }
 
     /// The node acts in its own name, because the caller may be among those who are shut out.
     private func shutOut(_ keys: [APIKeyRecord], _ people: [AccountRecord]) async throws(RequestFailure) {
-        var request = records.ownRequest
-        request.isApproved = true
+        let request = records.ownRequest.approved
         for part in keys.parts(of: Records.requestsAtOnce) {
-            let answers = await part.map(\.id).concurrentMap { [request] in
+            let answers = await part.map(\.id).concurrentMap {
                 await apiKeys.revoke($0, keepingKeys: true, request)
             }
             for answer in answers {
@@ -135,7 +134,7 @@ package struct Companies: Sendable {
         var draft = AccountDraft()
         draft.isDisabled = true
         for part in people.parts(of: Records.requestsAtOnce) {
-            let answers = await part.map(\.mail).concurrentMap { [draft, request] in
+            let answers = await part.map(\.mail).concurrentMap { [draft] in
                 await accounts.change($0, draft, request)
             }
             for answer in answers { try answer.value() }

@@ -5,7 +5,11 @@ import Wire
 /// The newest charter and proposals that this node has seen.
 final class CompanyTables: Sendable {
     private let knownCharter = Mutex<(entry: Versioned<Charter>, owners: [OCN: String])?>(nil)
+    private let hasCharter: Atomic<Bool> = Atomic(false)
     private let knownProposals = Mutex<[String: Versioned<Proposal>]>([:])
+
+    /// Quick enough for every command.
+    var isShared: Bool { hasCharter.load(ordering: .acquiring) }
 
     var charter: Versioned<Charter>? { knownCharter.withLock { $0?.entry } }
 
@@ -27,6 +31,7 @@ final class CompanyTables: Sendable {
 
     func note(_ record: Charter?, _ version: UInt64) {
         guard let record else { return }
+        hasCharter.store(true, ordering: .releasing)
         knownCharter.withLock {
             if $0?.entry.version ?? 0 < version { $0 = (Versioned(record, version: version), record.owners) }
         }

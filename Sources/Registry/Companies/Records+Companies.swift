@@ -14,6 +14,8 @@ extension Records {
     /// The charter as far as this node knows it, for pages.
     package var knownCharter: Charter? { tables.companies.charter?.record }
 
+    var isShared: Bool { tables.companies.isShared || status.latest.isShared }
+
     /// Reads the charter from a quorum, because an operator can make its own node lag.
     func charter() async throws(RequestFailure) -> Charter? {
         guard let entry = try await latest(RegisterKeys.charter, as: Charter.self).value() else { return nil }
@@ -36,12 +38,23 @@ extension Records {
 
     /// Like `bounded`, before a change. A quorum confirms the boundary, because an operator can make its own node lag.
     package func confirmingBoundary(of caller: Caller) async -> Caller {
-        guard caller.role.isForAllCarriers, knownCharter != nil else { return caller }
+        guard caller.role.isForAllCarriers, isShared else { return caller }
         guard status.isQuorumReachable else { return bounded(caller, assumingApprovals: true) }
         guard case .impossible = await ask(for: [RegisterKeys.charter, RegisterKeys.policy]) else {
             return bounded(caller)
         }
         return bounded(caller, assumingApprovals: true)
+    }
+
+    /// Unlike `Caller.isBarred`, this leaves out the accounts of a company that has left, which somebody must be able to erase.
+    func isOtherMembers(_ account: AccountRecord, than caller: Caller) -> Bool {
+        caller.enforcedBoundary?.otherCompany(of: account.caller).flatMap { knownCharter?[$0] } != nil
+    }
+
+    /// Returns what the companies must know before a policy turns approvals on.
+    package func warning(aboutApprovalsIn policy: ClusterPolicy) -> String? {
+        policy.requiresApproval && !tables.policy.requiresApproval && knownCharter?.companies.count == 2
+            ? Charter.warningForTwo : nil
     }
 
     func custody() async throws(RequestFailure) -> Custody {

@@ -23,10 +23,22 @@ public final class Countries: Sendable {
         do throws(PlanError) { plan = try NumberingPlan(document) { ZoneDatabase.system.names.contains($0) } } catch {
             return .rejected(.field(error.cause))
         }
-        // On a lagging node, two country codes can get the same letters. Each can still be named by its digits.
-        var put = PutCountry(context: records.context(request), plan: plan, plans: policy.plans)
-        put.completesPlan = records.upgradeNeeded(for: .fifth) == nil
-        return await records.run(RegisterKeys.key(country: plan.code), put.decide).map(Self.entry)
+        func command(_ request: RegistryRequest) -> Command<CountryRecord> {
+            // On a lagging node, two country codes can get the same letters. Each can still be named by its digits.
+            var put = PutCountry(context: records.context(request), plan: plan, plans: policy.plans)
+            put.completesPlan = records.upgradeNeeded(for: .fifth) == nil
+            return Command(key: RegisterKeys.key(country: plan.code), decide: put.decide)
+        }
+        return await records.refereed(request) {
+            await records.run(command($0)).map(Self.entry)
+        } orPropose: { request in
+            try await records.votable(command(request)).map {
+                Motion(
+                    act: .plan(CountryRecord(plan: plan, provenance: $1.provenance)),
+                    preview: Records.preview(from: $0, to: $1)
+                )
+            }
+        }
     }
 
     /// The plans that this node knows, in order of their country codes.

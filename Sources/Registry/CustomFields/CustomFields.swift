@@ -63,8 +63,22 @@ package struct CustomFields: Sendable {
         let ocn = request.caller.carrier
         _ = await confirmed(for: request.caller)
         let others = ocn == nil ? catalogs.carriersFields : catalogs[nil]
-        let command = ChangeCatalog(context: records.context(request), ocn: ocn, change: change, others: others)
-        return await records.run(RegisterKeys.key(fieldsOf: ocn), command.decide)
+        return await records.refereed(request) { request in
+            let command = ChangeCatalog(context: records.context(request), ocn: ocn, change: change, others: others)
+            return await records.run(RegisterKeys.key(fieldsOf: ocn), command.decide)
+        } orPropose: { _ in
+            let act: RefereedAct
+            switch change {
+            case .add(let field): act = .addField(field)
+            case .update(let name, let choices, let help): act = .updateField(name, choices: choices, help: help)
+            case .remove(let name): act = .removeField(name)
+            case .adopt: return nil
+            }
+            return Motion(
+                act: act,
+                preview: act.stored(with: []).arguments.sorted(by: <).map { .init($0, new: $1.isEmpty ? nil : $1) }
+            )
+        }
     }
 
     /// Returns the names of the fields that both carriers of a merger have, with different types.

@@ -71,7 +71,9 @@ extension Erasures {
     }
 
     func scope(of account: AccountRecord, _ version: UInt64, _ caller: Caller) -> Result<ErasureScope, Refusal> {
-        guard denial(of: caller, for: account.ocn) == nil, caller.role.mayAdminister(account.role) else {
+        guard denial(of: caller, for: account.ocn) == nil, caller.role.mayAdminister(account.role),
+            !records.isOtherMembers(account, than: caller)
+        else {
             return .failure(.notFound)
         }
         guard account.isDisabled else {

@@ -23,7 +23,7 @@ extension Erasures {
             count += page.count
             guard count <= budget else { break }
             found += page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
-                .filter { $0.isRemoved && !$0.isErased && isWanted($0) }
+                .filter { $0.isRemoved && !$0.isErased && !caller.isBarred(from: $0.id.ocn) && isWanted($0) }
             if stopsAtFirst, let first = found.first { return ([first], false) }
         }
         return (found.sorted { $0.updatedAt > $1.updatedAt }, count <= budget)

@@ -49,9 +49,10 @@ public final class Erasures: Sendable {
                 before: cutoff ?? .latest,
                 for: caller.carrier
             )
-            if let carrier = caller.carrier, !plan.involves(carrier) { return .failure(.notHolder) }
+            let carriers = plan.carriers(erasableBy: caller)
+            guard !carriers.isEmpty else { return .failure(.notHolder) }
             if plan.tenures.isOnHold, request.respectsHolds { return .failure(.locked(.holds)) }
-            return .success(ErasureScope(rules: plan.rules(for: caller.carrier), plan: plan))
+            return .success(ErasureScope(rules: carriers.flatMap(plan.rules), plan: plan))
         }
     }
 
@@ -241,5 +242,6 @@ extension Refusal {
 }
 
 extension RegistryRequest {
-    var respectsHolds: Bool { !overridesHold || caller.role != .systemAdministrator }
+    /// With approvals on, the hold may be another company's.
+    var respectsHolds: Bool { !overridesHold || caller.enforcedBoundary != nil || caller.role != .systemAdministrator }
 }

@@ -20,7 +20,8 @@ package final class LegalHolds: Sendable {
         if let denial = records.denial(of: .listHoldings, caller: caller, resource: .common) {
             return .rejected(denial)
         }
-        return .done(await keys().compactMap { records.local($0)?.record }, isReplay: false)
+        let held: [NumberRecord] = await keys().compactMap { records.local($0)?.record }
+        return .done(held.filter { caller.oversees($0.ocn) }, isReplay: false)
     }
 
     func keys(isForNewErasure: Bool = false, besides skipped: Set<RegisterKey> = []) async -> [RegisterKey] {

@@ -111,7 +111,15 @@ package final class Forks: Sendable {
     /// Makes the value with this ID its record's next version, and discards the other values. Returns that version.
     package func resolve(keeping id: String, _ request: RegistryRequest) async -> Answer<UInt64> {
         if let refusal = denial(to: request.caller) ?? records.upgradeNeeded(for: .fifth) { return .rejected(refusal) }
-        return await .of {
+        return await records.refereed(request) {
+            await keep(id, $0)
+        } orPropose: { _ in
+            Motion(act: .resolveFork(value: id))
+        }
+    }
+
+    private func keep(_ id: String, _ request: RegistryRequest) async -> Answer<UInt64> {
+        await .of {
             for key in records.forks.records where id.hasPrefix(Fork.id(of: key)) {
                 guard let type = Redaction.recordType(of: key),
                     let version = try await resolve(key, as: type, keeping: id, request)
@@ -145,6 +153,18 @@ package final class Forks: Sendable {
             guard !displaced.isEmpty, let kept = id == Fork.currentID(in: key) ? current : other else { return nil }
             guard let picked = Record(content: kept.content) else { throw .unreadable }
             let context = records.context(request)
+            // A discarded value is a loss too.
+            if let boundary = request.caller.enforcedBoundary {
+                for version in [current] + displaced.map(\.version) {
+                    guard let value = Record(content: version.content),
+                        AuthorizationTable.clearance(
+                            from: value,
+                            to: picked.picked(after: value, context),
+                            within: boundary
+                        ) == .alone
+                    else { throw .rejected(.denied(.needsVote)) }
+                }
+            }
             let command = Command<Record>(key: key) { [expected = current.number] former, version in
                 guard let former, version == expected else { return .refuse(.versionMismatch(current: version)) }
                 return .write(picked.picked(after: former, context))

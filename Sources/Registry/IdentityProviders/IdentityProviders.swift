@@ -36,6 +36,7 @@ public final class IdentityProviders: Sendable {
         _ draft: IdentityProviderDraft,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<IdentityProviderRecord>> {
+        let request = request.proposing
         if let denial = denial(of: .manageIdentityProvider, ocn, request.caller) { return .rejected(denial) }
         guard await records.ocn(ocn) != nil else { return .rejected(.ocnUnknown(ocn)) }
         if let refusal = refusal(of: draft, ocn, request.caller) { return .rejected(refusal) }
@@ -68,7 +69,7 @@ public final class IdentityProviders: Sendable {
         _ edit: IdentityProviderEdit,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<IdentityProviderRecord>> {
-        let put = PutIdentityProvider(context: records.context(request), ocn: ocn, edit: edit)
+        let put = PutIdentityProvider(context: records.context(request.proposing), ocn: ocn, edit: edit)
         let command = Command(key: RegisterKeys.key(identityProviderOf: ocn), decide: put.decide)
         return await records.run(command, orPropose: .updateIdentityProvider(ocn, edit), request)
     }

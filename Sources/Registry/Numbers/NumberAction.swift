@@ -26,6 +26,15 @@ enum NumberAction: Sendable {
         }
     }
 
+    var refereedStep: RefereedAct.NumberStep? {
+        switch self {
+        case .lock(let locks): .lock(locks ?? .own(of: .systemAdministrator))
+        case .unlock(let locks): .unlock(locks ?? .own(of: .systemAdministrator))
+        case .resume: .resume
+        case .suspend: nil
+        }
+    }
+
     /// Returns the `PortOrderExit` that this action uses to remove a number from its port order, or `nil` if the action
     /// never ends a port.
     func exit(_ orderBook: OrderBook, _ caller: Caller) -> PortOrderExit? {
@@ -57,9 +66,14 @@ extension Numbers {
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
         let isOnHold = await holds(liftedBy: action, among: [number], request.caller).contains(number)
-        let command = action.command(on: number, records.context(request), isOnHold: isOnHold)
-        guard let exit = action.exit(orderBook, request.caller) else { return await records.run(command) }
-        return await exit.run(command, on: number)
+        let command = { action.command(on: number, self.records.context($0), isOnHold: isOnHold) }
+        return await records.refereed(request) { request in
+            guard let exit = action.exit(orderBook, request.caller) else { return await records.run(command(request)) }
+            return await exit.run(command(request), on: number)
+        } orPropose: { request in
+            guard let step = action.refereedStep else { return nil }
+            return try await records.motion(to: step, command(request))
+        }
     }
 
     /// Runs one command for each number, concurrently, and reports each outcome.

@@ -127,15 +127,21 @@ extension Numbers {
         _ number: TelephoneNumber,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        let context = records.context(request)
-        let quarantine = QuarantineNumber(
-            context: context,
-            number: number,
-            id: records.identifiers.recordID(at: context.now),
-            gusi: records.identifiers.gusi()
-        )
-        let command = Command(key: RegisterKeys.key(number), decide: quarantine.decide)
-        return await PortOrderExit(orderBook, caller: request.caller).run(command, on: number)
+        func command(_ request: RegistryRequest) -> Command<NumberRecord> {
+            let context = records.context(request)
+            let quarantine = QuarantineNumber(
+                context: context,
+                number: number,
+                id: records.identifiers.recordID(at: context.now),
+                gusi: records.identifiers.gusi()
+            )
+            return Command(key: RegisterKeys.key(number), decide: quarantine.decide)
+        }
+        return await records.refereed(request) {
+            await PortOrderExit(orderBook, caller: $0.caller).run(command($0), on: number)
+        } orPropose: {
+            try await records.motion(to: .quarantine, command($0))
+        }
     }
 
     // MARK: - Making commands

@@ -103,7 +103,11 @@ public final class Numbers: Sendable {
         _ number: TelephoneNumber,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        await records.run(releaseCommand(number, context: records.context(request)))
+        await records.refereed(request) {
+            await records.run(releaseCommand(number, context: records.context($0)))
+        } orPropose: {
+            try await records.motion(to: .release, releaseCommand(number, context: records.context($0)))
+        }
     }
 
     // MARK: - Reading

@@ -23,6 +23,27 @@ public final class OCNs: Sendable {
         mustExist: Bool = false,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<OCNRecord>> {
+        await records.refereed(request) {
+            await store(draft, of: ocn, mustExist: mustExist, $0)
+        } orPropose: { request in
+            guard
+                let (old, new) = try await records.votable(
+                    Self.command(ocn, draft, mustExist: true, context: records.context(request))
+                )
+            else { return nil }
+            guard Records.changes(from: old, to: new).map(\.field) == ["status"] else {
+                throw RequestFailure.rejected(.denied(.needsVote))
+            }
+            return Motion(
+                act: .carrier(ocn, isActive: new.isActive),
+                preview: [.init("carrier", new: records.title(of: ocn))]
+            )
+        }
+    }
+
+    private func store(_ draft: OCNDraft, of ocn: OCN, mustExist: Bool, _ request: RegistryRequest) async -> Answer<
+        Versioned<OCNRecord>
+    > {
         let command = Self.command(ocn, draft, mustExist: mustExist, context: records.context(request))
         let rules = ([draft.routingNumber ?? nil] + draft.areaRouting.values).compactMap(\.self).reduce(into: [:]) {
             $0[$1] = LRNRule(declaring: $1, records.tables.policy)

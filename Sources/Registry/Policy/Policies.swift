@@ -25,7 +25,7 @@ public final class Policies: Sendable {
         FieldError(
             field: PolicySetting.approval.name,
             value: "true",
-            rule: "needs \(Charter.fewestForApprovals) member companies, so that the loss of one can't block the others"
+            rule: "needs \(Charter.fewestForApprovals) member companies"
         )
     )
 

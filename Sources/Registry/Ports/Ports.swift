@@ -108,7 +108,7 @@ public final class Ports: Sendable {
         routing: PortRouting.Changes = .none,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<NumberRecord>> {
-        await records.deciding(about: number) {
+        func command(_ request: RegistryRequest) async throws(RequestFailure) -> Command<NumberRecord> {
             let routing = try await prepared(routing, of: number, to: ocn, request)
             var handOver = HandOverNumber(
                 context: records.context(request),
@@ -117,7 +117,21 @@ public final class Ports: Sendable {
                 gainingRecord: records.tables.ocn(ocn)?.record
             )
             handOver.routing = routing
-            return await records.run(RegisterKeys.key(number), handOver.decide)
+            return Command(key: RegisterKeys.key(number), decide: handOver.decide)
+        }
+        return await records.refereed(request) { request in
+            await records.deciding(about: number) { await records.run(try await command(request)) }
+        } orPropose: { request in
+            // The gaining carrier would see what the number keeps in a port.
+            if records.showsUnwrittenRecords { throw RequestFailure.rejected(.denied(.needsVote)) }
+            if let edit = routing.changes.edits.first(where: { $0.field != .routingNumber }) {
+                throw FieldError(
+                    field: edit.name,
+                    value: "",
+                    rule: "can't be part of a proposal, which every company reads; set it after the transfer"
+                )
+            }
+            return try await records.motion(to: .transfer(ocn, lrn: routing.routingNumber), command(request))
         }
     }
 

@@ -41,7 +41,11 @@ extension Proposals {
             let epoch = records.status.epoch
             var failure: String?
             do throws(RequestFailure) {
-                guard try await make(ProposedChange(proposal.request), request(of: proposal)) else { return }
+                if let act = try RefereedAct(proposal.request) {
+                    try await referee.make(act, request(of: proposal))
+                } else {
+                    guard try await make(ProposedChange(proposal.request), request(of: proposal)) else { return }
+                }
             } catch {
                 guard case .rejected(let refusal) = error, Answer<Void>(error).setback?.isTemporary == false else {
                     throw error
@@ -68,9 +72,7 @@ extension Proposals {
         _ = await records.present(named)
         var author = records.author(named: proposal.author) ?? named
         author.credential.company = proposal.company
-        var request = RegistryRequest(id: proposal.requestID, caller: author)
-        request.isApproved = true
-        return request
+        return RegistryRequest(id: proposal.requestID, caller: author).approved
     }
 
     /// Returns whether the change is complete.
@@ -116,6 +118,10 @@ extension Refusal {
         case .membership(let reason): "The membership can't change: \(reason)."
         case .notFound: "What it was to change no longer exists."
         case .addressInUse: "The email address already has an account."
+        case .locked(let locks), .portLocked(let locks): "The number is locked by \(locks.names.listed)."
+        case .portPending, .portOrdered: "The number has a pending port."
+        case .portTooLate: "The time for it has passed."
+        case .state(let state): "The number is \(state.rawValue)."
         case .revoked: "The API key was already revoked."
         default: "The change was refused (\(code))."
         }

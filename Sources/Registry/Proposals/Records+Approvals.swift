@@ -3,7 +3,8 @@ import Numbering
 import Replication
 import Wire
 
-/// The one gate between a command and its write, for the changes that `AuthorizationTable.needsApproval` lists.
+/// Proposes the changes to members, credentials and the policy that `AuthorizationTable.clearance` puts to a vote. Some
+/// of these take several writes, so they are judged beforehand.
 extension Records {
     /// Returns a command that the caller may run. If it needs approval, stores `change` as a proposal and throws instead.
     ///
@@ -16,18 +17,25 @@ extension Records {
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> Command<Record> {
         // Any other role acts only for its own carrier.
-        guard request.caller.role == .systemAdministrator, !request.isApproved, !isDryRun,
-            let charter = try await charter(), charter.majority > 1, try await requiresApproval()
-        else { return command }
-        let company = charter.company(of: request.caller)
+        guard request.caller.role == .systemAdministrator, !request.isApproved, isShared else { return command }
+        guard let charter = try await charter(), charter.majority > 1, try await requiresApproval() else {
+            return command.cleared
+        }
+        let caller = bounded(request.caller, assumingApprovals: true)
+        guard let boundary = caller.enforcedBoundary else { return command }
         // Keys that the caller's company once created for another company end with their maker or owner.
         let ended = tables.apiKeys.map(\.record).filter { $0.revokedAt == nil && change?.mayEnd($0) == true }
-        let endsOthers = ended.contains { ![nil, company].contains(charter.company(of: $0.caller)) }
+        let endsOthers = ended.contains { caller.isBarred(from: $0.caller) }
         let needsApproval: @Sendable (Record?, Record) -> Bool = {
-            endsOthers || AuthorizationTable.needsApproval(from: $0, to: $1, by: company, under: charter)
+            endsOthers || AuthorizationTable.clearance(from: $0, to: $1, within: boundary) != .alone
         }
         let current = try await latest(command.key, as: Record.self).value()
         let decision = Record.guarding(command, at: now).decide(current?.record, current?.version ?? 0)
+        // The answer to a dry run, or to a request that changes nothing, would show the record.
+        let isHidden = (current?.record as? any AuditedRecord)?.isReadable(by: caller) == false
+        if isHidden, case .repeated(_, firstVersion: nil) = decision { throw .rejected(.denied(.otherOCN)) }
+        if isHidden, case .write = decision, showsUnwrittenRecords { throw .rejected(.denied(.needsVote)) }
+        guard !isDryRun else { return command.cleared }
         guard case .write(let next) = decision, needsApproval(current?.record, next) else {
             // If the record changes meanwhile, the client starts over.
             return command.refusing { needsApproval($0, $1) ? .secretReplaced : nil }
@@ -36,18 +44,28 @@ extension Records {
             let rule = "belongs to another member company, which must do this itself"
             throw .rejected(.field(FieldError(field: "account", value: "", rule: rule)))
         }
-        var preview = Self.preview(from: current?.record, to: next) + notes
+        var preview = Self.preview(from: current?.record, to: next, isHidden: isHidden) + notes
         if let keys = RecordFact.text(ended.map(\.id)) { preview.append(.init("keys that may end with it", new: keys)) }
-        let asked = change.pinned(to: next).stored(with: preview)
+        throw try await awaitingVote(on: change.pinned(to: next).stored(with: preview), under: charter, request)
+    }
+
+    /// Whether this is a dry run whose answer has whole records, unlike that of a preview.
+    var showsUnwrittenRecords: Bool { isDryRun && ChangePreview.current == nil }
+
+    /// Stores a proposal, and returns what its request is told.
+    func awaitingVote(on asked: Proposal.Request, under charter: Charter, _ request: RegistryRequest)
+        async throws(RequestFailure) -> RequestFailure
+    {
         let proposal = try await propose(asked, under: charter, request).record
         let state = proposal.state(at: now)
-        throw .rejected(
+        return .rejected(
             state == .open || state == .approved ? .approvalNeeded(proposal: proposal.id) : .proposalClosed(state)
         )
     }
 
-    /// Returns what changes, and whose credential it is.
-    private static func preview<Record>(from old: Record?, to new: Record) -> [Proposal.Difference] {
+    /// Returns what changes, and whose credential it is. Every company reads it, so a record that `isHidden` from the author
+    /// keeps its name and its old values to itself.
+    static func preview<Record>(from old: Record?, to new: Record, isHidden: Bool = false) -> [Proposal.Difference] {
         guard let new = new as? any AuditedRecord else { return [] }
         var changes = Self.changes(from: old.flatMap { $0 as? any AuditedRecord }, to: new)
             .filter { !["verified", "wrongPasswords", "sessionGeneration", "revokedAt"].contains($0.field) }
@@ -61,10 +79,10 @@ extension Records {
         }
         let context = new.auditedFields.filter { field in
             ["name", "role", "ocn", "company"].contains(field.name) && !(new is Charter) && field.value != nil
-                && !changes.contains { $0.field == field.name }
+                && !changes.contains { $0.field == field.name } && !(isHidden && field.name == "name")
         }
         return context.map { .init($0.name, old: $0.value, new: $0.value) }
-            + changes.map { .init($0.field, old: $0.old, new: $0.new) }
+            + changes.map { .init($0.field, old: isHidden ? nil : $0.old, new: $0.new) }
     }
 
     /// Runs a command, or stores it as a proposal if it needs approval.
@@ -103,7 +121,16 @@ extension Records {
             change: .make(id: id, asked, needsMajority: needsMajority),
             charter: charter
         )
-        return try await run(key, unless: limit.map { .rateLimited(until: $0) }, make.decide).value()
+        let command = Command(key: key, decide: make.decide).refusing { _, next in
+            // The answers need room too.
+            guard next.content(over: nil).count > RecordCodec.byteLimit * 7 / 8 else {
+                return limit.map { .rateLimited(until: $0) }
+            }
+            return .field(
+                FieldError(field: "change", value: "", rule: "is too large for one proposal; make it in several steps")
+            )
+        }
+        return try await run(command).value()
     }
 
     /// How many open proposals the caller's company has yet to answer, as far as this node knows.

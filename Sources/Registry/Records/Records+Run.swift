@@ -100,15 +100,17 @@ extension Records {
 
     /// Returns the commands as this node can run them now. While this node's clock is skewed, the returned commands
     /// refuse to process expirations. While a member runs an older release, they refuse to write what it can't read.
-    /// They never change a forked record.
+    /// They never change a forked record, or cross a company's boundary.
     private func restricted<Record>(_ asked: [Command<Record>]) -> [Command<Record>] {
-        let commands = forks.isEmpty ? asked : asked.map { forks.guarding($0) }
+        let bounded = tables.companies.isShared ? asked.map(\.withinBoundary) : asked
+        let commands = forks.isEmpty ? bounded : bounded.map { forks.guarding($0) }
         let timely = isTimeCertain ? commands : commands.map(untimely)
         let older = roster.recentOlderMembers
         return older.levels.isEmpty ? timely : timely.map { $0.readable(by: older) }
     }
 
-    private func restricted<Record>(_ command: Command<Record>) -> Command<Record> {
+    private func restricted<Record>(_ asked: Command<Record>) -> Command<Record> {
+        let command = tables.companies.isShared ? asked.withinBoundary : asked
         let timely = forks.guarding(isTimeCertain ? command : untimely(command))
         let older = roster.recentOlderMembers
         return older.levels.isEmpty ? timely : timely.readable(by: older)

@@ -132,7 +132,13 @@ public final class Records: Sendable {
     /// Whether a caller manages an account. No caller manages an erased account, so erased accounts do not appear in
     /// lists and the change feed.
     func administers(_ account: AccountRecord, _ caller: Caller) -> Bool {
-        !account.isErased && denial(of: account.administration, caller: caller, resource: account.resource) == nil
+        !account.isErased && !caller.isBarred(from: account.caller)
+            && denial(of: account.administration, caller: caller, resource: account.resource) == nil
+    }
+
+    func administers(_ key: APIKeyRecord, _ caller: Caller) -> Bool {
+        !caller.isBarred(from: key.caller)
+            && denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: key.ocn)) == nil
     }
 
     /// Whether a caller is responsible for a resource, and may therefore read its full history.

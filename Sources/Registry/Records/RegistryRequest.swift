@@ -17,4 +17,18 @@ public struct RegistryRequest: Hashable, Sendable {
         self.caller = caller
         self.expectedVersion = expectedVersion
     }
+
+    /// The same request by `Caller.proposing`.
+    var proposing: RegistryRequest {
+        var request = self
+        request.caller = caller.proposing
+        return request
+    }
+
+    /// The same request as it runs once a majority has approved it.
+    var approved: RegistryRequest {
+        var request = self
+        (request.caller, request.isApproved) = (caller.unbounded, true)
+        return request
+    }
 }

@@ -62,6 +62,14 @@ public final class Sessions: Sendable {
         return Authentication(caller: records.bounded(caller), session: token.id)
     }
 
+    /// Authenticates a request. Before a change, it also confirms an administrator's boundary.
+    package func authentication(by token: Substring, isWrite: Bool) async throws(AuthenticationError) -> Authentication
+    {
+        let found = try await authentication(by: token)
+        guard isWrite, found.caller.role.isForAllCarriers else { return found }
+        return Authentication(caller: await records.confirmingBoundary(of: found.caller), session: found.session)
+    }
+
     private func session(_ id: Identifier) async -> Versioned<SessionRecord>? {
         if let known = records.tables.session(id) { return known }
         guard case .done(let found?, _) = await records.latest(RegisterKeys.key(session: id), as: SessionRecord.self)

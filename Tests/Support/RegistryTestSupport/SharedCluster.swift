@@ -115,7 +115,7 @@ package struct SharedCluster: Sendable {
         let registry = Registry(
             registers: registers,
             identityProviders: identityProviders,
-            limits: RegistryFixture.limits,
+            limits: fixture.registry.records.limits,
             clock: { clock.now },
             identifiers: fixture.registry.records.identifiers,
             messenger: outbox,

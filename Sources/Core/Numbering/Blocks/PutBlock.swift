@@ -45,6 +45,8 @@ public struct PutBlock: Sendable {
     package var isPart = false
     /// A refusal that rests on other records. It applies only if the command would write.
     package var obstacle: Refusal?
+    /// The holder of the CO code, who has a thousands-block without a record. Only a company's administrator needs it.
+    package var codeHolder: OCN?
 
     public init(
         context: CommandContext,
@@ -98,7 +100,7 @@ public struct PutBlock: Sendable {
         let former = current?.isFree == false ? current : replaced.first { $0.prefix.encloses(prefix) } ?? current
         if let refusal = refusalOfHolder(after: former) ?? refusalOfExtent(after: current) ?? refusal(by: former)
             ?? obstacle
-            ?? context.mismatch(with: version)
+            ?? context.mismatch(with: version) ?? refusalAtBoundary(after: current)
         {
             return .refuse(refusal)
         }
@@ -139,6 +141,20 @@ public struct PutBlock: Sendable {
     package var inheritedLRN: TelephoneNumber? {
         let lrns = Set(replaced.filter { $0.holder == holder }.map(\.routingNumber))
         return lrns.count == 1 ? lrns.first ?? nil : nil
+    }
+
+    /// A company can give a block to another, but not take one from it, close it or choose its LRN.
+    private func refusalAtBoundary(after current: BlockRecord?) -> Refusal? {
+        let caller = context.caller
+        guard caller.enforcedBoundary != nil else { return nil }
+        let olds = replaced + [current].compactMap(\.self)
+        let holders = olds.map(\.holder) + [current == nil ? codeHolder : nil]
+        if holders.contains(where: { $0 != holder && caller.isBarred(from: $0) }) { return .denied(.needsVote) }
+        guard caller.isBarred(from: holder) else { return nil }
+        let closes = availability == .closed && olds.contains { $0.holder == holder && $0.availability == .open }
+        let reroutes =
+            routingNumber != nil && routingNumber != (current?.holder == holder ? current?.routingNumber : inheritedLRN)
+        return closes || reroutes ? .denied(.otherOCN) : nil
     }
 
     private func refusalOfHolder(after current: BlockRecord?) -> Refusal? {

@@ -37,6 +37,11 @@ package struct CompanyBoundary: Hashable, Sendable {
         holder.role.isForAllCarriers ? other(holder.credential.company ?? founder) : otherCompany(of: holder.ocn)
     }
 
+    func isOwn(_ ocn: OCN) -> Bool { owners[ocn] == company }
+
+    /// Whether any member has a carrier, the caller's company included.
+    func isMembers(_ ocn: OCN?) -> Bool { ocn.flatMap { owners[$0] } != nil }
+
     private func other(_ name: String?) -> String? { name == company ? nil : name }
 }
 
@@ -51,6 +56,23 @@ extension Caller {
         var caller = self
         if enforcedBoundary != nil { caller.credential.boundary?.force = .proposing }
         return caller
+    }
+
+    /// The caller as it makes a change that has been judged already.
+    package var unbounded: Caller {
+        var caller = self
+        caller.credential.boundary = nil
+        return caller
+    }
+
+    /// Whether the registry's locks on a carrier's numbers don't bind the caller. A member's administrator must obey them.
+    func overridesLocks(of ocn: OCN?) -> Bool {
+        role == .systemAdministrator && enforcedBoundary?.isMembers(ocn) != true
+    }
+
+    /// Whether the caller takes one carrier's side in a port, as an administrator does against another member.
+    package func sides(with carrier: OCN?, against other: OCN?) -> Bool {
+        isCarrier(carrier) || administers(carrier) && isBarred(from: other)
     }
 
     /// Whether approvals leave this administrator or auditor only a stranger's rights toward a carrier.

@@ -50,6 +50,12 @@ public struct NumberErasurePlan: Sendable {
     /// Whether a carrier ever held the number or was a party to one of its ports.
     public func involves(_ carrier: OCN) -> Bool { carriers.contains(carrier) }
 
+    /// Returns the carriers whose data a caller's erasure covers. `nil` stands for all.
+    package func carriers(erasableBy caller: Caller) -> [OCN?] {
+        if let own = caller.carrier { return involves(own) ? [own] : [] }
+        return caller.enforcedBoundary == nil ? [nil] : carriers.filter { caller.oversees($0) }.sorted()
+    }
+
     /// Returns the rules that erase one carrier's data, or all carriers' data if `carrier` is `nil`.
     public func rules(for carrier: OCN?) -> [ErasureRule] {
         var rules = [ownersRule(for: carrier)]

@@ -49,10 +49,10 @@ extension CommandContext {
         guard let move = LifeCycle.move(of: operation, from: state, isHeld: current.ocn != nil) else {
             throw state == .aging ? .aging(until: current.stateUntil ?? .latest) : .state(state)
         }
-        guard caller.role != .systemAdministrator else {
+        guard !caller.overridesLocks(of: current.ocn) else {
             return (current, move)
         }
-        if move.guards.contains(.registryOnly) {
+        if move.guards.contains(.registryOnly), caller.role != .systemAdministrator {
             throw .state(state)
         }
         if move.guards.contains(.updateUnlocked), current.locks.contains(.registryUpdate) {

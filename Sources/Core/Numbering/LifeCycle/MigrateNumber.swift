@@ -149,6 +149,8 @@ public struct MigrateNumber: Sendable {
     /// unnecessary consensus round.
     public var refusalWithoutRecord: Refusal? {
         if let refusal = denial ?? problem.map({ .field($0) }) { return refusal }
+        // The number would count as ported out of that block, without its holder's consent.
+        if let holder = claim.facts.blockHolder, context.caller.isBarred(from: holder) { return .blockHeldBy(holder) }
         // A deletion does not assign the number to any carrier, so the number's former carrier may be inactive or
         // unknown.
         if entry.isDeletion { return claim.policy.refusal(of: claim.number, facts: claim.facts) }

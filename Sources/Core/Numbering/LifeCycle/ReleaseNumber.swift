@@ -30,7 +30,7 @@ public struct ReleaseNumber: Sendable {
             (current, move) throws(Refusal) in
             // Releasing a number would stop its pending port, so only a system administrator can release a number that
             // has one.
-            if let port = current.port, port.isOpen, context.caller.role != .systemAdministrator {
+            if let port = current.port, port.isOpen, !context.caller.administers(port.gaining) {
                 throw .portPending(since: port.requestedAt)
             }
             return move.to == .aging

@@ -121,7 +121,7 @@ extension PolicySetting {
     package static let approval = PolicySetting.flag(
         "companies.requireApproval",
         \.requiresApproval,
-        ("Required approvals", "Changes to who is in charge need a majority of the member companies")
+        ("Required approvals", "Each company keeps to its own carriers, and a majority decides for all")
     )
 
     public static let retention = PolicySetting.limit(

@@ -50,7 +50,8 @@ public struct ChangePortOrder: Sendable {
         let digest = digest
         // To reschedule an order, the losing carrier needs the permission to approve ports.
         let right: Operation? =
-            operation == .requestPort && context.caller.isCarrier(current?.losing) ? .approvePort : nil
+            operation == .requestPort && context.caller.sides(with: current?.losing, against: current?.gaining)
+            ? .approvePort : nil
         if let answer = context.replay(of: operation, permittedAs: right, digest: digest, in: current) {
             return answer
         }
@@ -125,7 +126,7 @@ public struct ChangePortOrder: Sendable {
             try authorize(operation, .init(ocn: order.gaining))
             return context.party(.gaining)
         case .move:
-            let isLosing = context.caller.isCarrier(order.losing)
+            let isLosing = context.caller.sides(with: order.losing, against: order.gaining)
             try authorize(isLosing ? .approvePort : operation, .init(ocn: isLosing ? order.losing : order.gaining))
             return context.party(isLosing ? .losing : .gaining)
         }

@@ -31,6 +31,7 @@ public struct AnswerReversal: Sendable {
             case let state: throw problem("is \(state.rawValue), so it can no longer be answered")
             }
             guard party == .registry || (party == record.requestedBy) == (step == .withdraw) else {
+                if step == .approve, context.caller.enforcedBoundary != nil { throw .denied(.needsVote) }
                 throw problem(
                     step == .withdraw
                         ? "can be withdrawn only by the carrier that asked; decline it instead"

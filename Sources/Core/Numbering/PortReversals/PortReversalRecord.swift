@@ -93,6 +93,8 @@ public struct PortReversalRecord: RegistryRecord {
     /// The carrier whose answer is needed, or `nil` if a system administrator decided.
     public var respondent: OCN? { requester.map { $0 == port.gaining ? port.losing : port.gaining } }
 
+    package func isRequested(by caller: Caller) -> Bool { caller.sides(with: requester, against: respondent) }
+
     /// What the reversal was requested for.
     public var subject: ReversalSubject? {
         if isWholeOrder { return port.order.map(ReversalSubject.order) }

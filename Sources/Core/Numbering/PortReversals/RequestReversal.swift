@@ -63,10 +63,11 @@ public struct RequestReversal: Sendable {
 extension CommandContext {
     /// Returns the caller's part in a port, or throws if the caller may not reverse it.
     func party(inReversalOf port: CompletedPort) throws(Refusal) -> PortParty {
-        let isLosing = caller.isCarrier(port.losing)
+        let isLosing = caller.sides(with: port.losing, against: port.gaining)
         if let denial = denial(of: .reversePort, resource: .init(ocn: isLosing ? port.losing : port.gaining)) {
             throw denial == .denied(.otherOCN) ? .notHolder : denial
         }
-        return party(isLosing ? .losing : .gaining)
+        return caller.administers(port.gaining) && caller.administers(port.losing)
+            ? .registry : party(isLosing ? .losing : .gaining)
     }
 }

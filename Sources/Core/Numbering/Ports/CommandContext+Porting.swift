@@ -30,10 +30,10 @@ extension CommandContext {
     }
 
     /// Returns the party that the caller represents in a port. If the caller acts for a carrier, the result is
-    /// `carrier`.
+    /// `carrier`. With approvals on, only a majority of the companies speaks for the registry.
     func party(_ carrier: PortParty) -> PortParty {
         switch caller.role {
-        case .systemAdministrator, .auditor: .registry
+        case .systemAdministrator, .auditor: caller.enforcedBoundary == nil ? .registry : carrier
         case .subscriber, .customer: .subscriber
         case .carrier, .ocnManager: carrier
         }

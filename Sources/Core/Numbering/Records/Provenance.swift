@@ -20,6 +20,8 @@ public struct Provenance: Hashable, Sendable {
     /// Anyone can create a version by making such an attempt, so the `If-Match` check ignores attempts and compares
     /// with the last real change.
     public var trailingAttempts: UInt64 = 0
+    /// The boundary that a decided version has yet to clear before it is written. It is never stored.
+    @Boxed package var boundary: CompanyBoundary?
 
     public init(
         time: Timestamp,

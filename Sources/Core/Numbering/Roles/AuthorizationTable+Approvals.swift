@@ -1,38 +1,145 @@
-/// The changes that one company can't make alone once the policy requires approvals.
+/// What a company's administrator needs for a change, once the policy requires approvals.
+package enum Clearance: Sendable {
+    case alone
+    /// A majority of the companies.
+    case vote
+    case refused
+}
+
+/// Judges every write of a company's administrator. What is not listed here is refused on another member's record, and a
+/// kind of record that is not listed is refused altogether.
 ///
 /// The table compares a record before and after a command's decision, so no request has to describe its own effect.
 extension AuthorizationTable {
-    /// Whether a change by an administrator of `company` needs a majority of the companies.
-    package static func needsApproval<Record: RegistryRecord>(
+    package static func clearance<Record: RegistryRecord>(
         from current: Record?,
         to next: Record,
-        by company: String?,
-        under charter: Charter
-    ) -> Bool {
-        func isOther(_ owners: String?...) -> Bool { owners.contains { $0 != nil && $0 != company } }
+        within boundary: CompanyBoundary
+    ) -> Clearance {
+        let crosses = boundary.excludes(next) || current.map { boundary.excludes($0) } == true
+        let operation = next.provenance.operation
+        if crosses, operation == .resolveFork { return .vote }
         switch next {
-        case is MembershipAuthor, is Charter:
-            return true
-        case let next as PolicyRecord:
-            let (old, new) = ((current as? PolicyRecord)?.policy, next.policy)
-            // Requiring passkeys can lock out the administrators of a company whose nodes have no host names.
-            return old?.requiresApproval != new.requiresApproval
-                || old?.sessions.passkeyRoles != new.sessions.passkeyRoles
+        case is MembershipAuthor, is Charter, is PolicyRecord, is CountryRecord:
+            return .vote
+        case is Proposal:
+            return .alone
+        case let next as FieldCatalog where next.ocn == nil:
+            return .vote
+        case let next as AreaCodeRecord:
+            return next.changesRules(of: current as? AreaCodeRecord) ? .vote : .alone
         case let next as AccountRecord:
-            let current = current as? AccountRecord
-            return isOther(current.flatMap { charter.company(of: $0.caller) }, charter.company(of: next.caller))
-                || next.isActiveAdministrator && current?.isActiveAdministrator != true
+            return crosses || next.isActiveAdministrator && (current as? AccountRecord)?.isActiveAdministrator != true
+                ? .vote : .alone
         case let next as APIKeyRecord:
-            return isOther(charter.company(of: next.caller))
-                || next.role == .systemAdministrator && next.grantsMore(than: current as? APIKeyRecord)
-        case let next as IdentityProviderRecord:
-            return isOther(charter.company(of: next.ocn))
-        case let next as MergerRecord:
-            // A merger moves the accounts of customers from one carrier to the other.
-            return isOther(charter.company(of: next.scope.source), charter.company(of: next.scope.target))
+            return crosses || next.role == .systemAdministrator && next.grantsMore(than: current as? APIKeyRecord)
+                ? .vote : .alone
+        case is IdentityProviderRecord:
+            return crosses ? .vote : .alone
+        case let next as MergerRecord where crosses:
+            // Either party can stop a merger that goes wrong.
+            return current == nil
+                ? .vote : boundary.isOwn(next.scope.source) || boundary.isOwn(next.scope.target) ? .alone : .refused
+        case let next as OCNRecord
+        where boundary.isMembers(next.ocn) && next.isActive != (current as? OCNRecord)?.isActive:
+            return .vote
+        case is BlockRecord where operation == .manageBlocks:
+            // `PutBlock` judges these, because a block can take its numbers from other records.
+            return .alone
+        case let next as NumberRecord:
+            return clearance(ofNumber: (current as? NumberRecord)?.settled(at: next.updatedAt), next, boundary)
+        case let next as PortOrderRecord where crosses:
+            return boundary.takesSide(in: operation, gaining: next.gaining, losing: next.losing) ? .alone : .refused
+        case let next as PortReversalRecord where crosses && operation == .reversePort:
+            return next.answeredBy != .registry ? .alone : next.state == .approved ? .vote : .refused
         default:
-            return false
+            return crosses ? .refused : .alone
         }
+    }
+
+    private static func clearance(ofNumber current: NumberRecord?, _ next: NumberRecord, _ boundary: CompanyBoundary)
+        -> Clearance
+    {
+        let holder = current?.isAvailable(at: next.updatedAt) == false ? current?.ocn : nil
+        let isOthers = boundary.otherCompany(of: holder) != nil
+        // A company must not undo what a majority has imposed on it, or keep a free number from everybody.
+        let hasReferee = holder == nil || boundary.isMembers(holder)
+        let endsOthersPort =
+            current?.port?.isOpen == true && next.port?.isOpen != true
+            && boundary.otherCompany(of: current?.port?.gaining) != nil
+        let operation = next.provenance.operation
+        switch operation {
+        case .lockNumber, .unlockNumber:
+            let changed = next.locks.symmetricDifference(current?.locks ?? [])
+            let isRegistrys = !changed.isDisjoint(with: [.registryPort, .registryUpdate, .registryRelease])
+            // The hold on a free number may protect any company's history.
+            return isOthers || endsOthersPort || hasReferee && isRegistrys
+                || holder == nil && operation == .unlockNumber ? .vote : .alone
+        case .quarantineNumber,
+            .resumeNumber where current?.state == .quarantined,
+            .releaseNumber where current?.state == .quarantined:
+            return hasReferee || endsOthersPort ? .vote : .alone
+        case .resolveFork where hasReferee && (current?.locks != next.locks || current?.state == .quarantined):
+            return .vote
+        case .handOverNumber:
+            return isOthers ? .vote : .alone
+        default:
+            guard isOthers || endsOthersPort || boundary.otherCompany(of: next.ocn) != nil else { return .alone }
+            // A wrong PIN starts no port.
+            return operation == .refusePIN
+                || next.port.map { boundary.takesSide(in: operation, gaining: $0.gaining, losing: $0.losing) } == true
+                ? .alone : .refused
+        }
+    }
+}
+
+extension CompanyBoundary {
+    /// Whether another member has a part in a record. That goes for whatever binds everyone, and for an unlisted kind.
+    fileprivate func excludes(_ record: some RegistryRecord) -> Bool {
+        let carriers: [OCN?]
+        switch record {
+        case is SessionRecord: return false
+        case let account as AccountRecord: return otherCompany(of: account.caller) != nil
+        case let key as APIKeyRecord: return otherCompany(of: key.caller) != nil
+        case let number as NumberRecord:
+            carriers = [number.ocn, number.port?.isOpen == true ? number.port?.gaining : nil]
+        case let block as BlockRecord: carriers = [block.holder]
+        case let carrier as OCNRecord: carriers = [carrier.ocn]
+        case let customer as CustomerRecord: carriers = [customer.id.ocn]
+        case let request as BlockRequestRecord: carriers = [request.ocn]
+        case let certificate as CarrierCertificate: carriers = [certificate.ocn]
+        case let hook as HookRecord: carriers = [hook.ocn]
+        case let provider as IdentityProviderRecord: carriers = [provider.ocn]
+        case let catalog as FieldCatalog where catalog.ocn != nil: carriers = [catalog.ocn]
+        case let order as PortOrderRecord: carriers = [order.gaining, order.losing]
+        case let reversal as PortReversalRecord: carriers = [reversal.port.gaining, reversal.port.losing]
+        case let merger as MergerRecord: carriers = [merger.scope.source, merger.scope.target]
+        default: return true
+        }
+        return carriers.contains { otherCompany(of: $0) != nil }
+    }
+
+    /// Whether an operation is a step of one of a port's carriers, and that carrier is no other member's.
+    fileprivate func takesSide(in operation: Operation, gaining: OCN, losing: OCN?) -> Bool {
+        let (isGaining, isLosing) = (otherCompany(of: gaining) == nil, otherCompany(of: losing) == nil)
+        return switch operation {
+        case .cancelPort, .restorePort, .resubmitPort, .setRouting: isGaining
+        case .approvePort, .rejectPort, .disputePort: isLosing
+        // Either carrier reschedules an order under this name.
+        case .requestPort: isGaining || isLosing
+        default: false
+        }
+    }
+}
+
+extension AreaCodeRecord {
+    /// Whether this version changes who can allocate, or a deadline. Adding an area code takes nothing from anybody,
+    /// unless its numbers could be allocated without it.
+    fileprivate func changesRules(of former: AreaCodeRecord?) -> Bool {
+        guard let former else { return status == .closed && areaCode.countryCode != 1 }
+        return (status, kind, agingPolicy, timeZone) != (
+            former.status, former.kind, former.agingPolicy, former.timeZone
+        )
     }
 }
 

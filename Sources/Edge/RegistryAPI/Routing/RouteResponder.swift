@@ -125,7 +125,7 @@ struct RouteResponder: HTTPResponder {
             throw Problem(.unauthorised, "Send the header Authorization: Bearer <API key or session token>.")
         }
         do throws(AuthenticationError) {
-            return try await sessions.authentication(by: token)
+            return try await sessions.authentication(by: token, isWrite: route.endpoint.isWrite)
         } catch {
             let thing = SessionToken.isToken(token) ? "session" : "API key"
             switch error {

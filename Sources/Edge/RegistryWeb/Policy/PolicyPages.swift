@@ -77,6 +77,7 @@ struct PolicyPages: Sendable {
                 [
                     "changes": rows, "hasChanges": !rows.isEmpty, "isFirst": before.record == nil,
                     "version": "\(before.version)", "erasesAfter": erasesAfter.map(String.init) ?? "",
+                    "warning": request.records.warning(aboutApprovalsIn: after.policy) ?? "",
                 ]
             )
         } catch let explanation as Explanation where !explanation.isUnknown {

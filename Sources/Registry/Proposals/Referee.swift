@@ -1,0 +1,75 @@
+import Numbering
+import Paxos
+import Wire
+
+/// Carries out the acts that a majority has approved.
+struct Referee: Sendable {
+    let records: Records
+    let reversals: PortReversals
+    let blocks: Blocks
+    let ocns: OCNs
+    let areaCodes: AreaCodes
+    let countries: Countries
+    let forks: Forks
+
+    func make(_ act: RefereedAct, _ request: RegistryRequest) async throws(RequestFailure) {
+        switch act {
+        case .number(let number, let step, let company):
+            let current = try await records.read(RegisterKeys.key(number), as: NumberRecord.self)?.settled(
+                at: records.now
+            )
+            guard !isMade(in: current, request) else { return }
+            try check("number", isWith: company, current?.ocn)
+            try await take(step, on: number, current, request).value()
+        case .block(let block, let change, let company):
+            let (own, holder) = try await blocks.standing(of: block)
+            // A retry finishes an interrupted split.
+            if !isMade(in: own, request) { try check("block", isWith: company, holder) }
+            try await blocks.change(block, change, request).value()
+        case .reverse(let subject, let cause, let portedAt):
+            try await reversals.request(subject, cause: cause, portedAt: portedAt, request).value()
+        case .carrier(let ocn, let isActive):
+            var draft = OCNDraft()
+            draft.isActive = isActive
+            try await ocns.put(ocn, draft, mustExist: true, request).value()
+        case .areaCode(let code, let draft): try await areaCodes.put(code, draft, request).value()
+        case .plan(let record): try await countries.put(record.plan.document, request).value()
+        case .addField(let field): try await records.customFields.change(.add(field), request).value()
+        case .updateField(let name, let choices, let help):
+            try await records.customFields.change(.update(name, choices: choices, help: help), request).value()
+        case .removeField(let name): try await records.customFields.change(.remove(name), request).value()
+        case .resolveFork(let value): try await forks.resolve(keeping: value, request).value()
+        }
+    }
+
+    private func take(
+        _ step: RefereedAct.NumberStep,
+        on number: TelephoneNumber,
+        _ current: NumberRecord?,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<NumberRecord>> {
+        let (ports, numbers) = (reversals.ports, reversals.ports.numbers)
+        switch step {
+        case .transfer(let ocn, let lrn):
+            return await .of {
+                await ports.handOver(number, to: ocn, routing: try .init(routingNumber: lrn?.description), request)
+            }
+        case .lock(let locks): return await numbers.lock(number, locks, request)
+        case .unlock(let locks): return await numbers.unlock(number, locks, request)
+        case .quarantine: return await numbers.quarantine(number, request)
+        case .resume where current?.state == .quarantined: return await numbers.resume(number, request)
+        case .release where current?.state == .quarantined: return await numbers.release(number, request)
+        case .resume, .release:
+            return .rejected(.field(FieldError(field: "number", value: "", rule: "is no longer quarantined")))
+        }
+    }
+
+    private func isMade(in record: (some RegistryRecord)?, _ request: RegistryRequest) -> Bool {
+        record?.requests.entry(for: request.id, of: Requester(request.caller)) != nil
+    }
+
+    private func check(_ name: String, isWith company: String?, _ holder: OCN?) throws(RequestFailure) {
+        guard let present = records.knownCharter?.company(of: holder), present != company else { return }
+        throw .rejected(.field(FieldError(field: name, value: "", rule: "has gone to \(present) since the proposal")))
+    }
+}
