@@ -190,7 +190,9 @@ public final class BlockRequests: Sendable {
         let after = before.flatMap { record in
             RegistryIndex.blockRequestRows(record).first { $0.starts(with: prefix) }
         }
-        let rows = await records.registers.scanIndex(prefix: prefix, after: after, limit: limit)
+        let rows = await records.registers.scanIndex(prefix: prefix, after: after, limit: limit) { row in
+            caller.enforcedBoundary == nil || entries([row]).contains { $0.record.isReadable(by: caller) }
+        }
         let items = entries(rows).filter { !isOpen || $0.record.state == .open }
         let next = rows.count == limit ? rows.last.flatMap(RegistryIndex.blockRequest) : nil
         return .done(Page(items: items, next: next, asOf: records.now), isReplay: false)
@@ -216,7 +218,7 @@ public final class BlockRequests: Sendable {
             purpose: record.purpose
         )
         for account in records.tables.accounts.map(\.record)
-        where account.role == .systemAdministrator && !account.isDisabled {
+        where !account.isDisabled && records.bounded(account.caller).administers(record.ocn) {
             messenger.send(event, to: account.recipient)
         }
     }

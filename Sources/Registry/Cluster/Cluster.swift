@@ -15,7 +15,7 @@ public final class Cluster: Sendable {
 
     /// Starts an anti-entropy run.
     public func startAudit(caller: Caller) -> Result<AuditReport?, Refusal> {
-        if let denial = records.denial(of: .changeMembership, caller: caller, resource: .common) {
+        if let denial = records.denial(onThisNodeOf: .changeMembership, caller: caller) {
             return .failure(denial)
         }
         audit.start()
@@ -31,7 +31,7 @@ public final class Cluster: Sendable {
     /// Returns the state of this node's files, after starting to check them if `starts` is true.
     package func fileCheck(starts: Bool, caller: Caller) -> Result<(report: FileCheckReport?, damage: String?), Refusal>
     {
-        if let denial = records.denial(of: .changeMembership, caller: caller, resource: .common) {
+        if let denial = records.denial(onThisNodeOf: .changeMembership, caller: caller) {
             return .failure(denial)
         }
         if starts { audit.startFileCheck() }
@@ -40,7 +40,7 @@ public final class Cluster: Sendable {
 
     /// Starts a backup that includes every change acknowledged so far.
     public func startBackup(caller: Caller) -> Result<BackupReport?, Refusal> {
-        if let denial = records.denial(of: .backUpCluster, caller: caller, resource: .common) {
+        if let denial = records.denial(onThisNodeOf: .backUpCluster, caller: caller) {
             return .failure(denial)
         }
         backup.start()
@@ -49,7 +49,7 @@ public final class Cluster: Sendable {
 
     /// Returns the report of the most recently requested backup.
     public func backupReport(caller: Caller) -> Result<BackupReport?, Refusal> {
-        if let denial = records.denial(of: .backUpCluster, caller: caller, resource: .common) {
+        if let denial = records.denial(onThisNodeOf: .backUpCluster, caller: caller) {
             return .failure(denial)
         }
         return .success(backup.report)

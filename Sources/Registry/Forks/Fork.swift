@@ -22,20 +22,24 @@ package struct Fork: Sendable {
 
     init(_ key: RegisterKey, current: Version?, displaced: [Version], for caller: Caller, in records: Records) {
         let versions = [current].compactMap(\.self) + displaced.filter { $0.content != current?.content }
-        let decoded = versions.map { Redaction.recordType(of: key)?.init(content: $0.content) }
+        let stored = versions.map { Redaction.recordType(of: key)?.init(content: $0.content) }
+        let isHidden = stored.contains { Self.hides($0, from: caller, in: records) }
+        let decoded = stored.map { isHidden ? nil : $0 }
         let facts = decoded.map { record in
             Self.progress(of: record) + ((record as? any PreviewedRecord)?.facts(for: caller, at: records.now) ?? [])
         }
         func differs(_ fact: RecordFact) -> Bool {
             facts.joined().contains { $0.name == fact.name && $0.items != fact.items }
         }
-        record = decoded.compactMap { Self.name(of: $0) }.first ?? key.text
+        record =
+            isHidden
+            ? "a private record of another member company" : decoded.compactMap { Self.name(of: $0) }.first ?? key.text
         values = versions.indices.map { index in
             Value(
                 id: versions[index] == current ? Self.currentID(in: key) : Self.id(of: versions[index], in: key),
                 isCurrent: versions[index] == current,
                 version: versions[index].number,
-                provenance: decoded[index].map { records.visible($0.provenance, to: caller) },
+                provenance: stored[index].map { records.visible($0.provenance, to: caller) },
                 fields: facts[index].filter { $0.visibility != .unlisted && differs($0) }.map { fact in
                     (
                         fact.name,
@@ -43,6 +47,18 @@ package struct Fork: Sendable {
                     )
                 }
             )
+        }
+    }
+
+    /// Whether a whole record is another member's secret. A number's facts hide their own values.
+    private static func hides(_ record: (any RegistryRecord)?, from caller: Caller, in records: Records) -> Bool {
+        guard caller.enforcedBoundary != nil else { return false }
+        return switch record {
+        case let customer as CustomerRecord: caller.isBarred(from: customer.id.ocn)
+        case let catalog as FieldCatalog: caller.isBarred(from: catalog.ocn)
+        case let hook as HookRecord: records.bars(caller, from: hook)
+        case let record as any ClassifiedRecord: !record.isReadable(by: caller)
+        default: false
         }
     }
 

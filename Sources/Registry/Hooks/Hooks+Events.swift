@@ -25,7 +25,9 @@ extension Hooks {
     private static let depth = 256
 
     /// All active webhooks.
-    public var active: [HookRecord] { records.tables.hooks.map(\.record).filter { $0.state == .active } }
+    public var active: [HookRecord] {
+        records.tables.hooks.map(\.record).filter { $0.state == .active && !isPlanted($0) }
+    }
 
     /// The last position in this node's replication log.
     public var head: UInt64 { records.status.settledThrough }

@@ -63,7 +63,7 @@ public final class Hooks: Sendable {
         guard let key = RegisterKeys.key(hook: id) else { return .unreadable }
         let resource = AuthorizationTable.Resource(ocn: draft.ocn)
         if let refusal = records.denial(of: .manageHooks, caller: request.caller, resource: resource)
-            ?? refusal(of: draft.address) ?? refusalOfOneMore(draft, id)
+            ?? refusal(of: draft.address) ?? refusalOfOneMore(draft, id, request.caller)
         {
             return .rejected(refusal)
         }
@@ -93,7 +93,10 @@ public final class Hooks: Sendable {
             kinds: edit.kinds,
             state: edit.state
         )
-        return await records.run(key, change.decide)
+        return await records.run(key) { [records] (current: HookRecord?, version: UInt64) in
+            if let current, records.bars(request.caller, from: current) { return .refuse(.denied(.otherOCN)) }
+            return change.decide(current: current, version: version)
+        }
     }
 
     /// Rotates a webhook's signing secret. The old secret stays valid for 24 hours.
@@ -126,8 +129,10 @@ public final class Hooks: Sendable {
 
     /// Refuses a new webhook if the carrier has reached its limit on webhooks. The check uses only this node's data, so
     /// two concurrent requests can both pass it.
-    private func refusalOfOneMore(_ draft: HookDraft, _ id: String) -> Refusal? {
-        let others = records.tables.hooks.filter { $0.record.ocn == draft.ocn && $0.record.state != .removed }
+    private func refusalOfOneMore(_ draft: HookDraft, _ id: String, _ caller: Caller) -> Refusal? {
+        let others = records.tables.hooks.filter {
+            $0.record.ocn == draft.ocn && $0.record.state != .removed && !records.bars(caller, from: $0.record)
+        }
         guard others.count >= Self.limit, !others.contains(where: { $0.record.id == id }) else { return nil }
         let rule = "cannot be added because the limit is \(Self.limit) webhooks; remove a webhook first"
         return .field(FieldError(field: "url", value: draft.address.text, rule: rule))
@@ -141,7 +146,7 @@ public final class Hooks: Sendable {
             return .rejected(denial)
         }
         let visible = records.tables.hooks.filter { hook in
-            hook.record.state != .removed
+            hook.record.state != .removed && !records.bars(caller, from: hook.record)
                 && records.denial(of: .manageHooks, caller: caller, resource: .init(ocn: hook.record.ocn)) == nil
         }
         return .done(visible, isReplay: false)
@@ -213,7 +218,7 @@ public final class Hooks: Sendable {
 
     /// Returns an active webhook, or `nil` if the webhook is paused, was removed, or was reported gone by its receiver.
     public func active(_ id: String) -> HookRecord? {
-        records.tables.hook(id).flatMap { $0.record.state == .active ? $0.record : nil }
+        records.tables.hook(id).flatMap { $0.record.state == .active && !isPlanted($0.record) ? $0.record : nil }
     }
 
     /// Returns a webhook's valid signing secrets, starting with the current secret. The list is empty if this node

@@ -22,6 +22,10 @@ public final class Mergers: Sendable {
     /// If the same merger is already running, the result is that merger. If it has completed, a new one moves whatever
     /// the old carrier has gained since.
     public func start(_ scope: MergerScope, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
+        await begin(scope, request).map { $0.shown(to: request.caller) }
+    }
+
+    private func begin(_ scope: MergerScope, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
         await .of {
             if let refusal = denial(of: request.caller) ?? records.upgradeNeeded(for: .third) {
                 return .rejected(refusal)
@@ -75,7 +79,11 @@ public final class Mergers: Sendable {
                 if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
                     return .rejected(refusal)
                 }
-                (start.planned, start.conflicts) = (survey.counts, survey.conflicts)
+                start.planned = survey.counts
+                // A blocking conflict is never stored, but the refusal quotes it.
+                start.conflicts = survey.conflicts.compactMap {
+                    $0.kind.isBlocking ? $0.shown(to: request.caller, in: scope) : $0
+                }
                 if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
                 let started = await records.run(
                     Command(key: key, decide: start.decide),
@@ -100,6 +108,7 @@ public final class Mergers: Sendable {
     public func stop(_ id: Identifier, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
         if let denial = denial(of: request.caller) { return .rejected(denial) }
         return await records.run(RegisterKeys.key(merger: id), StopMerger(context: records.context(request)).decide)
+            .map { $0.shown(to: request.caller) }
     }
 
     // MARK: - Reading
@@ -107,7 +116,8 @@ public final class Mergers: Sendable {
     /// Returns a merger's progress from a quorum read.
     public func show(_ id: Identifier, caller: Caller) async -> Answer<Versioned<MergerRecord>> {
         if let denial = denial(of: caller) { return .rejected(denial) }
-        return await records.existing(RegisterKeys.key(merger: id))
+        let answer: Answer<Versioned<MergerRecord>> = await records.existing(RegisterKeys.key(merger: id))
+        return answer.map { $0.shown(to: caller) }
     }
 
     /// Lists mergers from the local replica, newest first.
@@ -120,7 +130,9 @@ public final class Mergers: Sendable {
         let limit = max(1, min(limit, records.limits.pageSize))
         let after = last.flatMap(local).map { RegistryIndex.mergerRows(of: $0.record)[0] }
         let rows = await records.registers.scanIndex(prefix: RegistryIndex.mergers, after: after, limit: limit + 1)
-        let items = rows.prefix(limit).compactMap(RegistryIndex.trailingID).compactMap(local)
+        let items = rows.prefix(limit).compactMap(RegistryIndex.trailingID).compactMap(local).map {
+            $0.shown(to: caller)
+        }
         let next = rows.count > limit ? items.last?.record.id : nil
         return .done(Page(items: items, next: next, asOf: records.now), isReplay: false)
     }
@@ -168,6 +180,10 @@ public final class Mergers: Sendable {
             }
         )
     }
+}
+
+extension Versioned<MergerRecord> {
+    fileprivate func shown(to caller: Caller) -> Self { Versioned(record.shown(to: caller), version: version) }
 }
 
 extension MergerRecord {

@@ -85,7 +85,7 @@ extension Messages {
     /// Returns the messages that this node would have sent, newest first, or `.notFound` if the node sends real
     /// messages.
     public func outbox(for caller: Caller) -> Answer<[DevelopmentOutbox.Entry]> {
-        if let denial = records.denial(of: .readOutbox, caller: caller, resource: .common) { return .rejected(denial) }
+        if let denial = records.denial(onThisNodeOf: .readOutbox, caller: caller) { return .rejected(denial) }
         guard let outbox = messenger as? DevelopmentOutbox else { return .rejected(.notFound) }
         return .done(outbox.entries, isReplay: false)
     }

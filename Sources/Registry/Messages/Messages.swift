@@ -141,7 +141,7 @@ public final class Messages: Sendable {
     /// Returns the messages of the last few days and their states, newest first, or `.notFound` if the node does not
     /// send messages.
     public func list(for caller: Caller) async -> Answer<[MessageState]> {
-        await answer(to: caller) { await $0.messages }
+        await answer(to: caller) { await $0.messages.filter { !records.bars(caller, fromNode: $0.owner) } }
     }
 
     /// Returns the status of this node's messaging providers, or `.notFound` if the node has none.
@@ -158,7 +158,7 @@ public final class Messages: Sendable {
         to caller: Caller,
         _ ask: (any MessageDeliveries) async -> Value?
     ) async -> Answer<Value> {
-        if let denial = records.denial(of: .readOutbox, caller: caller, resource: .common) { return .rejected(denial) }
+        if let denial = records.denial(onThisNodeOf: .readOutbox, caller: caller) { return .rejected(denial) }
         guard let deliveries = deliveries.withLock({ $0 }), let value = await ask(deliveries) else {
             return .rejected(.notFound)
         }

@@ -12,7 +12,9 @@ extension Numbers {
     public func allows(_ offer: Offer, on entry: Versioned<NumberRecord>, caller: Caller) -> Bool {
         // A lock or a quarantine takes the number out of its port order, so the order does not block them.
         let order = offer == .lock || offer == .quarantine ? nil : entry.record.boundOrder
-        let refusal = records.refusal(for: caller, on: entry) { request in
+        // On another member company's number, these become proposals.
+        let asker = [.lock, .unlock, .quarantine].contains(offer) ? caller.proposing : caller
+        let refusal = records.refusal(for: asker, on: entry) { request in
             var command = command(for: offer, entry.record, records.context(request))
             if let order = order.flatMap(orderBook.localPortOrder) { command = command.under(order, at: records.now) }
             return command.decide
@@ -25,10 +27,10 @@ extension Numbers {
     /// Whether the caller could allocate an available number. A caller without a carrier names one later, so only that
     /// caller's permission is checked.
     public func allowsAllocating(_ number: TelephoneNumber, caller: Caller) -> Bool {
-        guard let ocn = caller.ocn else {
-            return records.denial(of: .allocateNumber, caller: caller, resource: .common) == nil
-        }
         let facts = facts(about: number)
+        guard let ocn = caller.ocn else {
+            return records.denial(of: .allocateNumber, caller: caller, resource: .init(ocn: facts.blockHolder)) == nil
+        }
         return records.refusal(for: caller, on: nil) {
             allocation(of: number, to: ocn, changes: .none, context: records.context($0), facts: facts).decide
         } == nil

@@ -54,7 +54,8 @@ extension PortOrders {
         let prefix = RegistryIndex.portOrders(query.side, isEnded: query.isEnded, of: ocn)
         let limit = max(1, min(query.limit, Self.pageSize))
         let last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
-        let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: limit + 1)
+        let hidden = caller.hiddenCarriers(inListOf: ocn)
+        let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: limit + 1, skipping: hidden)
         var page = Page<Versioned<PortOrderRecord>, PortOrdersCursor>(items: [], next: nil, asOf: records.now)
         for row in rows.prefix(limit) {
             guard let id = RegistryIndex.portOrder(of: row),

@@ -28,7 +28,7 @@ public final class PortQueue: Sendable {
         guard records.denial(of: .listPorts, caller: caller, resource: .init(ocn: caller.ocn)) == nil else {
             return nil
         }
-        return await snapshots.counts(PortSnapshot.Scope(ocn: caller.ocn, isEnded: false))
+        return await snapshots.counts(PortSnapshot.Scope(ocn: caller.ocn, isEnded: false, for: caller))
     }
 
     /// Lists, searches and sorts ports and port orders, limited to what the caller may see.
@@ -38,15 +38,16 @@ public final class PortQueue: Sendable {
         if let denial = records.denial(of: .listPorts, caller: caller, resource: .init(ocn: ocn)) {
             return .rejected(denial)
         }
-        let open = await snapshots.recent(PortSnapshot.Scope(ocn: ocn, isEnded: false))
+        let scope = PortSnapshot.Scope(ocn: ocn, isEnded: false, for: caller)
+        let open = await snapshots.recent(scope)
         var (entries, isComplete) = (open.snapshot.entries, open.snapshot.isComplete)
         if query.view == .closed || query.view == .all {
-            let ended = await snapshots.recent(PortSnapshot.Scope(ocn: ocn, isEnded: true)).snapshot
+            let ended = await snapshots.recent(PortSnapshot.Scope(ocn: ocn, isEnded: true, for: caller)).snapshot
             entries += ended.entries
             isComplete = isComplete && ended.isComplete
         }
         let search = await search(for: query, caller: caller)
-        if let search { entries += await named(by: search, of: ocn) }
+        if let search { entries += await named(by: search, in: scope) }
         var (seen, names) = (Set<PortEntry.Subject>(), [CustomerID: String]())
         var matching: [PortEntry] = []
         for var entry in entries where seen.insert(entry.subject).inserted && query.admits(entry, of: ocn) {
@@ -92,11 +93,11 @@ public final class PortQueue: Sendable {
     }
 
     /// Reads the ports that a search names exactly, which finds them even if they are beyond a snapshot's limit.
-    private func named(by search: PortSearch, of ocn: OCN?) async -> [PortEntry] {
+    private func named(by search: PortSearch, in scope: PortSnapshot.Scope) async -> [PortEntry] {
         await records.registers.reading { [policy, now = records.now] view in
             search.subjects(in: view).compactMap { PortSnapshot.entry(of: $0, view, policy, at: now) }
-                .filter { ocn == nil || $0.gaining == ocn || $0.losing == ocn }
-                .map { $0.seen(by: ocn, at: now) }
+                .filter(scope.includes)
+                .map { $0.seen(by: scope.ocn, at: now) }
         }
     }
 

@@ -11,6 +11,19 @@ struct PortSnapshot: Sendable {
         let ocn: OCN?
         /// Whether to read the ports that have ended. If false, open ports and recent failures are read.
         let isEnded: Bool
+        /// The carriers of other member companies, whose ports among themselves are left out.
+        let hidden: Set<OCN>
+
+        init(ocn: OCN?, isEnded: Bool, for caller: Caller) {
+            self.ocn = ocn
+            self.isEnded = isEnded
+            hidden = caller.hiddenCarriers(inListOf: ocn)
+        }
+
+        func includes(_ entry: PortEntry) -> Bool {
+            func covers(_ carrier: OCN) -> Bool { carrier == ocn ?? carrier && !hidden.contains(carrier) }
+            return covers(entry.gaining) || entry.losing.map(covers) == true
+        }
     }
 
     private(set) var entries: [PortEntry] = []
@@ -28,7 +41,7 @@ struct PortSnapshot: Sendable {
     init(_ scope: Scope, _ view: any LocalView, _ policy: PortingPolicy, at now: Timestamp) {
         asOf = now
         // Every port has one gaining carrier, so that side alone lists all carriers' ports.
-        for side in scope.ocn == nil ? [.gaining] : PortsQuery.Side.allCases {
+        for side in scope.ocn == nil && scope.hidden.isEmpty ? [.gaining] : PortsQuery.Side.allCases {
             read(RegistryIndex.ports(side, isEnded: scope.isEnded, of: scope.ocn), areOrders: false)
             read(RegistryIndex.portOrders(side, isEnded: scope.isEnded, of: scope.ocn), areOrders: true)
         }
@@ -39,16 +52,19 @@ struct PortSnapshot: Sendable {
             read(orders, before: orders + oldest, areOrders: true)
             readReversals(of: ocn, view, policy)
         }
-        entries = entries.filter { scope.ocn == nil || $0.gaining == scope.ocn || $0.losing == scope.ocn }
-            .map { $0.seen(by: scope.ocn, at: now) }
+        entries = entries.filter(scope.includes).map { $0.seen(by: scope.ocn, at: now) }
         subjects = []
 
         func read(_ prefix: [UInt8], before end: [UInt8]? = nil, areOrders: Bool) {
             // Each row has a kind, an OCN and a time before the number or the ID.
             let head = prefix.count + (scope.ocn == nil ? 4 : 0) + RegistryIndex.timeLength
-            let rows = view.index(prefix: prefix, from: prefix)
+            var rows = view.index(prefix: prefix, from: prefix)
             let limit = cost + Self.listLimit
             while let row = rows.row, end.map(row.lexicographicallyPrecedes) ?? true {
+                if let next = RegistryIndex.end(of: scope.hidden, at: row, under: prefix) {
+                    rows = view.index(prefix: prefix, from: next)
+                    continue
+                }
                 guard cost < limit else { return isComplete = false }
                 rows.next()
                 let text = row.dropFirst(head)

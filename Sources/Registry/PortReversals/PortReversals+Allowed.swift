@@ -4,7 +4,7 @@ import Numbering
 extension PortReversals {
     /// Whether the caller could ask to reverse a port. The request itself finds out which numbers can be returned.
     public func allowsRequest(_ subject: ReversalSubject, of port: CompletedPort, caller: Caller) -> Bool {
-        records.refusal(for: caller, on: nil) { request in
+        records.refusal(for: caller.proposing, on: nil) { request in
             RequestReversal(
                 context: records.context(request),
                 id: Identifier("port reversal", of: request),

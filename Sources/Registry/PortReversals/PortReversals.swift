@@ -256,7 +256,9 @@ public final class PortReversals: Sendable {
         let after = last.flatMap(local).flatMap { entry in
             RegistryIndex.reversalRows(of: entry.record, version: entry.version).first { $0.starts(with: prefix) }
         }
-        let rows = await records.registers.scanIndex(prefix: prefix, after: after, limit: limit + 1)
+        let rows = await records.registers.scanIndex(prefix: prefix, after: after, limit: limit + 1) { row in
+            caller.enforcedBoundary == nil || entries([row]).contains { $0.record.isReadable(by: caller) }
+        }
         let items = entries(rows.prefix(limit))
         let next = rows.count > limit ? items.last?.record.id : nil
         return .done(Page(items: items, next: next, asOf: records.now), isReplay: false)

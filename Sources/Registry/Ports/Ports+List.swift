@@ -50,6 +50,11 @@ public struct PortsCursor: Hashable, Sendable, CustomStringConvertible {
     public var description: String { Hexadecimal.encode(row) }
 }
 
+extension Caller {
+    /// The carriers that a list of all carriers' ports leaves out.
+    func hiddenCarriers(inListOf ocn: OCN?) -> Set<OCN> { ocn == nil ? enforcedBoundary?.otherCarriers ?? [] : [] }
+}
+
 extension Ports {
     /// Lists a carrier's ports from the local replica.
     public func list(
@@ -66,7 +71,8 @@ extension Ports {
         // A cursor from a different list is ignored, so this list starts at the beginning.
         var last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
         var passed = 0
-        for await rows in records.registers.indexPages(prefix: prefix, after: last, size: 256) {
+        let hidden = caller.hiddenCarriers(inListOf: ocn)
+        for await rows in records.registers.indexPages(prefix: prefix, after: last, size: 256, skipping: hidden) {
             for row in rows {
                 guard page.items.count < limit, passed < records.limits.examinedRecords else {
                     page.next = last.map { PortsCursor(row: $0) }

@@ -33,7 +33,7 @@ public enum Answer<Value: Sendable>: Sendable {
         if case .done(_, true) = self { true } else { false }
     }
 
-    var refusal: Refusal? {
+    package var refusal: Refusal? {
         guard case .rejected(let refusal) = self else { return nil }
         return refusal
     }

@@ -9,8 +9,8 @@ import Wire
 /// twice but is never missed.
 struct RouteFeedReader {
     let records: Records
-    /// The carrier whose route server gets the pages.
-    let carrier: OCN?
+    /// The owner of the route server that gets the pages.
+    let caller: Caller
     var cursor: RouteCursor
 
     /// Returns the next page and advances the cursor, or returns `nil` if a snapshot cannot begin yet.
@@ -79,8 +79,8 @@ struct RouteFeedReader {
     private func build<Result: Sendable>(
         _ fill: @escaping @Sendable (inout RoutePageBuilder) -> Result
     ) async -> (RoutePage, Result) {
-        await records.registers.reading { [newerData = records.newerData, carrier] view in
-            var builder = RoutePageBuilder(view, newerData, reader: carrier)
+        await records.registers.reading { [newerData = records.newerData, caller] view in
+            var builder = RoutePageBuilder(view, newerData, reader: caller)
             let result = fill(&builder)
             return (builder.page, result)
         }

@@ -8,14 +8,14 @@ struct RoutePageBuilder {
     private(set) var page = RoutePage()
     private let view: any LocalView
     private let newerData: NewerData
-    /// The carrier whose route server reads the page.
-    private let reader: OCN?
+    /// The owner of the route server that reads the page.
+    private let reader: Caller
     private var profileIndexes: [RouteProfile: Int] = [:]
     /// The orders that were read for this page. They are never cached for longer: a number that is delivered without
     /// its order's latest state must be followed by that order in the feed.
     private var orders: [Identifier: PortOrderRecord?] = [:]
 
-    init(_ view: any LocalView, _ newerData: NewerData, reader: OCN?) {
+    init(_ view: any LocalView, _ newerData: NewerData, reader: Caller) {
         self.view = view
         self.reader = reader
         self.newerData = newerData
@@ -87,7 +87,9 @@ struct RoutePageBuilder {
         }
         guard var record = read(content, as: NumberRecord.self) else { return }
         // A carrier that can still reject the port must not learn where its calls would go.
-        if record.portState == .requested, record.ocn == reader { record.port?.routing.reachability = [] }
+        let isLosing =
+            record.ocn == reader.ocn || reader.oversees(record.ocn) && reader.isBarred(from: record.port?.gaining)
+        if record.portState == .requested, isLosing { record.port?.routing.reachability = [] }
         let order = record.boundOrder.flatMap { self.order($0) }
         let profile = RouteProfile(record, order: order)
         let isDecided = order != nil && profile.port != nil

@@ -12,7 +12,7 @@ extension Routes {
     public func page(after cursor: RouteCursor, timeout: Duration, caller: Caller) async -> Answer<RoutePage?> {
         if let denial = records.denial(of: .readRoutes, caller: caller, resource: .common) { return .rejected(denial) }
         guard isReady else { return .done(nil, isReplay: false) }
-        var reader = RouteFeedReader(records: records, carrier: caller.ocn, cursor: relevantPart(of: cursor))
+        var reader = RouteFeedReader(records: records, caller: caller, cursor: relevantPart(of: cursor))
         // The end of a snapshot is news, even on an empty page.
         let deadline = ContinuousClock.now + (reader.cursor.snapshot == nil ? timeout : .zero)
         var found = await reader.next()

@@ -28,7 +28,7 @@ extension Maker {
 
     mutating func hookRecord() -> HookRecord {
         let requests = requests()
-        return HookRecord(
+        var record = HookRecord(
             id: "ab" + text(),
             ocn: optional { $0.ocn() },
             url: text(),
@@ -41,6 +41,8 @@ extension Maker {
             provenance: provenance(requests),
             requests: requests
         )
+        record.company = element([nil, "alpha"])
+        return record
     }
 
     mutating func mailAddress() -> MailAddress {

@@ -17,6 +17,7 @@ extension ProtobufReader {
             case .varint(10): fields.formerUntil = try time("former_secret_until")
             case .varint(11): fields.createdAt = try time("created_at")
             case .bytes(12): fields.madeBy = try string()
+            case .bytes(13): fields.company = try string()
             default: try skip(tag)
             }
         }
@@ -49,10 +50,11 @@ private struct HookFields {
     var formerUntil = Timestamp.epoch
     var createdAt = Timestamp.epoch
     var madeBy = ""
+    var company: String?
 
     func record(_ head: RecordHead) throws(WireError) -> HookRecord {
         guard !id.isEmpty else { throw .missing("id") }
-        return HookRecord(
+        var record = HookRecord(
             id: id,
             ocn: ocn,
             url: url,
@@ -65,5 +67,7 @@ private struct HookFields {
             provenance: try head.resolvedProvenance(),
             requests: try head.resolvedRequests()
         )
+        record.company = company
+        return record
     }
 }

@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastHookField: UInt32 = 12
+    static let lastHookField: UInt32 = 13
 
     mutating func write(_ record: HookRecord) {
         write(record.provenance, record.requests)
@@ -22,5 +22,6 @@ extension ProtobufWriter {
         }
         varint(11, record.createdAt.millisecondsSinceEpoch)
         string(12, record.madeBy)
+        if let company = record.company { string(13, company) }
     }
 }

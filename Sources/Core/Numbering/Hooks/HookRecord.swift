@@ -18,6 +18,8 @@ public struct HookRecord: RegistryRecord {
     public var createdAt: Timestamp
     /// Who created the webhook: an account's email address, or an API key's ID such as `key:ab12`.
     public var madeBy: String
+    /// The member company of a webhook for all carriers, unless it was created with one operator or by release 0.5.0.
+    package var company: String?
     public var provenance: Provenance
     public var requests: RequestRing
 

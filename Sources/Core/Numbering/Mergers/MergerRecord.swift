@@ -59,6 +59,9 @@ public struct MergerCounts: Hashable, Sendable {
         /// Single-number ports that are pending or can be resubmitted, and unanswered reversals.
         case ports
         case portOrders
+
+        /// Whether any carrier could count these records.
+        package var isPublic: Bool { self == .blocks || self == .numbers }
     }
 
     /// Has no zeros, so that equal counts compare as equal.
@@ -135,6 +138,19 @@ public struct MergerConflict: Hashable, Sendable {
         count += 1
         if examples.count < Self.exampleCount { examples.append(example()) }
     }
+
+    /// Returns what a company's administrator may know of the conflict.
+    package func shown(to caller: Caller, in scope: MergerScope) -> MergerConflict? {
+        let (hidesSource, hidesTarget) = (caller.isBarred(from: scope.source), caller.isBarred(from: scope.target))
+        return switch kind {
+        case .blockNotHeld, .inheritedLRN, .missingLRN: self
+        case .portBetweenCarriers: hidesSource && hidesTarget ? nil : self
+        case .splitCustomer: hidesSource ? nil : self
+        case .duplicateReference, .fieldType: hidesSource || hidesTarget ? nil : self
+        // The caller must learn why the merger can't start.
+        case .splitPortOrder: hidesSource ? MergerConflict(kind: kind, count: 1, examples: ["(withheld)"]) : self
+        }
+    }
 }
 
 extension MergerRecord: ErasableRecord {}
@@ -145,6 +161,24 @@ extension MergerRecord: ClassifiedRecord {
         ["id", "scope", "state", "planned", "moved", "remaining", "conflicts", "startedAt", "endedAt", "deactivation"]
     )
 
-    /// Only system administrators can see a merger.
-    public func stake(of caller: Caller) -> Stake { Stake() }
+    /// Only system administrators can see a merger. Every company's can, because they vote on those of other members.
+    public func stake(of caller: Caller) -> Stake { Stake(of: caller, in: nil) }
+
+    /// Whether a caller sees only the counts of blocks and numbers. A buyer learns the rest once the merger has started.
+    package func hidesCounts(from caller: Caller) -> Bool {
+        caller.isBarred(from: scope.source) && (state == .planned || caller.isBarred(from: scope.target))
+    }
+
+    /// Returns the merger without what it says about another member's customers, ports and custom fields.
+    package func shown(to caller: Caller) -> MergerRecord {
+        var merger = self
+        merger.conflicts = conflicts.compactMap { $0.shown(to: caller, in: scope) }
+        guard hidesCounts(from: caller) else { return merger }
+        for kind in MergerCounts.Kind.allCases where !kind.isPublic {
+            merger.planned[kind] = 0
+            merger.moved[kind] = 0
+            merger.remaining[kind] = 0
+        }
+        return merger
+    }
 }

@@ -145,7 +145,7 @@ extension PortRouting {
 
 extension Caller {
     /// Whether the caller decides the routing of a port to `gaining`. A subscriber who requests the port doesn't.
-    public func mayRoutePort(to gaining: OCN) -> Bool { isCarrier(gaining) || role == .systemAdministrator }
+    public func mayRoutePort(to gaining: OCN) -> Bool { isCarrier(gaining) || administers(gaining) }
 }
 
 extension NumberRecord {

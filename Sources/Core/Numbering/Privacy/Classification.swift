@@ -166,7 +166,7 @@ extension APIKeyRecord: ClassifiedRecord {
 extension HookRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .managed,
-        ["id", "ocn", "url", "subscriptions", "state", "createdAt", "madeBy"]
+        ["id", "ocn", "url", "subscriptions", "state", "createdAt", "madeBy", "company"]
     )
     public static let secrets = ["secret", "formerSecret"]
 

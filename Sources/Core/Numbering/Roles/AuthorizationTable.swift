@@ -247,4 +247,6 @@ public enum AuthorizationError: Error, Hashable, Sendable {
     case quotaReached
     /// Only another party can set or remove these locks.
     case otherLock(NumberLocks)
+    /// Another member company runs the node that was asked.
+    case otherNode
 }

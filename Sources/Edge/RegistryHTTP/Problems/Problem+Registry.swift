@@ -280,6 +280,7 @@ extension Problem {
         switch error {
         case .roleNotPermitted(let role, let operation):
             "The role \(role.rawValue) does not allow \(operation.rawValue)."
+        case .otherNode: "Another member company runs this node. Use one of your own."
         case .otherAccount: "This account belongs to another person."
         case .outsideScopes(.eraseData):
             "The API key's scopes do not include eraseData, which must be granted explicitly. Log in and "

@@ -1,0 +1,169 @@
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+import Wire
+
+/// Alpha has Verizon, beta has Telnyx, and gamma is a stranger to both.
+@Suite("What an administrator sees of other member companies", .inEachCountry)
+struct RivalViewTests {
+    private let cluster: SharedCluster
+    private let numbers = (1...4).map { RegistryFixture.number("\(home)212220012\($0)") }
+
+    private var registry: Registry { cluster.alpha.registry }
+    private var verizon: RegistryRequest { request(cluster.fixture.verizonCaller) }
+    private var telnyx: RegistryRequest { request(cluster.fixture.telnyxCaller) }
+
+    init() async throws {
+        cluster = try await SharedCluster(RegistryFixture())
+        try await cluster.requireApprovals()
+        for number in numbers {
+            _ = try await registry.numbers.allocate(number, to: nil, changes: .none, verizon).done()
+        }
+    }
+
+    private func request(_ caller: Caller) -> RegistryRequest {
+        RegistryRequest(id: registry.records.identifiers.requestID(), caller: caller)
+    }
+
+    /// What the administrators of alpha, beta and gamma get.
+    private func answers<Value>(_ ask: (Caller) async throws -> Value) async throws -> [Value] {
+        var values: [Value] = []
+        for company in cluster.companies { values.append(try await ask(company.caller)) }
+        return values
+    }
+
+    @Test("Lists, counts and searches of ports have only those with a side that the company oversees")
+    func ports() async throws {
+        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, telnyx).done()
+        _ = try await registry.portOrders.place(PortOrderDraft(numbers: [numbers[1]], dueAt: nil), telnyx).done()
+        for (side, expected) in [(PortsQuery.Side.gaining, [false, true, false]), (.losing, [true, false, false])] {
+            let singles = try await answers {
+                try await registry.ports.list(.init(side: side, limit: 9), caller: $0).done()
+            }
+            let orders = try await answers {
+                try await registry.portOrders.list(.init(side: side, limit: 9), caller: $0).done()
+            }
+            #expect(singles.map { !$0.items.isEmpty } == expected)
+            #expect(orders.map { !$0.items.isEmpty } == expected)
+        }
+        let counts = try await answers { await registry.portQueue.counts(for: $0)?.open }
+        #expect(counts == [2, 2, 0])
+        for number in numbers.prefix(2) {
+            let query = PortQueueQuery(view: .all, text: "\(number)", limit: 9)
+            let totals = try await answers { try await registry.portQueue.list(query, caller: $0).done().total }
+            #expect(totals == [1, 1, 0])
+        }
+    }
+
+    @Test("A list continues past another member's rows, and no cursor names one")
+    func paging() async throws {
+        let other = RegistryFixture.number("\(home)2122200129")
+        _ = try await registry.numbers.allocate(other, to: nil, changes: .none, telnyx).done()
+        _ = try await registry.portOrders.place(PortOrderDraft(numbers: [other], dueAt: nil), verizon).done()
+        for number in numbers {
+            _ = try await registry.portOrders.place(PortOrderDraft(numbers: [number], dueAt: nil), telnyx).done()
+        }
+        let pages = try await answers {
+            try await registry.portOrders.list(.init(side: .gaining, limit: 1), caller: $0).done()
+        }
+        #expect(pages.map { $0.items.first?.record.gaining } == [RegistryFixture.verizon, RegistryFixture.telnyx, nil])
+        #expect(pages.map { $0.next != nil } == [false, true, false])
+    }
+
+    @Test("Only the two companies of a port list its reversal")
+    func reversals() async throws {
+        _ = try await registry.ports.handOver(numbers[0], to: RegistryFixture.telnyx, verizon).done()
+        _ = try await registry.portReversals.request(.number(numbers[0]), cause: .other, verizon).done()
+        let counts = try await answers {
+            try await registry.portReversals.list(limit: 1, caller: $0).done().items.count
+        }
+        #expect(counts == [1, 1, 0])
+    }
+
+    @Test("Only its own company lists a block request, is told of it, and sees its forked values")
+    func blockRequests() async throws {
+        let draft = BlockRequestDraft(areaCode: try #require(AreaCode("\(home.code)-212")), purpose: "A hospital")
+        let sent = cluster.alpha.outbox.entries.count
+        let id = try await registry.blockRequests.ask(draft, for: nil, telnyx).done().record.id
+        let told = cluster.alpha.outbox.entries.dropLast(sent).map { entry -> MailAddress? in
+            if case .mail(let mail, _) = entry.recipient { mail } else { nil }
+        }
+        #expect(told == [cluster.beta.mail])
+        let pages = try await answers { try await registry.blockRequests.list(of: nil, limit: 1, caller: $0).done() }
+        #expect(pages.map(\.items.count) == [0, 1, 0] && pages[0].next == nil)
+
+        let key = RegisterKeys.key(id)
+        let open = try #require(cluster.fixture.registers.store.registers[key])
+        _ = try await registry.blockRequests.withdraw(id, telnyx).done()
+        cluster.fixture.registers.fork(key, to: open)
+        await registry.runDueWork()
+        let fields = try await answers { registry.forks.fork(key, caller: $0).values.map(\.fields.count) }
+        #expect(fields == [[0, 0], [1, 1], [0, 0]])
+    }
+
+    @Test("A merger's preview doesn't tell a stranger about ports")
+    func mergers() async throws {
+        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, telnyx).done()
+        let scope = MergerScope(source: RegistryFixture.verizon, target: RegistryFixture.telnyx)
+        let plans = try await answers { try await registry.dryRun().mergers.start(scope, request($0)).done().record }
+        #expect(plans.map { $0.planned[.numbers] } == [4, 4, 4])
+        #expect(plans.map { $0.conflicts.contains { $0.kind == .portBetweenCarriers } } == [true, true, false])
+        var merger = plans[0]
+        merger.planned[.customers] = 7
+        let customers = try await answers { merger.shown(to: $0).planned[.customers] }
+        #expect(customers == [7, 0, 0])
+    }
+
+    @Test("The route feed has every number, and shows the losing company no more than its carrier")
+    func routes() async throws {
+        let routing = try PortRouting.Changes(reachability: "sip:desk@telnyx.example")
+        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, routing: routing, telnyx).done()
+        func profiles(_ caller: Caller) async throws -> Set<RouteProfile> {
+            var (found, count, cursor, hasMore) = (Set<RouteProfile>(), 0, RouteCursor(), true)
+            while hasMore {
+                let page = try #require(
+                    try await registry.routes.page(after: cursor, timeout: .zero, caller: caller).done()
+                )
+                found.formUnion(page.profiles)
+                (count, hasMore) = (count + page.numbers.count, page.hasMore)
+                cursor = try #require(RouteCursor(page.cursor))
+            }
+            #expect(count >= numbers.count)
+            return found
+        }
+        let (losing, gaining) = (try await profiles(verizon.caller), try await profiles(telnyx.caller))
+        #expect(try await answers(profiles) == [losing, gaining, gaining])
+    }
+
+    @Test("A webhook for all carriers is its company's own")
+    func hooks() async throws {
+        let draft = HookDraft(address: try #require(WebAddress("https://beta.example/events")), ocn: nil)
+        let hook = try await registry.hooks.add(draft, cluster.beta.request).done().hook.record
+        #expect(hook.company == "beta")
+        let counts = try await answers { try registry.hooks.list(visibleTo: $0).done().count }
+        #expect(counts == [0, 1, 0])
+        let refusals = try await answers {
+            await registry.hooks.change(hook.id, HookEdit(state: .paused), request($0)).refusal
+        }
+        #expect(refusals == [.denied(.otherOCN), nil, .denied(.otherOCN)])
+    }
+
+    @Test("Only its own company reads a node's messages, and has it make backups and checks")
+    func nodes() async throws {
+        func refusal<Value>(_ result: Result<Value, Refusal>) -> Refusal? {
+            if case .failure(let refusal) = result { refusal } else { nil }
+        }
+        let node = cluster.beta.registry
+        let refused = try await answers { caller -> Int in
+            let refusals: [Refusal?] = [
+                refusal(node.cluster.startBackup(caller: caller)), refusal(node.cluster.backupReport(caller: caller)),
+                refusal(node.cluster.startAudit(caller: caller)),
+                refusal(node.cluster.fileCheck(starts: true, caller: caller)),
+                node.messages.outbox(for: caller).refusal, await node.messages.list(for: caller).refusal,
+            ]
+            return refusals.count { $0 == .denied(.otherNode) }
+        }
+        #expect(refused == [6, 0, 6])
+    }
+}
