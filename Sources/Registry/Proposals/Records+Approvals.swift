@@ -134,13 +134,16 @@ extension Records {
     }
 
     /// How many open proposals the caller's company has yet to answer, as far as this node knows.
-    package func unansweredProposals(of caller: Caller) -> Int {
+    package func unansweredProposals(of caller: Caller) -> Int { proposals(awaiting: caller).count }
+
+    /// Those proposals, starting with the first to expire.
+    package func proposals(awaiting caller: Caller) -> [Proposal] {
         guard denial(of: .changeMembership, caller: caller, resource: .common) == nil,
             let company = knownCharter?.company(of: caller)
-        else { return 0 }
-        return tables.companies.proposals.map(\.record).count {
+        else { return [] }
+        return tables.companies.proposals.map(\.record).filter {
             $0.state(at: now) == .open && !($0.approvals + $0.rejections).contains(company)
-        }
+        }.sorted { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
     }
 
     private static func proposalID(_ action: String, _ request: RegistryRequest) -> String {
