@@ -299,7 +299,7 @@ extension ContactAddress {
 }
 
 /// Stands in for the webhook queue: every test event is delivered, and nothing leaves the process.
-private struct AcceptingReceiver: HookDeliveries {
+struct AcceptingReceiver: HookDeliveries {
     private let delivery = HookDelivery(
         id: "1",
         event: "1",
