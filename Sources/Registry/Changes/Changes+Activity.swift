@@ -21,7 +21,7 @@ extension Changes {
     ///
     /// The list reads this node's replication log backward from `end`, or from its last position. The cursor is a log
     /// position, so it is valid only on this node. A page can be short, or empty, although there are older changes. If
-    /// `ocn` is `nil`, a carrier gets its own numbers and the registry's staff get all.
+    /// `ocn` is `nil`, a carrier gets its own numbers and the registry's staff get all that they oversee.
     public func activity(
         of ocn: OCN?,
         through end: UInt64?,
@@ -44,7 +44,8 @@ extension Changes {
             for entry in await entries(after: start, through: end).reversed() {
                 guard RegisterKeys.kind(of: entry.register.key) == .number,
                     let record = NumberRecord(content: entry.register.accepted.version.content),
-                    ocn == nil || record.ocn == ocn || record.isLatestChangePortOut(of: ocn)
+                    ocn == nil
+                        ? isOverseen(record, by: caller) : record.ocn == ocn || record.isLatestChangePortOut(of: ocn)
                 else { continue }
                 guard found.count < limit else {
                     return await page(of: found, next: entry.position, asOf: now, caller)
@@ -56,6 +57,11 @@ extension Changes {
         return await page(of: found, next: end > 0 ? end : nil, asOf: now, caller)
     }
 
+    private func isOverseen(_ record: NumberRecord, by caller: Caller) -> Bool {
+        guard caller.isBarred(from: record.ocn) else { return !records.isOtherCompanysWork(record, for: caller) }
+        return record.portedFrom.map { caller.oversees($0) && record.isLatestChangePortOut(of: $0) } ?? false
+    }
+
     private func page(
         of found: [NumberRecord],
         next: UInt64?,
@@ -63,7 +69,7 @@ extension Changes {
         _ caller: Caller
     ) async -> Answer<Page<NumberActivity, UInt64>> {
         let items = zip(found, await Initiators(records: records).find(for: found, reader: caller)).map {
-            NumberActivity(record: $0, provenance: records.visible($0.provenance, to: caller), initiator: $1)
+            NumberActivity(record: $0, provenance: records.visibleAuthor(of: $0, to: caller), initiator: $1)
         }
         return .done(Page(items: items, next: next, asOf: now), isReplay: false)
     }

@@ -77,12 +77,15 @@ public final class Changes: Sendable {
                 (content, provenance, ocn) = (.number(entry), entry.record.provenance, entry.record.ocn)
             }
             guard isVisible(content, to: caller) else { return nil }
-            let resource = AuthorizationTable.Resource(ocn: ocn)
+            var showsActor = records.mayReadHistory(of: .init(ocn: ocn), caller)
+            if showsActor, ocn == nil, case .number(let entry) = content {
+                showsActor = !records.isOtherCompanysWork(entry.record, for: caller)
+            }
             return RegistryChange(
                 cursor: cursor.at(position, of: store),
                 content: content,
                 provenance: records.visible(provenance, to: caller),
-                showsActor: records.denial(of: .readHistory, caller: caller, resource: resource) == nil
+                showsActor: showsActor
             )
         }
         cursor.advance(from: cursor[store] ?? 0, to: page.next, in: page, of: store)
@@ -112,7 +115,7 @@ public final class Changes: Sendable {
         case .number, .block, .areaCode, .ocn:
             return true
         case .apiKey(let key):
-            return records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: key.record.ocn)) == nil
+            return records.administers(key.record, caller)
         case .account(let account):
             return records.administers(account.record, caller)
         case .session(let session):

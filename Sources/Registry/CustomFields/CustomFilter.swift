@@ -29,7 +29,7 @@ package struct CustomFilter: Hashable, Sendable {
         guard
             field.handling.privacy.access.admits(
                 caller,
-                with: Stake(isCarrier: caller.carrier != nil, isOwner: caller.role.isServed)
+                with: Stake(of: caller, in: caller.carrier, isOwner: caller.role.isServed)
             )
         else {
             throw FieldError(field: field.key, value: "", rule: "can't be used as a filter, because you can't see it")

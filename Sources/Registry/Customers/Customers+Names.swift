@@ -14,7 +14,7 @@ extension Caller {
     /// Only a system administrator can choose the carrier. If other callers could choose the carrier, error messages
     /// would reveal one carrier's customers to another carrier.
     func customerDirectory(for named: OCN?) -> OCN? {
-        role == .systemAdministrator ? named : carrier
+        administers(named) ? named : carrier
     }
 }
 

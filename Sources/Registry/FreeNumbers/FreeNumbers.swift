@@ -21,7 +21,7 @@ public final class FreeNumbers: Sendable {
         if let denial = records.denial(of: .findNumbers, caller: caller, resource: .common) { return .rejected(denial) }
         if let error = query.flaw { return .rejected(.field(error)) }
         var query = query
-        if caller?.role != .systemAdministrator { query.ocn = caller?.ocn }
+        if caller?.administers(query.ocn) != true { query.ocn = caller?.ocn }
         let now = records.now
         let limit = query.isConsecutive ? query.limit : max(1, min(query.limit, records.limits.searchSize))
         var search = AvailableSearch(self, query: query, now: now, limit: limit)

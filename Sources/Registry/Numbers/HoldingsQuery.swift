@@ -5,6 +5,10 @@ public struct HoldingsQuery: Hashable, Sendable {
     /// The carrier whose numbers are listed. `nil` means the caller's carrier, or all carriers if the caller is a
     /// system administrator.
     public var ocn: OCN?
+    /// The carriers that a bulk selection covers. With `release`, it also covers what the caller itself released.
+    var carriers: Set<OCN>?
+    /// The carriers whose numbers the caller may not list.
+    var hidden: Set<OCN> = []
     public var areaCode: AreaCode?
     public var block: BlockPrefix?
     package var range: ClosedRange<TelephoneNumber>?
@@ -38,6 +42,11 @@ public struct HoldingsQuery: Hashable, Sendable {
         self.limit = limit
     }
 
+    /// Limits the query to what an order with these filters would cover.
+    package mutating func limit(toCompanyOf caller: Caller) {
+        if ocn == nil { carriers = caller.credential.boundary.map { Set($0.ownCarriers) } }
+    }
+
     /// The digits that all matching numbers start with, or `nil` if no number can match.
     var digits: String? {
         let starts = [areaCode?.prefix, block?.numbers.commonDigits, range?.commonDigits].compactMap(\.self)
@@ -67,6 +76,10 @@ public struct HoldingsQuery: Hashable, Sendable {
     /// Whether a record passes all filters.
     func admits(_ record: NumberRecord, at now: Timestamp) -> Bool {
         guard block?.contains(record.number) != false, range?.contains(record.number) != false else { return false }
+        if let holder = record.ocn, hidden.contains(holder) { return false }
+        if let carriers, record.ocn.map(carriers.contains) != true, release?.isByRequester(record) != true {
+            return false
+        }
         let effective = record.effectiveState(at: now)
         let isHeld = effective != .available && state ?? effective == effective && ocn ?? record.ocn == record.ocn
         guard isHeld || release != nil && record.isJustFreed, type ?? record.type == record.type else { return false }

@@ -27,18 +27,17 @@ struct HoldingsSearch: Sendable {
     let query: HoldingsQuery
     let source: HoldingsSource
 
+    var isBackward: Bool { query.isDescending && query.asOf == nil }
+
     /// Returns up to `limit` candidates after a cursor, with their records. Stops early once the cost reaches `rows`.
     func next(in view: any LocalView, after cursor: HoldingsCursor?, limit: Int, rows: Int) -> Batch {
         var batch: Batch
-        switch source {
-        case _ where query.isDescending && query.asOf == nil:
-            batch = backward(view, before: cursor, limit: limit)
-        case .registers(let digits):
-            return registers(view, digits, after: cursor, limit: limit, rows: rows)
-        case .everHeld(let ocn, let digits):
-            batch = everHeld(view, ocn, digits, after: cursor, limit: limit)
-        case .holdings, .state, .words, .reference, .customer:
-            batch = indexed(view, after: cursor, limit: limit, rows: rows)
+        if let parts = parts(in: view, limit: Self.mostMergedCarriers) {
+            batch = merged(parts, in: view, after: cursor, limit: limit, rows: rows)
+        } else {
+            batch = candidates(in: view, after: cursor, limit: limit, rows: rows)
+            // This scan has read the records.
+            if case .registers = source, !isBackward { return batch }
         }
         let found = view.registers(batch.candidates.map { RegisterKeys.key($0.cursor.number) })
         for (place, accepted) in found.enumerated() {
@@ -52,6 +51,15 @@ struct HoldingsSearch: Sendable {
     }
 
     // MARK: - Sources
+
+    func candidates(in view: any LocalView, after cursor: HoldingsCursor?, limit: Int, rows: Int) -> Batch {
+        switch source {
+        case _ where isBackward: backward(view, before: cursor, limit: limit)
+        case .registers(let digits): registers(view, digits, after: cursor, limit: limit, rows: rows)
+        case .everHeld(let ocn, let digits): everHeld(view, ocn, digits, after: cursor, limit: limit)
+        case .holdings, .state, .words, .reference, .customer: indexed(view, after: cursor, limit: limit, rows: rows)
+        }
+    }
 
     /// Walks down from the highest number. Unlike `indexed`, this walk can't skip numbers that lack a search word.
     private func backward(_ view: any LocalView, before cursor: HoldingsCursor?, limit: Int) -> Batch {

@@ -58,6 +58,16 @@ extension HoldingsSearch {
 
     /// As many candidates as one page view may count, reading at most `most` records.
     fileprivate func firstBatch(in view: any LocalView, reading most: Int) -> Batch {
+        if let parts = parts(in: view, limit: .max) {
+            var batch = Batch()
+            for part in parts where batch.end == nil {
+                let rest = max(1, Self.countedRows - batch.rows)
+                let more = part.share(in: view, after: nil, limit: rest, rows: rest)
+                batch.candidates += more.candidates
+                (batch.rows, batch.end) = (batch.rows + more.rows, more.end)
+            }
+            return batch
+        }
         guard case .registers(let digits) = source else {
             return indexed(view, after: nil, limit: Self.countedRows, rows: Self.countedRows)
         }

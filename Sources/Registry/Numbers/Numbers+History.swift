@@ -64,7 +64,7 @@ extension Numbers {
         }
         let key = RegisterKeys.key(number)
         var entry = records.local(key, as: NumberRecord.self)
-        guard denial(entry) != nil else { return }
+        guard denial(entry) != nil || caller.enforcedBoundary != nil else { return }
         // Erasures and migrated deletions can follow the version that made the number available.
         while let later = entry, later.record.state == .available, later.version > 1 {
             entry = try await version(later.version - 1, of: key).value()
@@ -102,7 +102,7 @@ extension Numbers {
         }
         return HistoryEntry(
             version: version.number,
-            provenance: records.visible(record.provenance, to: caller),
+            provenance: records.visibleAuthor(of: record, to: caller),
             // A value that only came into view, or went out of it, has not changed.
             changes: changes
                 + TableChange.custom(from: previous, to: record, for: caller).filter { change in

@@ -90,6 +90,7 @@ extension Numbers {
     /// defaults to the caller's carrier.
     func refusalOfListing(_ query: inout HoldingsQuery, caller: Caller) -> Refusal? {
         query.ocn = query.ocn ?? caller.ocn
+        query.hidden = caller.enforcedBoundary?.otherCarriers ?? []
         if let tag = query.tag, !TagEdit.isTag(tag) {
             let rule = "must be one tag of 1 to 40 letters, digits, '.', '_', ':' or '-'"
             return .field(FieldError(field: "tag", value: tag, rule: rule))

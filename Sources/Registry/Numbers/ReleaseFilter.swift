@@ -14,9 +14,18 @@ package struct ReleaseFilter: Hashable, Sendable {
         self.id = id
     }
 
+    /// Whether one of `requesters` released the number, and not some administrator who chose the same ID.
+    func isByRequester(_ record: NumberRecord) -> Bool {
+        Self.release(of: record).map { requesters.contains($0.requester) } ?? false
+    }
+
+    private static func release(of record: NumberRecord) -> RequestMark? {
+        record.requests.entries.last { $0.operation == .releaseNumber }?.request
+    }
+
     func admits(_ record: NumberRecord) -> Bool {
         guard record.state == .aging || findsFreed && record.isJustFreed,
-            let release = record.requests.entries.last(where: { $0.operation == .releaseNumber })?.request
+            let release = Self.release(of: record)
         else { return false }
         let isAdministrators =
             record.provenance.role == .systemAdministrator && record.provenance.requestID == release.id

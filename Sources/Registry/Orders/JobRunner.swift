@@ -84,7 +84,7 @@ struct JobRunner {
     /// Processes the job's next part and returns the updated job.
     private func advanced(_ job: OrderJob) async throws -> OrderJob {
         var next = job
-        if job.step != .undoing, !job.isCancelled, await !isAuthorized(job) {
+        if job.step != .undoing, !job.isCancelled, await !authorize(&next) {
             next.problem = "The account or API key that placed the job no longer has the right to it."
         }
         do throws(OrderError) {
@@ -105,7 +105,7 @@ struct JobRunner {
             if job.step != .working { next.position = 0 } else if job.isUndone { try await undoUnsavedPart(of: job) }
             turn(&next, to: job.isUndone && next.position > 0 ? .undoing : .cancelled)
         }
-        (next.node, next.updatedAt) = (records.node, records.now)
+        (next.caller, next.node, next.updatedAt) = (job.caller, records.node, records.now)
         return next
     }
 
@@ -118,9 +118,13 @@ struct JobRunner {
         }
     }
 
-    /// Whether the job's author could still place it.
-    private func isAuthorized(_ job: OrderJob) async -> Bool {
+    /// Gives the job its author's present boundary, and returns whether the author could still place it.
+    private func authorize(_ job: inout OrderJob) async -> Bool {
         guard let author = await records.present(job.caller) else { return false }
+        if let boundary = author.credential.boundary {
+            job.caller.credential.boundary = boundary
+            job.caller.credential.company = author.credential.company
+        }
         return author.principal == job.caller.principal && orders.denial(of: job.carriedOut, to: author) == nil
     }
 
@@ -141,6 +145,7 @@ struct JobRunner {
         let results = try await results(of: &job)
         guard !results.contains(where: \.outcome.isTemporary) else { throw .unavailable }
         try await orders.store(results, of: job)
+        if job.isDryRun { job.changedCarriers.formUnion(orders.carriers(changedIn: results, by: job.caller)) }
         job.partlyRestored += orders.partlyRestored(by: job.carriedOut, results)
         take(results, &job)
     }

@@ -45,6 +45,8 @@ public struct Order: Sendable {
     public var selection: Selection
     /// The carrier that receives the numbers, or `nil` for the caller's carrier.
     public var ocn: OCN?
+    /// The carriers of the author's company when it placed the order, if the order covers only those.
+    var carriers: Set<OCN>?
     /// The field values for new or updated records.
     public var changes: NumberChanges
     /// The locks to set or remove, or `nil` for the lock that belongs to the caller's role.
@@ -87,11 +89,15 @@ public struct OrderReport: Sendable {
     public var state: State
     /// One result for each number, in the order of the numbers.
     public var results: [Result]
+    /// Whose numbers a dry run would change, if a company's administrator asks.
+    package var carriers: Set<OCN> = []
 
     /// The result for one number.
     public struct Result: Sendable {
         public var number: TelephoneNumber
         public var outcome: Outcome
+        /// The carrier that the number would have after a trial, which the local replica may not know yet.
+        var carrier: OCN?
 
         public var isDone: Bool { outcome.isDone }
 

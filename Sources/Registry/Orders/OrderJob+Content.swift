@@ -6,6 +6,8 @@ import Replication
 /// 12122200000`.
 extension OrderJob {
     private static let tag = "order-job 1"
+    /// The tag of a job with `carriers`. An older node must not take it over, because it would cover every carrier.
+    private static let limitedTag: String = "order-job 2"
 
     /// The prefix of all job keys.
     static let keyPrefix = "j"
@@ -32,6 +34,8 @@ extension OrderJob {
         case .holdings(let query): for filter in query.filters { lines.add("where", filter.name, filter.value) }
         }
         if let ocn { lines.add("ocn", ocn.description) }
+        if let carriers { lines.add("carriers", carriers.sorted().map(\.description)) }
+        if !changedCarriers.isEmpty { lines.add("changed-carriers", changedCarriers.sorted().map(\.description)) }
         for edit in changes.edits { lines.add("field", edit.name, edit.text) }
         // As a field, it keeps an older node from taking over the job and removing the addresses.
         if changes.keepsReachability { lines.add("field", NumberChanges.keepingName, "yes") }
@@ -62,13 +66,14 @@ extension OrderJob {
         if let selectedCustomer { lines.add("selected-customer", selectedCustomer.description) }
         if let newCustomer { lines.add("new-customer", newCustomer.description) }
         lines.add("node", "\(node)", "\(updatedAt)")
-        return Array((Self.tag + "\n" + lines.text).utf8)
+        return Array(((carriers == nil ? Self.tag : Self.limitedTag) + "\n" + lines.text).utf8)
     }
 
     /// Decodes a job, or returns `nil` if this node cannot read it.
     init?(content: [UInt8]) {
-        guard let text = String(validating: content, as: UTF8.self), text.hasPrefix(Self.tag + "\n"),
-            let lines = JobLines(text.dropFirst(Self.tag.utf8.count + 1)),
+        guard let text = String(validating: content, as: UTF8.self),
+            let tag = [Self.tag, Self.limitedTag].first(where: { text.hasPrefix($0 + "\n") }),
+            let lines = JobLines(text.dropFirst(tag.utf8.count + 1)),
             let requestID = lines["request"]?.first.flatMap({ RequestID($0) }), let caller = Self.caller(lines),
             let operation = lines["operation"]?.first.flatMap(Order.Operation.init),
             let selection = Self.selection(lines), let changes = Self.changes(lines),
@@ -103,6 +108,8 @@ extension OrderJob {
             unknown: counts[4],
             unavailable: counts[5]
         )
+        carriers = lines["carriers"].map { Set($0.compactMap { OCN($0) }) }
+        changedCarriers = Set(lines["changed-carriers"]?.compactMap { OCN($0) } ?? [])
         isCancelled = lines["cancelled"] != nil
         problem = lines["problem"]?.first
         if let found = lines["routes"]?.compactMap({ Int($0) }), found.count >= 2 {

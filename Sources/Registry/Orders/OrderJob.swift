@@ -67,7 +67,8 @@ public struct OrderJob: Equatable, Sendable {
     // MARK: What was ordered
 
     public private(set) var requestID: RequestID
-    let caller: Caller
+    /// The author. It has its company's boundary only while a part runs, because that is not stored.
+    var caller: Caller
     public let operation: Order.Operation
     let selection: Selection
     let ocn: OCN?
@@ -79,6 +80,8 @@ public struct OrderJob: Equatable, Sendable {
     /// The customers that the filter and the fields named when the job was placed. A reference can pass to another.
     var selectedCustomer: CustomerID?
     var newCustomer: CustomerID?
+    /// See `Order.carriers`.
+    var carriers: Set<OCN>?
     /// Whether this is an administrator's view of somebody else's job, which shows only its progress.
     package private(set) var isForeign = false
 
@@ -100,6 +103,8 @@ public struct OrderJob: Equatable, Sendable {
     package internal(set) var partlyRestored: Int = 0
     /// What a dry run would do to the calls of the numbers that it has checked.
     package var routes = RouteImpact()
+    /// See `OrderReport.carriers`.
+    package internal(set) var changedCarriers: Set<OCN> = []
     /// How many numbers have got each warning.
     var warned: [RouteWarning.Kind: Int] = [:]
     package var routeWarnings: [RouteWarning] {
@@ -121,6 +126,7 @@ public struct OrderJob: Equatable, Sendable {
         operation = order.operation
         self.selection = selection
         ocn = order.ocn
+        carriers = order.carriers
         changes = order.changes
         locks = order.locks
         isDryRun = order.isDryRun
@@ -183,11 +189,15 @@ public struct OrderJob: Equatable, Sendable {
         )
         order.locks = locks
         order.isDryRun = step.isTrial
+        // A release can have covered more carriers, and only the query tells whose release it was.
+        if case .holdings(let query) = self.selection, query.release != nil { return order }
+        order.carriers = carriers
         return order
     }
 
     func resolved(_ query: HoldingsQuery) -> HoldingsQuery {
         var query = query
+        query.carriers = carriers
         if let selectedCustomer { query.customer = .id(selectedCustomer) }
         return query
     }

@@ -25,17 +25,25 @@ extension Orders {
         }
 
         /// Leaves the number alone unless it has the carrier and customer that the order is for.
-        mutating func require(_ ocn: OCN?, _ customer: CustomerName? = nil, at now: Timestamp) {
+        mutating func require(
+            _ ocn: OCN?,
+            _ customer: CustomerName? = nil,
+            among carriers: Set<OCN>? = nil,
+            at now: Timestamp
+        ) {
             command = Command(key: command.key) { [decide = command.decide] current, version in
                 let decision = decide(current, version)
                 var record = current?.settled(at: now)
                 if record?.isJustFreed == true, case .write(let reclaimed) = decision { record = reclaimed }
+                let isCovered = carriers.map { record?.ocn.map($0.contains) ?? false } ?? true
                 let isSame =
-                    ocn ?? record?.ocn == record?.ocn
+                    isCovered && ocn ?? record?.ocn == record?.ocn
                     && (customer == nil || customer == record?.customer.map(CustomerName.id))
                 switch decision {
                 // `exit` would answer this refusal by ending the number's port.
                 case .write, .refuse(.portOrdered): return isSame ? decision : .refuse(.notHolder)
+                // Another company's number that needs no change must not count as done. A retry has a first version.
+                case .repeated(_, firstVersion: nil) where !isCovered: return .refuse(.notHolder)
                 case .repeated, .refuse: return decision
                 }
             }
@@ -92,6 +100,9 @@ extension Orders {
             if let ocn = order.ocn, order.operation != .allocate, request.caller.role == .systemAdministrator {
                 guard await records.ocn(ocn) != nil else { throw .refused(.ocnUnknown(ocn)) }
                 for index in items.indices { items[index].require(ocn, at: records.now) }
+            }
+            if let carriers = order.carriers {
+                for index in items.indices { items[index].require(nil, among: carriers, at: records.now) }
             }
             return await work(items)
         }

@@ -8,7 +8,7 @@ extension Orders {
     ///
     /// Submitting the same order with the same request ID on any node returns the existing job's progress.
     public func submit(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderJob {
-        var job = try job(order, request)
+        var job = try job(order.limited(toCompanyOf: request.caller), request)
         let key = ownKey(ofJob: request.id, request.caller)
         do throws(OrderError) {
             try await resolve(order, in: &job)
@@ -144,11 +144,12 @@ extension Orders {
 
     /// Returns why a caller may not place an order even for its own numbers, or `nil` if it may.
     func denial(of order: Order, to caller: Caller) -> Refusal? {
+        if order.namedCarriers.contains(where: { caller.isBarred(from: $0) }) { return .denied(.otherOCN) }
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: caller.number, customer: caller.customer)
         return records.denial(of: order.operation.permission, caller: caller, resource: resource)
     }
 
-    /// Returns a job of the caller's carrier. A system administrator can see the progress of any job.
+    /// Returns a job of the caller's carrier. A system administrator can see the progress of any job that it oversees.
     ///
     /// If the node that runs the job has not sent a heartbeat for a while, this node continues the job.
     public func job(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
@@ -194,10 +195,17 @@ extension Orders {
         )
         return rows.compactMap { RegistryIndex.job(of: $0) }.compactMap { key in
             guard let job = local(key), !job.step.isEnd, job.caller.principal != caller.principal,
-                Self.denial(of: job, to: caller) == nil
+                !isHidden(job, from: caller), Self.denial(of: job, to: caller) == nil
             else { return nil }
             return (key, job)
         }
+    }
+
+    /// Whether a job is another member company's. A job doesn't store the company of an administrator.
+    private func isHidden(_ job: OrderJob, from caller: Caller) -> Bool {
+        guard caller.enforcedBoundary != nil else { return false }
+        let author = job.caller.role.isForAllCarriers ? records.author(named: job.caller.actor) : job.caller
+        return author.map { caller.isBarred(from: $0) } ?? true
     }
 
     private func local(_ key: RegisterKey) -> OrderJob? {
@@ -208,7 +216,9 @@ extension Orders {
     private func key(ofJob id: RequestID, _ caller: Caller) async -> Answer<RegisterKey> {
         let own = ownKey(ofJob: id, caller)
         guard caller.role == .systemAdministrator, await latest(own) == nil else { return .done(own, isReplay: false) }
-        if let key = RegisterKey(checking: id.text), local(key) != nil { return .done(key, isReplay: false) }
+        if let key = RegisterKey(checking: id.text), let job = local(key), !isHidden(job, from: caller) {
+            return .done(key, isReplay: false)
+        }
         let found = await foreignJobs(for: caller).filter { $0.job.requestID == id }
         guard found.count > 1 else { return .done(found.first?.key ?? own, isReplay: false) }
         let rule = "belongs to several running jobs; use the ID that the list of jobs shows"

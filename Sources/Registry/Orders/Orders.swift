@@ -26,6 +26,15 @@ public final class Orders: Sendable {
     /// returns the same result, because each number's record stores the request ID.
     public func place(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderReport {
         if let error = order.flaw { throw .refused(.field(error)) }
+        var report = try await run(order.limited(toCompanyOf: request.caller), request)
+        if order.isDryRun || records.isDryRun {
+            report.carriers = carriers(changedIn: report.results, by: request.caller)
+            ChangePreview.current?.add(remarks: sentences(naming: report.carriers, to: request.caller))
+        }
+        return report
+    }
+
+    private func run(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderReport {
         switch order.selection {
         case .numbers(let numbers):
             return try await carryOut(order, numbers.isAscending ? numbers : numbers.withoutRepeats, request)
@@ -141,7 +150,8 @@ public final class Orders: Sendable {
                 outcome = early
             } else {
                 switch answers.next() {
-                case .done: outcome = .done(version: 0)
+                case .done(let record, _):
+                    return OrderReport.Result(number: item.number, outcome: .done(version: 0), carrier: record?.ocn)
                 case .rejected(let refusal): outcome = .rejected(refusal)
                 case .unknown, .unavailable, .unreadable, nil: outcome = .unavailable
                 }

@@ -41,7 +41,8 @@ public final class ChangePreview: Sendable {
 
     /// What the changes do to calls.
     package let routes: RouteWatch = RouteWatch(isCounting: true)
-    private let caller: Caller
+    let caller: Caller
+    private let added: Mutex<[String]> = Mutex([])
     private let versions = Mutex<[RegisterKey: Versions]>([:])
 
     /// Creates an empty preview of the changes that `caller` makes.
@@ -58,6 +59,11 @@ public final class ChangePreview: Sendable {
     func discard() {
         versions.withLock { $0 = [:] }
     }
+
+    /// What the change as a whole has to say.
+    var remarks: [String] { added.withLock { $0 } }
+
+    func add(remarks: [String]) { added.withLock { $0 += remarks } }
 
     /// The changed records, sorted by name.
     public var entries: [Entry] {

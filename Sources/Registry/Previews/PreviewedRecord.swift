@@ -66,7 +66,7 @@ extension NumberRecord: PreviewedRecord {
             shows(.port, to: caller) ? .shown : .unlisted,
             rank: port?.isOpen == true || port?.state == .completed ? 1 : 0
         )
-        let isResponsible = caller.role == .systemAdministrator || caller.isCarrier(ocn) || caller.isServed(with: self)
+        let isResponsible = caller.administers(ocn) || caller.isCarrier(ocn) || caller.isServed(with: self)
         let secrets = [
             RecordFact(NumberField.pin.name, hash: pin?.hash),
             RecordFact(NumberField.password.name, hash: password),

@@ -10,7 +10,7 @@ extension Routes {
 
     package func warnings(beyondLossesOf preview: ChangePreview) async -> [String] {
         var warnings = preview.writes(of: PolicyRecord.self).flatMap {
-            self.warnings(home: $1.policy.numbering.homeCountry)
+            self.warnings(home: $1.policy.numbering.homeCountry, to: preview.caller)
         }
         // The counts of routes already say the rest.
         warnings += preview.routes.warnings.filter { $0.kind == .formerLRN }.map { $0.detail() }
@@ -26,15 +26,15 @@ extension Routes {
             }
             warnings.append("Block \(whole.prefix.written) is split into \(parts.joined(separator: " and ")).")
         }
-        return warnings
+        return warnings + preview.remarks
     }
 
-    private func warnings(home country: String) -> [String] {
+    private func warnings(home country: String, to caller: Caller) -> [String] {
         let numbering = records.tables.policy.numbering
         guard let old = numbering.homePlan, let new = numbering.plans.named(country), new.code != old.code else {
             return []
         }
-        let keys = records.tables.apiKeys.map(\.record).filter { $0.revokedAt == nil }
+        let keys = records.tables.apiKeys.map(\.record).filter { $0.revokedAt == nil && !caller.isBarred(from: $0.ocn) }
         let carriers = Set(keys.compactMap(\.ocn)).sorted().map { records.tables.company(of: $0) ?? "\($0)" }
         let names =
             carriers.prefix(10).joined(separator: "; ")

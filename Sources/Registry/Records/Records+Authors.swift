@@ -29,6 +29,20 @@ extension Records {
         provenance.visible(to: reader, author: author(named: provenance.actor))
     }
 
+    /// The same for a version of a number. A company learns no more than a carrier about another's work on its own numbers.
+    func visibleAuthor(of record: NumberRecord, to reader: Caller) -> Provenance {
+        let isStranger = isOtherCompanysWork(record, for: reader)
+        return visible(record.provenance, to: isStranger ? Caller(role: .carrier, actor: reader.actor) : reader)
+    }
+
+    /// Whether another member company wrote this version for a member's carrier, or freed the number with it.
+    func isOtherCompanysWork(_ record: NumberRecord, for reader: Caller) -> Bool {
+        guard reader.enforcedBoundary != nil, record.state == .available || reader.isBarred(from: record.ocn) else {
+            return false
+        }
+        return author(named: record.provenance.actor).map { reader.isBarred(from: $0) } ?? true
+    }
+
     /// Returns the API key or account that an actor names, even if it no longer works.
     func author(named actor: String) -> Caller? {
         let prefix = APIKeyRecord.actorPrefix

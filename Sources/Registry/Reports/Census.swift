@@ -68,6 +68,26 @@ struct Census {
         return count
     }
 
+    /// Counts an area code's numbers, except those of some carriers.
+    mutating func numbers(in area: AreaCode, besides hidden: Set<OCN>) async -> Count {
+        guard !hidden.isEmpty else { return await numbers(digits: area.prefix) }
+        var query = HoldingsQuery(limit: Self.pageSize)
+        (query.areaCode, query.hidden) = (area, hidden)
+        let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: area.prefix))
+        var (count, cursor) = (Count(), HoldingsCursor?.none)
+        repeat {
+            let batch = await records.registers.reading { [cursor] view in
+                search.next(in: view, after: cursor, limit: Self.pageSize, rows: Self.pageSize)
+            }
+            for record in batch.candidates.compactMap(\.record?.record) where query.admits(record, at: now) {
+                let holder = await blocks.holder(of: record.number)
+                add(record, isInBlock: holder.map(hidden.contains) == false, to: &count)
+            }
+            cursor = batch.end
+        } while cursor != nil
+        return count
+    }
+
     private func add(_ record: NumberRecord, isInBlock: Bool, to count: inout Count) {
         let state = record.effectiveState(at: now)
         guard state != .available else { return }

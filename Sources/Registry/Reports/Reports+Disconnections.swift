@@ -72,10 +72,9 @@ extension Reports {
         let limit = max(1, min(query.limit, records.limits.pageSize))
         var page = Page<Disconnection, DisconnectionCursor>(items: [], next: nil, asOf: records.now)
         var examined = 0
-        for isPast in [false, true] where isPast || !(query.after?.isPast ?? false) {
-            var last = query.after.flatMap { $0.isPast == isPast ? $0.row : nil }
+        for (isPast, prefix) in await remainingPrefixes(query, caller) {
+            var last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
             while true {
-                let prefix = Self.prefix(isPast: isPast, query.ocn)
                 let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 256)
                 for row in rows {
                     guard page.items.count < limit, examined < records.limits.examinedHistories else {
@@ -85,7 +84,8 @@ extension Reports {
                     last = row
                     examined += 1
                     guard let number = RegistryIndex.read(row)?.number,
-                        let found = await disconnection(of: number, isPast: isPast, query, row: row)
+                        let found = await disconnection(of: number, isPast: isPast, query, row: row),
+                        !caller.isBarred(from: found.ocn)
                     else { continue }
                     page.items.append(found)
                 }
@@ -93,6 +93,26 @@ extension Reports {
             }
         }
         return .done(page, isReplay: false)
+    }
+
+    /// Returns the index rows that are left to read. A company's administrator skips those of other members.
+    private func remainingPrefixes(_ query: DisconnectionQuery, _ caller: Caller) async -> [(Bool, [UInt8])] {
+        var prefixes: [(Bool, [UInt8])] = []
+        for isPast in [false, true] where isPast || !(query.after?.isPast ?? false) {
+            guard query.ocn == nil, let hidden = caller.enforcedBoundary?.otherCarriers else {
+                prefixes.append((isPast, Self.prefix(isPast: isPast, query.ocn)))
+                continue
+            }
+            let start = query.after.flatMap { $0.isPast == isPast ? $0.row : nil } ?? []
+            let carriers = await records.registers.reading {
+                $0.carriers(with: isPast ? .pastHolding : .holdingByState, besides: hidden)
+            }
+            for prefix in carriers.map({ Self.prefix(isPast: isPast, $0) })
+            where start.lexicographicallyPrecedes(prefix + [0xFF]) {
+                prefixes.append((isPast, prefix))
+            }
+        }
+        return prefixes
     }
 
     private static func prefix(isPast: Bool, _ ocn: OCN?) -> [UInt8] {

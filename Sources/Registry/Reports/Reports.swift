@@ -22,6 +22,7 @@ public final class Reports: Sendable {
         if let denial = records.denial(of: .listHoldings, caller: caller, resource: .init(ocn: query.ocn)) {
             return .rejected(denial)
         }
+        if query.ocn == nil { query.hidden = caller.enforcedBoundary?.otherCarriers ?? [] }
         query.limit = max(1, min(query.limit, records.limits.reportRows))
         let page: Page<UtilizationRow, String> =
             switch query.grouping {
@@ -37,7 +38,7 @@ public final class Reports: Sendable {
         let rest = all.filter { ocn in query.after.map { $0 < ocn.description } ?? true }
         var census = Census(records: records)
         var rows: [UtilizationRow] = []
-        for ocn in rest {
+        for ocn in rest where !query.hidden.contains(ocn) {
             guard rows.count < query.limit else { return page(rows, isLast: false, census) }
             var count = await census.numbers(of: ocn, digits: query.areaCode?.prefix ?? "")
             let capacity =
@@ -70,9 +71,11 @@ public final class Reports: Sendable {
             if let ocn = query.ocn {
                 count = await census.numbers(of: ocn, digits: code.prefix)
             } else {
-                count = await census.numbers(digits: code.prefix)
+                count = await census.numbers(in: code, besides: query.hidden)
             }
-            count.utilization.close(capacity: await census.capacity(of: code, ocn: query.ocn))
+            var capacity = await census.capacity(of: code, ocn: query.ocn)
+            for ocn in query.hidden { capacity -= await census.capacity(of: code, ocn: ocn) }
+            count.utilization.close(capacity: capacity)
             rows.append(row(code.written, query.ocn, count))
         }
         return page(rows, isLast: rest.count <= query.limit, census)
@@ -102,13 +105,15 @@ public final class Reports: Sendable {
                 ocn: query.ocn,
                 areaCode: query.areaCode,
                 after: query.after.flatMap { BlockPrefix($0) },
-                limit: query.limit
+                // Look further ahead, so that other companies' blocks don't leave the page empty.
+                limit: query.hidden.isEmpty ? query.limit : records.limits.pageSize
             )
         )
         var census = Census(records: records)
         var rows: [UtilizationRow] = []
         for entry in blocks.items {
-            guard let holder = entry.record.holder else { continue }
+            guard let holder = entry.record.holder, !query.hidden.contains(holder) else { continue }
+            guard rows.count < query.limit else { return self.page(rows, isLast: false, census) }
             let prefix = entry.record.prefix
             let others = await census.blocks.separateParts(of: prefix)
             var count = await census.numbers(digits: prefix.numbers.commonDigits, in: prefix) { number in

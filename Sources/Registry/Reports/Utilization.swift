@@ -86,6 +86,8 @@ public struct ReportQuery: Hashable, Sendable {
     /// The carrier to report on. `nil` means the caller's carrier, or all carriers if the caller is a system
     /// administrator.
     public var ocn: OCN?
+    /// The carriers that a report on all carriers leaves out.
+    var hidden: Set<OCN> = []
     public var areaCode: AreaCode?
     /// The `key` of the last row on the previous page.
     public var after: String?

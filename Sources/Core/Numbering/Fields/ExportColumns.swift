@@ -4,16 +4,11 @@ package struct ExportColumns: Sendable {
     package let custom: [CustomField]
 
     package init(for role: Role?, custom defined: [CustomField]) {
-        let isHidden = { (access: FieldAccess) -> Bool in
-            switch access {
-            case .secret: true
-            case .own: role?.isServed == true || role?.isForAllCarriers == true
-            case .managed, .portCarriers: role?.isServed == true || role == .auditor
-            case .restricted: role?.isServed == true
-            case .personalAccount: role == .auditor
-            case .public, .semiRestricted, .portParties, .personal: false
-            }
-        }
+        // A list has only the numbers that its reader holds, owns or oversees, so the role decides.
+        let reader = Caller(role: role ?? .carrier, actor: "")
+        let isCarrier = !reader.role.isServed && !reader.role.isForAllCarriers
+        let stake = Stake(isCarrier: isCarrier, isPortCarrier: isCarrier, isOwner: reader.role.isServed)
+        let isHidden = { (access: FieldAccess) in !access.admits(reader, with: stake) }
         fields = NumberField.allCases.filter { !isHidden($0.access) }
         custom = defined.active.filter { !isHidden($0.handling.privacy.access) }
     }

@@ -38,6 +38,10 @@ extension API {
         public static let shape = Shape(Self())
         public let filters = NumberFilters()
         public let asOf = Member.asOfFilter
+        package let ownCarriers: Member<Bool?> = Member(
+            "ownCarriers", optional: .boolean,
+            "In a shared cluster, list only what an order with these filters covers: your company's carriers, unless `ocn` names another."
+        )
         public let cursor = Member.cursor
         public let limit = Member.limit()
     }

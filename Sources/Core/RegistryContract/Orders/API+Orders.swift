@@ -75,6 +75,7 @@ extension API {
         public let state = Member("state", .openChoice(State.self))
         public let counts = Member("counts", .object(OrderCounts.self))
         public let routes = OrderJob().routes
+        package let carriers: Member<[OCN]?> = OrderJob().carriers
         public let undo = OrderJob().undo
         public let warnings = Member.warnings
         public let results = Member("results", .list(.object(OrderResult.self)))
@@ -100,6 +101,9 @@ extension API {
         public let counts = Member("counts", .object(OrderCounts.self))
         public let routes = Member(
             "routes", optional: .object(RouteCounts.self), "In a dry run or a job that could change routes.")
+        package let carriers: Member<[OCN]?> = Member(
+            "carriers", optional: .list(.ocn),
+            "In an administrator's dry run in a shared cluster, the carriers whose numbers would change.")
         public let undo = Member(
             "undo", optional: .object(OrderUndo.self), "After a release, the order that reclaims its numbers.")
         public let warnings = Member.warnings

@@ -16,6 +16,7 @@ struct HoldingsController: Controller {
         let caller = try call.identifiedCaller()
         var holdings = try HoldingsQuery(query.filters, call.configuration, limit: query.limit)
         holdings.asOf = query.asOf
+        if query.ownCarriers == true { holdings.limit(toCompanyOf: caller) }
         holdings.after = try query.cursor.parsedCursor { HoldingsCursor($0) }
         let page = try await numbers.list(holdings, caller: caller).get()
         let controller = NumberController(registry: registry)

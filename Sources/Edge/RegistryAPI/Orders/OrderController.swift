@@ -22,7 +22,8 @@ struct OrderController: Controller {
         var order = Order(operation: Order.Operation(body.operation), selection: try selection(body, unread: &unread))
         order.ocn = body.ocn
         if body[json: \.ocn] == .null, command.caller.role == .systemAdministrator, order.spansCarriers {
-            throw .field("ocn", "must not be null; omit it to change every carrier's numbers")
+            let whose = command.caller.credential.boundary == nil ? "every carrier's" : "your company's"
+            throw .field("ocn", "must not be null; omit it to change \(whose) numbers")
         }
         order.changes = try await NumberFieldValues.changes(
             body[json: \.fields]?.members ?? [],
@@ -230,6 +231,7 @@ struct OrderController: Controller {
                 [$0.model]
             }
             $0.routes = impact.map { Model($0) }
+            $0.carriers = report.carriers.isEmpty ? nil : report.carriers.sorted()
             $0.results = unread.map { entry in
                 Model {
                     $0.number = entry.text
@@ -241,17 +243,6 @@ struct OrderController: Controller {
             $0.next = nil
         }
         return .written { $0.order(model, results: report.results, isDryRun: order.isDryRun) }
-    }
-}
-
-extension Order {
-    /// Whether only `ocn` keeps the order from changing every carrier's numbers in its selection.
-    fileprivate var spansCarriers: Bool {
-        switch selection {
-        case .numbers, .matching: false
-        case .range, .block: operation != .allocate
-        case .holdings(let query): query.ocn == nil
-        }
     }
 }
 

@@ -58,6 +58,7 @@ extension Model<API.OrderJob> {
             $0.undo = job.isForeign ? nil : .init(job.operation, job.requestID, done: counts.done)
             $0.warnings = ReclaimWarning(partlyRestored: job.partlyRestored).map { [$0.model] }
             $0.routes = job.isDryRun || job.countsRoutes ? .init(job.routes) : nil
+            $0.carriers = job.changedCarriers.isEmpty ? nil : job.changedCarriers.sorted()
             for warning in job.routeWarnings { $0.warnings = ($0.warnings ?? []) + [.init(warning)] }
             $0.total = job.total
             $0.position = job.position

@@ -80,6 +80,12 @@ struct HoldingsPages: Sendable {
                 count: { try await request.site.numberTotals.total(filters, request) }
             )
             model["list"] = list
+            var selection = filters
+            selection.limit(toCompanyOf: caller)
+            if selection != filters {
+                model["ownTotal"] = try await request.site.numberTotals.total(selection, request).words("number")
+                    .lowercased()
+            }
             model["rows"] = entries.map { entry -> Model in
                 var row = request.site.rowModel(entry, now: request.now, caller: caller)
                 row["isTicked"] = ticked.contains(entry.record.number.description)

@@ -152,7 +152,8 @@ extension OrderPages {
         model["label"] = change.label(done.count)
         let losses = change.losses(among: done)
         model["losses"] = losses
-        model["routes"] = change.routes.sentences.map { ["text": $0] as Model }
+        let carriers = orders.sentences(naming: report.carriers, to: try request.person())
+        model["routes"] = (carriers + change.routes.sentences).map { ["text": $0] as Model }
         if order.isDryRun, !done.isEmpty {
             var fields = request.form.pairs.filter { !["token", "request", "run"].contains($0.name) }
             // Another search could find other numbers.

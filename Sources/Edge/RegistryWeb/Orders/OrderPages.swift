@@ -109,7 +109,8 @@ struct OrderPages: Sendable {
         }
         model["shortfall"] = ReclaimWarning(partlyRestored: job.partlyRestored)?.text
         let routes = job.isDryRun ? job.routes.sentences : job.routeWarnings.map { PageCountry.terms($0.detail()) }
-        model["routes"] = routes.map { ["text": $0] as Model }
+        let carriers = orders.sentences(naming: job.changedCarriers, to: try request.person())
+        model["routes"] = (carriers + routes).map { ["text": $0] as Model }
         if first + results.count < job.position, !results.isEmpty {
             model["more"] = "/orders/" + job.requestID.text.percentEncoded + "?from=\(first + results.count)"
         }

@@ -14,6 +14,7 @@ struct ReportPages: Sendable {
         let ocn: OCN?
         let areaCode: AreaCode?
         let after: String?
+        let boundary: CompanyBoundary?
     }
 
     /// A report's rows and the cursor of the next page.
@@ -128,7 +129,8 @@ struct ReportPages: Sendable {
             grouping: query.grouping,
             ocn: query.ocn ?? caller.ocn,
             areaCode: query.areaCode,
-            after: query.after
+            after: query.after,
+            boundary: caller.enforcedBoundary
         )
         guard request.may(.listHoldings, .init(ocn: key.ocn)) else {
             return try await reports.utilization(query, caller: caller).value(request.site)

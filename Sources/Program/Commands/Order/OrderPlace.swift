@@ -15,6 +15,9 @@ struct OrderPlace: AsyncParsableCommand {
             The command shows a background order's progress, and pressing Ctrl-C stops the progress display but not \
             the order. If the node running an order fails, another node takes over the order.
 
+            In a shared cluster, an administrator's filter, range or block covers only the carriers of its own \
+            company. To change another carrier's numbers, name it with --ocn.
+
             Examples:
               e164 order place allocate --range +12127360000 --count 5000 --dry-run
               e164 order place allocate --count 50000 --area-code 212 --all-or-nothing
@@ -209,12 +212,21 @@ struct OrderPlace: AsyncParsableCommand {
             select(&part)
             report.add(try await client.v1.orders.place.preview((), id: request.id) { [part] in $0 = part })
         }
+        func previewList(_ filters: Model<API.NumberFilters>, ownCarriers: Bool?) async throws {
+            let pages = client.v1.numbers.list.pages { ($0.filters, $0.ownCarriers) = (filters, ownCarriers) }
+            for try await page in pages where !page.items.isEmpty {
+                try await preview { $0.numbers = page.items.compactMap { $0[text: \.number] } }
+            }
+        }
         let order = try order()
         if let listed {
             for texts in listed { try await preview { $0.numbers = texts } }
         } else if let filters = order.held {
-            for try await page in client.v1.numbers.list.pages({ $0.filters = filters }) where !page.items.isEmpty {
-                try await preview { $0.numbers = page.items.compactMap { $0[text: \.number] } }
+            do {
+                try await previewList(filters, ownCarriers: ocn == nil ? true : nil)
+            } catch let error as ClientError where error.problem?.field == "ownCarriers" {
+                // A node that doesn't know the parameter doesn't limit the order either.
+                try await previewList(filters, ownCarriers: nil)
             }
         } else if let range = order.range, range.count > API.Order.maximumListed {
             // Only the node knows which country a national number is in.

@@ -24,7 +24,7 @@ struct LossReport {
         }
         records += preview.records.prefix(Self.listed - records.count)
         count += preview.count
-        warnings += (preview.warnings ?? []).map(TextTable.printable)
+        warnings += (preview.warnings ?? []).map(TextTable.printable).filter { !warnings.contains($0) }
         if let counts = preview.routes {
             routes = routes ?? RouteImpact()
             routes?.add(counts.impact)

@@ -1,0 +1,67 @@
+import Numbering
+import Wire
+
+/// Keeps an administrator's order in a shared cluster from changing another company's numbers by accident.
+extension Order {
+    /// Whether the selection can include the numbers of any carrier, without naming them.
+    package var spansCarriers: Bool {
+        switch selection {
+        case .numbers, .matching: false
+        case .range, .block: operation != .allocate
+        case .holdings(let query): query.ocn == nil
+        }
+    }
+
+    /// The carriers that the order is for, as far as it says.
+    var namedCarriers: [OCN] {
+        let filtered: OCN? = if case .holdings(let query) = selection { query.ocn } else { nil }
+        return [ocn, filtered].compactMap(\.self) + (carriers ?? [])
+    }
+
+    /// Whether the order selects by a release, which has named its numbers. See `HoldingsQuery.carriers`.
+    var followsRelease: Bool {
+        if case .holdings(let query) = selection { query.release != nil } else { false }
+    }
+
+    /// Returns the order for the carriers of the caller's company, unless it names a carrier or its numbers.
+    func limited(toCompanyOf caller: Caller) throws(OrderError) -> Order {
+        guard caller.role == .systemAdministrator, ocn == nil, carriers == nil, spansCarriers,
+            let own = caller.credential.boundary?.ownCarriers
+        else { return self }
+        guard !own.isEmpty || followsRelease else {
+            let rule = "is required, because your company has no carrier of its own"
+            throw .refused(.field(FieldError(field: "ocn", value: "", rule: rule)))
+        }
+        var order = self
+        order.carriers = Set(own)
+        return order
+    }
+}
+
+extension Orders {
+    private static let describedCarriers: Int = 20
+
+    /// Returns whose numbers a trial would change, if the caller is a company's administrator.
+    func carriers(changedIn results: [OrderReport.Result], by caller: Caller) -> Set<OCN> {
+        guard caller.credential.boundary != nil else { return [] }
+        let carriers = results.filter(\.isDone).compactMap {
+            $0.carrier ?? records.local(RegisterKeys.key($0.number), as: NumberRecord.self)?.record.ocn
+        }
+        return Set(carriers)
+    }
+
+    /// Names the carriers in a preview. The caller's own come last, because they are no surprise.
+    package func sentences(naming carriers: Set<OCN>, to caller: Caller) -> [String] {
+        guard let boundary = caller.credential.boundary else { return [] }
+        let (own, others) = (Set(boundary.ownCarriers), boundary.otherCarriers)
+        let groups = [
+            carriers.intersection(others), carriers.subtracting(own.union(others)), carriers.intersection(own),
+        ]
+        let sentences = groups.flatMap { $0.sorted() }.prefix(Self.describedCarriers).map { ocn -> String in
+            let name = records.tables.company(of: ocn).map { "\($0) (\(ocn))" } ?? "\(ocn)"
+            let owner = own.contains(ocn) ? "your company" : boundary.otherCompany(of: ocn) ?? "no member company"
+            return "This changes numbers of \(name), which belongs to \(owner)."
+        }
+        return sentences + (carriers.count > sentences.count ? ["It also changes numbers of further carriers."] : [])
+    }
+}

@@ -1,0 +1,25 @@
+import Formats
+import HTTPTypes
+import RegistryTestSupport
+import Testing
+
+@Suite("Bulk orders in a shared cluster")
+struct CompanyOrderTests {
+    @Test("A client can list what a filter covers, and a dry run and a preview name the carriers")
+    func preview() async throws {
+        let api = try await APIFixture()
+        let root = try await SharedCluster(api.core).alpha.token
+        try await api.must(.post, "/v1/numbers/+12122200771/allocate", as: root, #"{"ocn": "9104"}"#)
+        try await api.must(.post, "/v1/numbers/+12122200772/allocate", as: root, #"{"ocn": "073H"}"#)
+        let lists = ["": ["9104", "073H"], "?ownCarriers=true": ["9104"], "?ownCarriers=true&ocn=073H": ["073H"]]
+        for (query, carriers) in lists {
+            let items = try await api.must(.get, "/v1/numbers" + query, as: root)["items"]?.elements
+            #expect(items?.compactMap { $0["ocn"]?.string } == carriers)
+        }
+        let order = #"{"operation": "release", "block": "1212220-0", "dryRun": true}"#
+        let trial = try await api.must(.post, "/v1/orders", as: root, order)
+        #expect(trial["carriers"]?.elements == [.string("9104")])
+        let preview = try await api.must(.post, "/v1/orders?dryRun=true&preview=true", as: root, order).text
+        #expect(preview.contains("(9104), which belongs to your company") && !preview.contains("+12122200772"))
+    }
+}

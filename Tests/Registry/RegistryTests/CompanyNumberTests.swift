@@ -1,0 +1,245 @@
+import Numbering
+import Paxos
+import Registry
+import RegistryTestSupport
+import Replication
+import Testing
+import Wire
+
+@Suite("Selecting and reading numbers in a shared cluster")
+struct CompanyNumberTests {
+    private let cluster: SharedCluster
+    private let guest: OCN = RegistryFixture.ocn("777B")
+    private let rival: OCN = RegistryFixture.telnyx
+    private var alpha: SharedCluster.Company { cluster.alpha }
+    private var registry: Registry { alpha.registry }
+
+    /// Lines 0 and 3 are alpha's, 1 and 4 are beta's, and 2 and 5 belong to a carrier of no member.
+    init() async throws {
+        cluster = try await SharedCluster(RegistryFixture())
+        var draft = OCNDraft()
+        draft.company = "Guest"
+        _ = try await registry.ocns.put(guest, draft, alpha.request).done()
+        let changes = try NumberChanges(anywhere: ["tags": "test", "notes": "marked"])
+        for line in 0..<6 {
+            let (ocn, author) = ([RegistryFixture.verizon, rival, guest][line % 3], cluster.companies[line % 3])
+            _ = try await registry.numbers.allocate(number(line), to: ocn, changes: changes, author.request).done()
+        }
+    }
+
+    private func number(_ line: Int) -> TelephoneNumber { RegistryFixture.number("+1212220\(1_000 + line)") }
+
+    private func line(_ number: TelephoneNumber) -> Int { Int(number.value % 1_000) }
+
+    private func query(limit: Int = 100, _ fill: (inout HoldingsQuery) -> Void = { _ in }) -> HoldingsQuery {
+        var query = HoldingsQuery(limit: limit)
+        fill(&query)
+        return query
+    }
+
+    private func lines(_ query: HoldingsQuery) async throws -> [Int] {
+        var (query, found) = (query, [Int]())
+        repeat {
+            let page = try await registry.numbers.list(query, caller: alpha.caller).done()
+            found += page.items.map { line($0.record.number) }
+            query.after = page.next
+        } while query.after != nil
+        return found
+    }
+
+    private func aging() async throws -> [Int] { try await lines(query { $0.state = .aging }) }
+
+    @discardableResult
+    private func finish(_ order: Order, _ request: RegistryRequest) async throws -> OrderJob {
+        _ = try await registry.orders.submit(order, request)
+        await registry.orders.waitForJobs()
+        return try await registry.orders.job(request.id, caller: request.caller).done()
+    }
+
+    // MARK: - Selections
+
+    @Test("A job covers only the company's carriers until it names another", arguments: ["tag", "all", "range"])
+    func jobs(kind: String) async throws {
+        let filter = query { $0.tag = kind == "tag" ? "test" : nil }
+        var order = Order(
+            operation: .release,
+            selection: kind == "range" ? .range(first: number(0), count: 6) : .holdings(filter)
+        )
+        order.isDryRun = true
+        let trial = try await finish(order, alpha.request)
+        #expect(trial.counts.possible == 2 && trial.changedCarriers == [RegistryFixture.verizon])
+        try await finish(trial.carriedOut, alpha.request)
+        #expect(try await aging() == [0, 3])
+        // This is how 0.5.0 recognizes the jobs that it can take over.
+        let stored = await alpha.registers.scan(prefix: "j", after: nil, limit: 10).map(\.accepted.version.content)
+        #expect(stored.count == 2 && !stored.contains { $0.starts(with: "order-job 1\n".utf8) })
+        (order.ocn, order.isDryRun) = (guest, false)
+        try await finish(order, alpha.request)
+        #expect(try await aging() == [0, 2, 3, 5])
+    }
+
+    @Test("A range skips the numbers of others, and the preview of a list names their carriers")
+    func atOnce() async throws {
+        _ = try await registry.numbers.lock(number(1), nil, alpha.request).done()
+        var order = Order(operation: .lock, selection: .range(first: number(0), count: 6))
+        let report = try await registry.orders.place(order, alpha.request)
+        #expect(report.results.filter(\.isDone).map { line($0.number) } == [0, 3])
+        await #expect(throws: OrderError.self) { try await registry.orders.place(order, cluster.gamma.request) }
+
+        order = Order(operation: .release, selection: .numbers([0, 2, 4].map(number)))
+        let (preview, request) = (ChangePreview(for: try alpha.caller), try alpha.request)
+        _ = try await preview.observing { try await registry.dryRun().orders.place(order, request) }
+        #expect(
+            await registry.routes.warnings(beyondLossesOf: preview) == [
+                "This changes numbers of Telnyx LLC (073H), which belongs to beta.",
+                "This changes numbers of Guest (777B), which belongs to no member company.",
+                "This changes numbers of Verizon New York, Inc. (9104), which belongs to your company.",
+            ]
+        )
+    }
+
+    @Test("An undo covers the caller's whole release, but not another company's with the same ID")
+    func undo() async throws {
+        let own = RegistryFixture.request("cleanup", try alpha.caller)
+        _ = try await registry.orders.place(Order(operation: .release, selection: .numbers([0, 2].map(number))), own)
+        _ = try await registry.numbers.release(number(1), RegistryFixture.request("cleanup", cluster.beta.caller))
+            .done()
+        try await finish(Order(undoing: own.id), alpha.request)
+        #expect(try await aging() == [1])
+    }
+
+    @Test("Approvals stop a running job on another member's numbers, and hide it from the other companies")
+    func runningJob() async throws {
+        let (orders, request, key) = (registry.orders, try alpha.request, RegisterKeys.key(number(1)))
+        let order = Order(operation: .suspend, selection: .range(first: number(0), count: 1_001), ocn: rival)
+        alpha.registers.pause(key)
+        _ = try await orders.submit(order, request)
+        await alpha.registers.arrival(key)
+        let listed = try await orders.list(after: nil, limit: 10, caller: cluster.gamma.caller).done().items.map(\.id)
+        try await cluster.requireApprovals()
+        let gamma = try cluster.gamma.caller
+        #expect(try await orders.list(after: nil, limit: 10, caller: gamma).done().items.isEmpty && listed.count == 1)
+        for id in listed + [request.id] {
+            #expect(await orders.job(id, caller: gamma).rejection == .notFound)
+            #expect(await orders.cancel(id, caller: gamma).rejection == .notFound)
+        }
+        alpha.registers.resume(key)
+        await orders.waitForJobs()
+        let job = try await orders.job(request.id, caller: alpha.caller).done()
+        #expect(job.step == .cancelled && job.position == 1_000)
+        await #expect(throws: OrderError.refused(.denied(.otherOCN))) { try await orders.submit(order, alpha.request) }
+    }
+
+    // MARK: - Reads
+
+    @Test("Lists and counts have what the administrator oversees, and scan no other records", arguments: [1, 2, 100])
+    func lists(limit: Int) async throws {
+        for (line, ocn) in [(6, rival), (7, nil), (8, guest)] {
+            _ = try await registry.numbers.setAdministrative(number(line), for: ocn, alpha.request).done()
+        }
+        #expect(try await lines(query(limit: limit)) == Array(0...8))
+        try await cluster.requireApprovals()
+        let scans = alpha.registers.scanCount(prefix: RegisterKeys.numberPrefix(""))
+        let cases: [(HoldingsQuery, [Int])] = [
+            (query(limit: limit), [0, 2, 3, 5, 7, 8]),
+            (query(limit: limit) { $0.isDescending = true }, [8, 7, 5, 3, 2, 0]),
+            (query(limit: limit) { $0.tag = "test" }, [0, 2, 3, 5]),
+            (query(limit: limit) { $0.text = SearchText("tes") }, [0, 2, 3, 5]),
+            (query(limit: limit) { $0.text = SearchText("1004") }, []),
+            (query(limit: limit) { $0.state = .administrative }, [7, 8]),
+        ]
+        for (query, expected) in cases {
+            #expect(try await lines(query) == expected)
+            let total = try await registry.numbers.count(query, caller: alpha.caller).done()
+            #expect(total.isExact && total.count == expected.count)
+        }
+        #expect(alpha.registers.scanCount(prefix: RegisterKeys.numberPrefix("")) == scans)
+    }
+
+    @Test("A custom filter works for the administrator, but confirms nothing about another member")
+    func customFilter() async throws {
+        let field = CustomField(name: "deal", kind: .text, handling: FieldHandling(.audited))
+        _ = try await registry.records.customFields.change(.add(field), alpha.request).done()
+        let changes = try NumberChanges([field.key: "gold"], plan: nil, fields: [field])
+        for line in 0...1 {
+            _ = try await registry.numbers.update(number(line), changes: changes, alpha.request).done()
+        }
+        try await cluster.requireApprovals()
+        #expect(try await lines(query { $0.custom = CustomFilter("deal=gold") }) == [0])
+        #expect(try await lines(query { $0.custom = CustomFilter("deal:none") }) == [2, 3, 5])
+    }
+
+    @Test("A number's past stays with the company that had it")
+    func past() async throws {
+        let (fixture, before) = (cluster.fixture, cluster.fixture.clock.now)
+        await fixture.setDefaultLRNs()
+        fixture.clock.advance(seconds: 60)
+        _ = try await registry.ports.handOver(number(0), to: rival, alpha.request).done()
+        _ = try await registry.ports.handOver(number(1), to: RegistryFixture.verizon, cluster.beta.request).done()
+        for (line, ocn, author) in [(6, rival, cluster.beta), (7, RegistryFixture.verizon, alpha)] {
+            _ = try await registry.numbers.reserve(number(line), for: ocn, author.request).done()
+            _ = try await registry.numbers.release(number(line), author.request).done()
+        }
+        try await cluster.requireApprovals()
+        let caller = try alpha.caller
+        #expect(try await lines(query(limit: 1) { $0.asOf = before }) == [0, 2, 3, 5])
+        for line in [0, 4, 6] {
+            #expect(await registry.numbers.history(of: number(line), caller: caller).rejection == .denied(.otherOCN))
+            #expect(
+                await registry.numbers.show(number(line), .number(1), caller: caller).rejection == .denied(.otherOCN)
+            )
+        }
+        #expect(await registry.numbers.hasHistory(number(7), for: caller))
+        let arrived = try await registry.numbers.history(of: number(1), caller: caller).done().entries
+        #expect(arrived.count > 1 && !arrived.flatMap(\.changes).contains { ["notes", "tags"].contains($0.field) })
+
+        let activity = try await registry.changes.activity(of: nil, through: nil, limit: 50, caller: caller).done()
+        #expect(activity.items.map { line($0.record.number) }.sorted() == [0, 1, 2, 3, 5, 7])
+        let feed = try await registry.changes.list(from: .beginning, limit: 1_000, caller: caller).done().changes
+        let attributed = feed.filter { $0.content.kind == .number && $0.showsActor }.map(\.content.key)
+        #expect(attributed.sorted() == [1, 2, 3, 5, 7].map { number($0).description })
+        #expect(feed.filter { $0.content.kind == .account }.map(\.content.key) == [alpha.mail.text])
+        #expect(feed.count { $0.content.kind == .apiKey } == 2)
+    }
+
+    @Test("Reports leave out the other members")
+    func reports() async throws {
+        for line in 0..<3 { _ = try await registry.numbers.release(number(line), alpha.request).done() }
+        for (block, ocn) in [("1212221-0", rival), ("1212221-1", guest), ("1212221-2", guest)] {
+            _ = try await registry.blocks.change(RegistryFixture.block(block), .grant(ocn), alpha.request).done()
+        }
+        try await cluster.requireApprovals()
+        for grouping in [ReportGrouping.ocn, .areaCode, .block] {
+            var (query, rows) = (ReportQuery(grouping: grouping, limit: 1), [Utilization]())
+            repeat {
+                let page = try await registry.reports.utilization(query, caller: alpha.caller).done()
+                (rows, query.after) = (rows + page.items.map(\.utilization), page.next)
+            } while query.after != nil
+            #expect(rows.map(\.capacity).reduce(0, +) == 2_000)
+            #expect(rows.map(\.assigned).reduce(0, +) == (grouping == .block ? 0 : 2))
+        }
+        var (query, found) = (DisconnectionQuery(limit: 1), [Int]())
+        repeat {
+            let page = try await registry.reports.disconnections(query, caller: alpha.caller).done()
+            (found, query.after) = (found + page.items.map { line($0.number) }, page.next)
+        } while query.after != nil
+        #expect(found.sorted() == [0, 2])
+    }
+
+    @Test("A refusal doesn't confirm the reference of another member's customer")
+    func customerReference() async throws {
+        try await cluster.requireApprovals()
+        let changes = try NumberChanges(anywhere: ["customer": "A-1"])
+        let before = try await registry.numbers.allocate(number(9), to: rival, changes: changes, alpha.request)
+            .rejection
+        var draft = CustomerDraft()
+        (draft.name, draft.reference) = ("Acme", "A-1")
+        _ = try await registry.customers.add(draft, RegistryFixture.request("add", cluster.fixture.telnyxCaller)).done()
+        let after = try await registry.numbers.allocate(number(9), to: rival, changes: changes, alpha.request).rejection
+        #expect(before != nil && before == after)
+    }
+}
+
+extension Answer {
+    fileprivate var rejection: Refusal? { if case .rejected(let refusal) = self { refusal } else { nil } }
+}
