@@ -282,7 +282,11 @@ public final class Registry: Sendable {
     /// that this node publishes.
     public func work(file: NodeFile? = nil) async {
         await withTaskGroup { group in
-            group.addTask { await self.scheduler.run(self.tasks + [self.nodes.announcement(file)]) }
+            group.addTask {
+                await self.scheduler.run(
+                    self.tasks + [self.nodes.announcement(file), self.nodes.authorityAnnouncement]
+                )
+            }
             // These two run once after each start and have no items that become due, so they are not background tasks.
             group.addTask { [records] in await records.tables.blocks.coCodes.loadAll(from: records.registers) }
             group.addTask { [portOrders, records] in

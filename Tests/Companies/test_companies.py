@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import tarfile
 import tempfile
 import threading
@@ -72,6 +73,64 @@ class Competitors(CompanyTest):
             )
         self.lost_credentials_are_recovered(delta, beta, gamma)
         self.no_secret_was_handed_over(companies)
+        self.restore(alpha, beta, gamma, delta)
+
+    def restore(self, alpha, beta, gamma, delta):
+        """Beta restores the founder's backup. Alpha and gamma return, and delta never does."""
+        before = {entry["name"]: entry for entry in beta.json("company list")}
+        self.assertIn("proposal", alpha.attempt("cluster remove 2").stderr)
+        shutil.copy(alpha.folder / alpha.json("cluster backup")["file"], beta.folder / "alpha.e164")
+        for company in (alpha, beta, gamma, delta):
+            shutil.copy(company.folder / "cluster/ca.pem", company.folder / "clients-ca.pem")
+            for label in list(company.processes):
+                company.stop(label)
+        gamma.run("cluster backup --from cluster/node-5 --to own.e164")
+        self.assertIn("belong to gamma", gamma.run(f"cluster restore own.e164 trial --node {gamma.host}").stderr)
+
+        (beta.folder / "cluster").rename(beta.folder / "old")
+        restored = beta.run(f"cluster restore alpha.e164 cluster --keep-ca old --node {beta.host}")
+        self.assertIn("belong to beta", restored.stderr)
+        self.keep_messages(beta, 1)
+        beta.start(1)
+        beta.log_in(beta.url)
+        beta.wait_for_voters({1: "beta"})
+        before["beta"]["administrators"].append("key:" + restored.stdout.split("_")[1])
+        after = {entry["name"]: entry for entry in beta.json("company list")}
+        for name, entry in before.items():
+            self.assertEqual(after[name]["carriers"], entry["carriers"])
+            self.assertCountEqual(after[name]["administrators"], entry["administrators"])
+        self.assertEqual(beta.json("proposal list"), [])
+        beta.run("account password ops@alpha.example --forgotten")
+        self.assertEqual(self.codes(beta), [])
+
+        # Beta's CA doesn't speak for alpha.
+        posed = beta.run(f"cluster join old {beta.host}:7442:8442 --company alpha --no-wait")
+        fingerprint = re.search(r"(\w{4}-){5}\w{4}", posed.stderr)[0]
+        admission = beta.json(f"cluster admit old/request.txt --fingerprint {fingerprint}")
+        self.assertEqual((admission["state"], admission["approvals"]), ("open", ["beta"]))
+
+        # Gamma's directory still has a node 3, of the old cluster.
+        voters = {1: "beta"}
+        for node, company in [(2, alpha), (3, gamma)]:
+            fingerprint = company.ask_to_join(beta, company.host, "")
+            self.assertEqual(beta.json(f"cluster admit request.txt --fingerprint {fingerprint}")["state"], "approved")
+            self.start(company, node)
+            voters[node] = company.name
+            company.wait_for_voters(voters)
+            company.run(f"login --node {company.url} --ca clients-ca.pem", company.key)
+            company.run("cluster certificate renew cluster")
+        removal = re.search(r"proposal (\w+)", beta.attempt("company remove delta --yes").stderr)[1]
+        for company in (alpha, gamma):
+            company.run(f"proposal approve --yes {removal}")
+        self.assertEqual(alpha.json(f"proposal show {removal}")["approvals"], ["beta", "alpha", "gamma"])
+        wait_for("delta's removal", lambda: len(beta.json("company list")) == 3)
+
+        # Gamma loses its only node. Its request counts as its vote once beta's node has noticed.
+        gamma.stop("node-3")
+        admit = f"cluster admit request.txt --fingerprint {gamma.ask_to_join(beta, gamma.host + ':7442:8442', '')}"
+        wait_for("gamma's vote", lambda: beta.json(admit + " --replace 3")["approvals"] == ["beta", "gamma"])
+        self.start(gamma, 4, port=8442)
+        gamma.wait_for_voters({1: "beta", 2: "alpha", 4: "gamma"})
 
     def found(self, alpha, beta, gamma):
         created = alpha.run(f"cluster create cluster --node {alpha.host} --administrator ops@alpha.example")

@@ -170,6 +170,9 @@ public final class PeerTransport: Service {
     /// The trusted CAs.
     public var authorities: [CertificateSummary] { credentials.current.authorities.map { CertificateSummary($0) } }
 
+    /// The public key of the CA that issued this node's certificate.
+    package var issuerKey: [UInt8]? { credentials.current.issuerKey }
+
     /// Whether the CA that issued this node's certificate signed a statement.
     public func isSignedByIssuer(_ statement: [UInt8], signature: [UInt8]) -> Bool {
         credentials.current.isSignedByIssuer(statement, signature: signature)

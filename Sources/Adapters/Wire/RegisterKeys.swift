@@ -47,11 +47,12 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 ///     i9104               identity provider of a carrier: its OCN
 ///     d9104               custom fields of a carrier: its OCN; "d" alone has those of the whole registry
 ///     policy              the cluster's policy
-///     h                   the member companies; never backed up
+///     h                   the member companies
 ///     t7k4m2xqd           proposal: its ID; never backed up
 ///     l3fa4c2d1...        author of a membership: a hash of the membership; never backed up
 ///     e, j and m          memberships, jobs and the marks of sent messages, whose own types make their keys
 ///     v3                  node: its number; never backed up
+///     v-acme              the CAs of a member company's nodes: its name
 ///     x3fa4c2d1...        displaced value of a forked record: a hash of the record's key and the value
 ///     y17                 claim on blocks: its place among all such claims
 ///     yr3                 claims on routes: one of 16 slots
@@ -136,6 +137,8 @@ public enum RegisterKeys {
 
     public static func key(node: NodeID) -> RegisterKey { RegisterKey("v\(node.rawValue)") }
 
+    package static func key(authoritiesOf company: String) -> RegisterKey { RegisterKey("v-" + company) }
+
     public static func key(displaced version: ValueHash, of record: RegisterKey) -> RegisterKey {
         RegisterKey(displacedPrefix + VersionHash.hash(number: 1, base: version, content: record.bytes).description)
     }
@@ -211,6 +214,8 @@ public enum RegisterKeys {
         else { return nil }
         return id
     }
+
+    package static func isAuthorities(_ key: RegisterKey) -> Bool { key.kind == "v" && key.text.hasPrefix("v-") }
 
     public static func isMerger(_ key: RegisterKey) -> Bool { key.text.hasPrefix(mergerPrefix) }
 

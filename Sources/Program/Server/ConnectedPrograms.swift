@@ -16,6 +16,7 @@ struct ConnectedPrograms: NodePrograms {
     var own: NodeProgram { Self.own }
 
     var publicKey: String? { peers.certificate.key }
+    var authorityKey: [UInt8]? { peers.issuerKey }
 
     func program(of peer: NodeID) -> NodeProgram? {
         guard let session = peers.status.first(where: { $0.node == peer }), session.isSessionUp else {

@@ -69,16 +69,21 @@ extension APIKeys {
         guard age <= AccessRecovery.toleranceMinutes * 60_000 else { throw .stale }
         // The node's operator chooses the CA, so the signature speaks for the node's company and no other.
         let company = records.nodeCompany
-        var caller = Caller(role: .systemAdministrator, actor: Self.recoverer)
-        caller.credential.company = company
         return await add(
             recovering(request.key, for: company, at: records.node),
             or: .recoverAccess(request.key, company: company, node: records.node),
-            RegistryRequest(id: request.key.requestID, caller: caller)
+            RegistryRequest(id: request.key.requestID, caller: Self.authorityHolder(of: company))
         )
     }
 
     private static let recoverer = "ca-key"
+
+    /// The caller that a signature of a company's CA stands for.
+    static func authorityHolder(of company: String?) -> Caller {
+        var caller = Caller(role: .systemAdministrator, actor: recoverer)
+        caller.credential.company = company
+        return caller
+    }
 
     func recovering(_ key: BootstrapKey, for company: String?, at node: UInt16) -> Command<APIKeyRecord> {
         var record = key.record(named: "Recovered with the CA key", by: Self.recoverer, at: records.now, node: node)

@@ -38,8 +38,12 @@ public struct BootstrapKey: Hashable, Sendable {
     }
 
     /// Returns the key's register for a restored cluster, which is never new and therefore doesn't write it itself.
-    public func restoredRegister(at time: Timestamp, node: UInt16) -> (key: RegisterKey, version: Version) {
-        let content = record(named: "Restore from a backup", at: time, node: node).content(over: nil)
+    public func restoredRegister(at time: Timestamp, node: UInt16, company: String? = nil) -> (
+        key: RegisterKey, version: Version
+    ) {
+        var restored = record(named: "Restore from a backup", at: time, node: node)
+        restored.company = company
+        let content = restored.content(over: nil)
         let hash = VersionHash.hash(number: 1, base: .none, content: content)
         return (RegisterKeys.key(madeAPIKey: id), Version(number: 1, base: .none, content: content, hash: hash))
     }

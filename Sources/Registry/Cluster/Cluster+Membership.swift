@@ -41,7 +41,8 @@ extension Cluster {
     /// Returns the membership with the addresses that this node's `moved` list may store. In a shared cluster, those are
     /// only its own company's, or one operator could redirect the others' peers and clients.
     private func presentMembership(_ status: ReplicaStatus) async -> Membership? {
-        guard status.membership.isShared else { return status.membership }
+        // The first epoch is in no record, and all its nodes belong to the company that restored the cluster.
+        guard status.membership.isShared, status.epoch > 1 else { return status.membership }
         let key = Membership.key(status.epoch)
         guard case .unchanged(let stored?) = await records.registers.read(key, timeout: records.limits.commandTimeout)
         else { return nil }

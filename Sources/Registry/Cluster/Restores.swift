@@ -32,7 +32,7 @@ package struct Restore: Hashable, Sendable {
 package final class Restores: Sendable {
     private let all = Mutex<[Restore]>([])
 
-    func load(from registers: any Registers) async {
+    package func load(from registers: any Registers) async {
         var found: [Restore] = []
         for await page in registers.pages(prefix: RegisterKeys.restorePrefix) { found += page.compactMap(Restore.init) }
         all.withLock { [found] in $0 = found }
@@ -40,6 +40,9 @@ package final class Restores: Sendable {
 
     /// Returns the restore that created a cluster, if one did.
     package func creating(_ cluster: String) -> Restore? { all.withLock { $0.first { $0.cluster == cluster } } }
+
+    /// Whether the data comes from a backup that was begun after this time.
+    func hasBackup(after time: Timestamp) -> Bool { all.withLock { $0.contains { $0.backupTime > time } } }
 
     /// Returns a message's cause in a form that differs from every cause that a restore has lost. Receivers drop a
     /// message whose ID they have seen. A change from before the backup keeps its IDs, so that it isn't sent again.

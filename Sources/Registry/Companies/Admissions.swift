@@ -40,7 +40,7 @@ package struct Admissions: Sendable {
         if let replaced, latest.member(replaced) == nil { throw .rejected(Refusal(.notAMember(replaced))) }
         let charter = try await records.charter()
         let name = join.company.name
-        // The name is probably mistyped, unless the company's administrators came with a restored backup.
+        // The name is probably mistyped, unless the company's administrators came with a backup from 0.5.0.
         if charter?[name] == nil, join.administrator == nil,
             !records.tables.apiKeys.contains(where: { $0.record.company == name && $0.record.revokedAt == nil })
         {
@@ -61,7 +61,16 @@ package struct Admissions: Sendable {
             preview += [.init("carriers", new: join.company.carriers.listed)] + records.inheritance(of: join.company)
         }
         guard let administrator = join.administrator else { return preview }
-        try await records.dryRun([accountCommand(administrator.account, join, request)])[0].value()
+        let trial = await records.dryRun([accountCommand(administrator.account, join, request)])[0]
+        if trial.refusal == .addressInUse, let account = records.tables.account(administrator.account.mail)?.record,
+            account.isActiveAdministrator,
+            charter?.company(of: account.caller) == name
+        {
+            throw .rejected(
+                .membership("\(name) has this administrator already, and must join without --administrator")
+            )
+        }
+        try trial.value()
         return preview + [
             .init(
                 "new system administrator",

@@ -15,6 +15,13 @@ package struct JoinRequest: Hashable, Sendable {
     package var nodeKey: String
     /// The credentials of a new administrator of the company.
     package var administrator: Administrator?
+    /// By the company's CA, if it has one. The fingerprint leaves it out, because a node of 0.5.0 ignores it.
+    private(set) var signature: Signature?
+
+    struct Signature: Hashable, Sendable {
+        let time: Timestamp
+        let bytes: [UInt8]
+    }
 
     package struct Administrator: Hashable, Sendable {
         package let account: BootstrapAccount
@@ -36,12 +43,24 @@ package struct JoinRequest: Hashable, Sendable {
 
     /// The request as a file, with one `name: value` on each line.
     package var text: String {
+        guard let signature else { return unsignedText }
+        return unsignedText + "signedAt: \(signature.time)\nsignature: \(Hexadecimal.encode(signature.bytes))\n"
+    }
+
+    private var unsignedText: String {
         ([Self.title] + fields.map { "\($0.key): \($0.value)" }.sorted()).joined(separator: "\n") + "\n"
+    }
+
+    /// The bytes that are signed. They begin with the title, so the signature can't pass for any other of the CA's.
+    func statement(at time: Timestamp) -> [UInt8] { Array("\(unsignedText)\(time.millisecondsSinceEpoch)\n".utf8) }
+
+    package mutating func sign(at time: Timestamp, with sign: ([UInt8]) throws -> [UInt8]) rethrows {
+        signature = Signature(time: time, bytes: try sign(statement(at: time)))
     }
 
     /// 120 bits of the request's hash, in groups that two people can compare on the phone.
     package var fingerprint: String {
-        let digits = Array(Base32.encode(Array(SHA256.hash(data: Array(text.utf8))).prefix(15)).uppercased())
+        let digits = Array(Base32.encode(Array(SHA256.hash(data: Array(unsignedText.utf8))).prefix(15)).uppercased())
         return digits.parts(of: 4).map { String($0) }.joined(separator: "-")
     }
 
@@ -88,6 +107,12 @@ package struct JoinRequest: Hashable, Sendable {
         peer = try read("peer") { isAddress($0) && $0.hasPort ? $0 : nil }
         api = try read("api") { isAddress($0) && ($0.hasPrefix("https://") || $0.hasPrefix("http://")) ? $0 : nil }
         nodeKey = try read("nodeKey") { Hexadecimal.decode($0)?.count == 32 ? $0.lowercased() : nil }
+        if fields["signedAt"] != nil {
+            signature = Signature(
+                time: try read("signedAt") { Timestamp($0) },
+                bytes: try read("signature") { Hexadecimal.decode($0) }
+            )
+        }
         guard fields["mail"] ?? fields["passwordHash"] ?? fields["apiKeyHash"] != nil else { return }
         let mail = try read("mail") { MailAddress($0) }
         administrator = Administrator(

@@ -7,6 +7,8 @@ public protocol NodePrograms: Sendable {
 
     /// The fingerprint of the key that this node presents to its peers.
     var publicKey: String? { get }
+    /// The public key of the CA that issued this node's certificate.
+    var authorityKey: [UInt8]? { get }
 
     /// Returns the program of a peer, or `nil` if the peer is not connected.
     func program(of peer: NodeID) -> NodeProgram?
@@ -14,6 +16,7 @@ public protocol NodePrograms: Sendable {
 
 extension NodePrograms {
     public var publicKey: String? { nil }
+    public var authorityKey: [UInt8]? { nil }
 }
 
 /// A cluster in which every node runs this program.

@@ -47,17 +47,31 @@ package struct Proposals: Sendable {
                 $0.record.request.arguments == asked.arguments
                     && [.open, .approved, .done].contains($0.record.state(at: records.now))
             }
-            if let earlier { return .done(earlier, isReplay: true) }
-            let preview = try await admissions.preview(join, replacing: replaced, request)
             let needsMajority = try await records.requiresApproval() && charter.majority > 1
+            let weight =
+                needsMajority ? try await admissions.weight(of: join, replacing: replaced, under: charter) : nil
+            if let earlier { return .done(try await counting(weight, of: join, in: earlier), isReplay: true) }
+            let preview = try await admissions.preview(join, replacing: replaced, request)
             let proposal = try await records.propose(
-                change.stored(with: preview),
-                needsMajority: needsMajority,
+                change.stored(with: preview + (weight.map { [$0.difference] } ?? [])),
+                needsMajority: needsMajority && weight != .admission,
                 under: charter,
                 request
             )
-            return .done(await carryingOut(proposal), isReplay: false)
+            return .done(try await counting(weight, of: join, in: carryingOut(proposal)), isReplay: false)
         }
+    }
+
+    /// Adds the approval that a request's signature stands for, unless its company has answered.
+    private func counting(_ weight: Admissions.Weight?, of join: JoinRequest, in proposal: Versioned<Proposal>)
+        async throws(RequestFailure) -> Versioned<Proposal>
+    {
+        let (record, company) = (proposal.record, join.company.name)
+        guard weight == .vote, record.state == .open, !records.isDryRun,
+            !(record.approvals + record.rejections).contains(company)
+        else { return proposal }
+        let request = RegistryRequest(id: records.identifiers.requestID(), caller: APIKeys.authorityHolder(of: company))
+        return try await answer(record.id, approves: true, request).value()
     }
 
     /// Gives the answer of the caller's company, and makes the change if that completes a majority.

@@ -150,6 +150,8 @@ public struct ClusterAuthority: Sendable {
 
     public var privateKeyPEM: String { privateKey.pemRepresentation + "\n" }
 
+    package var publicKey: [UInt8] { Array(privateKey.publicKey.rawRepresentation) }
+
     /// Signs a statement that is not a certificate, and returns the signature as DER.
     public func sign(_ statement: [UInt8]) throws -> [UInt8] {
         Array(try privateKey.signature(for: statement).derRepresentation)

@@ -69,6 +69,10 @@ struct PeerCredentials: Sendable {
         )
     }
 
+    var issuerKey: [UInt8]? {
+        issuer.flatMap { P256.Signing.PublicKey($0.publicKey) }.map { Array($0.rawRepresentation) }
+    }
+
     /// Whether the CA that issued the node's certificate signed a statement. A previous CA that is still trusted
     /// doesn't count, because it may have been replaced for a stolen key.
     func isSignedByIssuer(_ statement: [UInt8], signature: [UInt8]) -> Bool {

@@ -40,5 +40,7 @@ extension API {
         public static let shape = Shape(Self())
         public let cluster = Member("cluster", .text, "The cluster's ID.")
         public let membership = Membership()
+        public let restoredTo = Member(
+            "restoredTo", optional: .time, "If a restore created the cluster, the time of that backup.")
     }
 }

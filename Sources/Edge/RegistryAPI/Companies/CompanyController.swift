@@ -68,6 +68,7 @@ struct CompanyController: Controller {
         return Reply {
             $0.cluster = configuration.cluster
             $0.membership = Model(membership)
+            if let restore = records.restores.creating(configuration.cluster) { $0.restoredTo = restore.backupTime }
         }
     }
 

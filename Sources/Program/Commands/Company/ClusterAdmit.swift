@@ -14,6 +14,9 @@ package struct ClusterAdmit: AsyncParsableCommand {
             receives every carrier's data, and a new company's administrator can do what yours can. If the policy \
             requires approvals, the other companies must approve first. The node becomes a voter once it has caught up.
 
+            If a member company has no working node, a request that its CA has signed counts as its approval. Its first \
+            node after a restore needs no other company's.
+
             Examples:
               e164 cluster admit request.txt --fingerprint 7Q4M-K2XD-9F3T-0BNW-5HCA-R8JE
               e164 cluster admit request.txt --fingerprint 7Q4M-K2XD-9F3T-0BNW-5HCA-R8JE --replace 3

@@ -11,10 +11,11 @@ import Wire
 /// register is pending on this node. All other registers are read from the local store. At least one node in that
 /// majority has every change that was acknowledged before the backup began.
 struct BackupPass {
-    /// Whether a register is excluded from backups. Memberships and their authors, member companies, proposals, sessions and
+    /// Whether a register is excluded from backups. Memberships and their authors, proposals, sessions and
     /// nodes apply only to this cluster. The key that encrypts webhook secrets must not be stored together with those secrets.
     static func isLeft(_ key: RegisterKey) -> Bool {
-        ["e", "l", "h", "t", "s", "v"].contains(key.kind) || key == RegisterKeys.secretSeal
+        ["e", "l", "t", "s", "v"].contains(key.kind) && !RegisterKeys.isAuthorities(key)
+            || key == RegisterKeys.secretSeal
     }
     /// A history with at most this many versions is read in the same scan as the registers in its key range.
     private static let depth: UInt64 = 100

@@ -19,6 +19,7 @@ public enum BackupRestore {
         public let versions: UInt64
         /// The digest that `e164 cluster backup` printed.
         public let digest: String
+        package let companies: BackupCompanies
     }
 
     /// A low estimate of an empty store's size in bytes.
@@ -37,14 +38,17 @@ public enum BackupRestore {
     public static func check(_ path: String, progress: (Double) -> Void) throws -> Summary {
         var reader = try BackupReader(path: path)
         let size = Double(max(reader.size, 1))
-        try reader.forEach(progress: { progress(Double($0) / size) }) { key, _, _ in
+        var companies = BackupCompanies()
+        try reader.forEach(progress: { progress(Double($0) / size) }) { key, versions, isLast in
             guard key.kind != "e" else { throw BackupError.damaged(path, "it contains a membership record") }
+            if isLast, let chosen = versions.last { try companies.note(key, chosen) }
         }
         return Summary(
             head: reader.head,
             registers: reader.registers,
             versions: reader.versions,
-            digest: BackupFormat.hexadecimal(reader.check)
+            digest: BackupFormat.hexadecimal(reader.check),
+            companies: companies
         )
     }
 
@@ -67,6 +71,8 @@ public enum BackupRestore {
         abort: @escaping @Sendable (BackupError) -> Never
     ) throws -> (summary: Summary, created: ClusterFiles.Created) {
         let summary = try check(path) { progress("checking the backup", $0) }
+        var plan = plan
+        plan.company = try summary.companies.restorer(of: summary.head, keeping: plan.keptAuthority)
         let leftover = RestoredFiles(directory: directory)
         try checkRoom(for: path, in: directory, nodes: plan.nodes.count)
         let failure: @Sendable (String) -> BackupError = { cause in

@@ -55,7 +55,8 @@ package struct SurvivorBackup {
             cluster: store.identity.clusterID,
             node: store.identity.node.rawValue,
             epoch: membership?.epoch ?? 1,
-            began: lastChange
+            began: lastChange,
+            company: membership?.everybody.first { $0.node == store.identity.node }?.owner?.company
         )
         try write(store, to: BackupWriter(path: file, head, leaving: 0), progress)
     }

@@ -141,12 +141,16 @@ public struct ClusterCertificates {
         return try ClusterAuthority(certificatePEM: read(authorityFile), privateKeyPEM: read(keyFile))
     }
 
-    /// Returns this directory's CA for a restored cluster.
-    func authority(continuedAs clusterID: String, now: Date) throws -> ClusterAuthority {
+    func keptAuthority() throws -> ClusterAuthority {
         guard FileManager.default.isReadableFile(atPath: keyFile) else {
             throw ConfigurationError("\(keyFile) can't be read, and the CA can't be kept without its key")
         }
-        let authority = try authority()
+        return try authority()
+    }
+
+    /// Returns this directory's CA for a restored cluster.
+    func authority(continuedAs clusterID: String, now: Date) throws -> ClusterAuthority {
+        let authority = try keptAuthority()
         guard authority.notAfter > now else { throw ConfigurationError("the CA in \(directory) has expired") }
         return try authority.continued(as: clusterID, now: now)
     }

@@ -31,6 +31,8 @@ public enum ClusterFiles {
         public let firstAccount: (mail: String, password: String)
         /// The nodes' configuration files.
         public let configurations: [String]
+        /// The company that has the nodes and the first API key, if the cluster is shared.
+        package let company: String?
     }
 
     /// Creates the files of a new cluster.
@@ -65,12 +67,15 @@ public enum ClusterFiles {
         let (token, firstKey) = BootstrapKey.make()
         guard let mail = MailAddress(plan.administrator) else { throw ConfigurationError("no administrator") }
         let (password, firstAccount) = BootstrapAccount.make(mail: mail, cost: plan.passwordCost)
-        let members = plan.nodes.map { node in
+        let keys = plan.nodes.map { _ in NodeKey() }
+        let members = zip(plan.nodes, keys).map { node, key in
             NodeConfiguration.Member(
                 node: node.number,
                 store: StoreID(UInt64.random(in: 1...UInt64.max)).description,
                 peer: node.peer,
-                api: node.api(usesPlainHTTP: plan.usesPlainHTTP)
+                api: node.api(usesPlainHTTP: plan.usesPlainHTTP),
+                company: plan.company,
+                key: plan.company == nil ? nil : key.fingerprint
             )
         }
         let identities = try zip(plan.nodes, members).map { node, member in
@@ -79,11 +84,15 @@ public enum ClusterFiles {
             else { throw ConfigurationError("node \(node.number) has no store") }
             return StoreIdentity(clusterID: clusterID, node: number, store: StoreID(store))
         }
-        let keyRegister = firstKey.restoredRegister(at: WallClock.now, node: identities[0].node.rawValue)
+        let keyRegister = firstKey.restoredRegister(
+            at: WallClock.now,
+            node: identities[0].node.rawValue,
+            company: plan.company
+        )
         var configurations: [(path: String, text: String)] = []
-        for (node, identity) in zip(plan.nodes, identities) {
+        for (node, key) in zip(plan.nodes, keys) {
             let folder = "\(directory)/node-\(node.number)"
-            try node.createFolder(folder, issuedBy: authority)
+            try node.createFolder(folder, key: key, issuedBy: authority)
             let configuration = NodeConfiguration(
                 cluster: clusterID,
                 node: node.number,
@@ -104,11 +113,11 @@ public enum ClusterFiles {
                 enum: plan.servesENUM ? socket(in: folder) : nil
             )
             try configuration.check()
-            try Store.format(at: folder + "/data", identity)
+            try configuration.formatStore(in: folder)
             if let fill {
                 let store = try Store.open(
                     at: folder + "/data",
-                    expecting: (identity.clusterID, identity.node),
+                    expecting: (clusterID, configuration.nodeID),
                     indexRules: .registry,
                     onFatal: onFatal
                 )
@@ -123,7 +132,8 @@ public enum ClusterFiles {
             clusterID: clusterID,
             firstKey: token.text,
             firstAccount: (mail.text, password),
-            configurations: configurations.map(\.path)
+            configurations: configurations.map(\.path),
+            company: plan.company
         )
     }
 

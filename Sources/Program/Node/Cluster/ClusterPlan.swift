@@ -51,6 +51,8 @@ public struct ClusterPlan: Sendable {
     public var asksThisMachine = false
     /// The directory of an earlier cluster whose CA to keep, or `nil` to create a CA.
     public var keptAuthority: String?
+    /// The company that gets the nodes and the first API key, when a shared cluster is restored.
+    var company: String?
     /// The cost of hashing the first password.
     public var passwordCost = ScryptCost.standard
 

@@ -11,6 +11,7 @@ import Replication
 ///     DIR/request.key, .secret        the node's key and the administrator's credentials, as long as the request
 ///     DIR/ca.pem, ca.key              the company's CA, which later nodes of the company reuse
 ///     DIR/node-4/                     the node's folder
+///     DIR/before-restore-1a2b3c4d/    the nodes' folders and the ca.pem of a cluster that a restore has replaced
 package struct JoiningDirectory {
     /// A new administrator's credentials. They are kept until the end, because running the command again may overwrite the
     /// file that its output went to.
@@ -63,12 +64,27 @@ package struct JoiningDirectory {
             request.administrator = JoinRequest.Administrator(account: account, apiKey: apiKey)
             credentials = Credentials(password: password, apiKey: token.text)
         }
+        if let authority = try ownAuthority() { try request.sign(at: WallClock.now, with: authority.sign) }
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
         removeRequest()
         if let credentials { try SecretFile.create(credentials.password + " " + credentials.apiKey, at: secretFile) }
         try SecretFile.create(key.pem, at: keyFile)
         try SecretFile.createPublic(request.text, at: requestFile)
         return (request.fingerprint, request.nodeKey, credentials)
+    }
+
+    /// Carries the company's CA over to a restored cluster, so that its clients keep their `ca.pem`. That cluster numbers its
+    /// nodes from 1 again, so the old nodes' folders move. Returns where to, or `nil` if there was nothing to carry over.
+    package func carryOver(to cluster: String) throws -> String? {
+        guard let old = try ownAuthority(), old.clusterID != cluster else { return nil }
+        let continued = try ClusterCertificates(in: directory).authority(continuedAs: cluster, now: Date())
+        let aside = "\(directory)/before-restore-\(cluster.prefix(8))"
+        try FileManager.default.createDirectory(atPath: aside, withIntermediateDirectories: true)
+        try old.certificatePEM.write(toFile: aside + "/ca.pem", atomically: true, encoding: .utf8)
+        try NodeFolders(in: directory).move(to: aside)
+        // This comes last, so that an interrupted run is repeated.
+        try SecretFile.replace(directory + "/ca.pem", by: continued.certificatePEM)
+        return aside
     }
 
     /// Creates the admitted node's folder, and returns the path of its configuration file.
@@ -93,12 +109,16 @@ package struct JoiningDirectory {
         )
         try configuration.check()
         let folder = NodeFolders(in: directory).folder(of: own.node)
+        let authority = try authority(of: cluster)
         // The configuration is written last, so a folder without one is left from an interrupted run and has never voted.
         if !FileManager.default.fileExists(atPath: folder + "/node.yaml") {
             try? FileManager.default.removeItem(atPath: folder)
-            try node.createFolder(folder, key: key, issuedBy: try authority(of: cluster))
+            try node.createFolder(folder, key: key, issuedBy: authority)
             try configuration.formatStore(in: folder)
             try SecretFile.createPublic(configuration.text, at: folder + "/node.yaml")
+        }
+        guard try NodeConfiguration.load(folder + "/node.yaml").cluster == cluster else {
+            throw ConfigurationError("\(folder) belongs to another cluster. Move it aside, and run the command again")
         }
         removeRequest()
         return folder + "/node.yaml"
@@ -113,6 +133,12 @@ package struct JoiningDirectory {
         do { return try JoinRequest(text: String(decoding: bytes, as: UTF8.self)) } catch {
             throw ConfigurationError("\(requestFile) is damaged. Delete it to start over")
         }
+    }
+
+    /// Returns `nil` unless the directory has a CA with its key.
+    private func ownAuthority() throws -> ClusterAuthority? {
+        let isThere = ["/ca.pem", "/ca.key"].allSatisfy { FileManager.default.isReadableFile(atPath: directory + $0) }
+        return isThere ? try ClusterCertificates(in: directory).authority() : nil
     }
 
     private func authority(of cluster: String) throws -> ClusterAuthority {

@@ -25,6 +25,13 @@ public struct NodeFolders {
     /// The folders of the nodes that are not known to be removed, sorted by node number.
     var present: [String] { all.filter { !FileManager.default.fileExists(atPath: $0 + Self.mark) } }
 
+    /// Moves every node's folder into another directory.
+    func move(to other: String) throws {
+        for node in nodes {
+            try FileManager.default.moveItem(atPath: folder(of: node), toPath: NodeFolders(in: other).folder(of: node))
+        }
+    }
+
     /// Marks the folders of the nodes that `isRemoved` selects.
     public func markRemoved(where isRemoved: (_ node: Int) -> Bool) {
         for node in nodes where isRemoved(node) {

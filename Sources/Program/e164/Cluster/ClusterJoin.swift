@@ -19,6 +19,10 @@ struct ClusterJoin: AsyncParsableCommand {
             With --administrator, it prints the new API key to standard output and the password to standard error. \
             Both work as soon as the node is admitted.
 
+            To add or replace a node, or to return after a restore, use your company's existing directory and leave out \
+            --administrator. Its ca.key then signs the request, which speaks for your company while you have no working \
+            node. After a restore, your CA, API keys and passwords stay the same.
+
             Example:
               e164 cluster join beta b.example.net --company beta --ocn 073H --administrator ops@b.example \\
                   --node https://a.example.net:8441 --ca alpha-ca.pem > beta.key
@@ -85,11 +89,23 @@ struct ClusterJoin: AsyncParsableCommand {
             Terminal.say("  \(request.fingerprint)")
             guard !noWait else { return }
             let admission = try await admission(of: request.nodeKey, client)
+            if let time = admission.restoredTo, let aside = try files.carryOver(to: admission.cluster) {
+                Terminal.say("The cluster was restored from a backup of \(time). Your clients can keep their ca.pem.")
+                Terminal.say(
+                    "Your old nodes' directories are now in \(aside). Copy your settings from their node.yaml."
+                )
+            }
             let configuration = try files.finish(
                 cluster: admission.cluster,
                 epoch: admission.membership.epoch,
                 members: admission.membership.configuredMembers
             )
+            for member in admission.membership.configuredMembers
+            where member.company == company.name && member.key != request.nodeKey {
+                Terminal.say(
+                    "Node \(member.node) at \(member.peer) also acts for \(company.name). Check that it is yours."
+                )
+            }
             Terminal.say("The node was admitted, and becomes a voter once it has caught up. Start it on its machine:")
             NodeArrival.sayHowToStart(configuration)
             Terminal.say("Log in only at your own nodes, and give your clients \(directory)/ca.pem.")

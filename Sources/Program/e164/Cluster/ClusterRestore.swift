@@ -26,6 +26,10 @@ struct ClusterRestore: ParsableCommand {
             Prints a new system administrator API key, which is shown only once. The accounts and API keys in the \
             backup also work in the new cluster.
 
+            A shared cluster keeps its companies and its approvals. The new nodes and the new API key belong to the company \
+            whose CA you keep, or else to the company whose node made the backup. List only your own nodes. The other \
+            companies return with `e164 cluster join`.
+
             Examples:
               e164 cluster restore old.e164 --check
               e164 cluster restore old.e164 my-cluster --node a.example.net --node b.example.net --node c.example.net
@@ -131,11 +135,36 @@ struct ClusterRestore: ParsableCommand {
                 feed says "restored" to their mirrors, which must then start over.
                 """
             )
+            ClusterRestore.say(summary.companies, restoredBy: created.company)
             Terminal.say("New system administrator API key, shown only once:")
             print(created.firstKey)
         } catch {
             Terminal.complain("\(error)")
             throw ExitCode(1)
+        }
+    }
+
+    private static func say(_ companies: BackupCompanies, restoredBy company: String?) {
+        if companies.areLost {
+            Terminal.say(
+                """
+                Warning: companies shared this cluster, but the backup doesn't list them, so it has one operator again. \
+                The founder's administrators will belong to the company that runs `e164 company add`, so the founder \
+                should be the one to restore this backup.
+                """
+            )
+        }
+        guard let company else { return }
+        Terminal.say(
+            """
+            The new nodes and the new API key belong to \(company). If that is not your company, delete the new \
+            directory, and restore again with --keep-ca and your company's directory.
+            """
+        )
+        for other in companies.names where other != company {
+            Terminal.say("Ask \(other) to run `e164 cluster join` with its own directory and without --administrator.")
+            guard !companies.hasAuthority(of: other) else { continue }
+            Terminal.say("  The backup doesn't have its CA, so with approvals on, its node needs a majority.")
         }
     }
 

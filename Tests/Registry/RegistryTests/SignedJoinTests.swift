@@ -1,0 +1,115 @@
+import Numbering
+import Paxos
+import Registry
+import RegistryTestSupport
+import Replication
+import Testing
+import Wire
+
+/// Delta is a member that has never had a node, as after a restore. Gamma has lost its node. A majority is three.
+@Suite("Join requests that a company's CA has signed")
+struct SignedJoinTests {
+    private let cluster: SharedCluster
+    private let gammaCA: CompanyCA = CompanyCA()
+    private let deltaCA: CompanyCA = CompanyCA()
+    private var alpha: SharedCluster.Company { cluster.alpha }
+    private var now: Timestamp { cluster.fixture.clock.now }
+
+    init() async throws {
+        cluster = try await SharedCluster(RegistryFixture())
+        _ = try await alpha.registry.cluster.changeMembership(.remove(NodeID(3)), alpha.request).get()
+        try await cluster.requireApprovals()
+        var charter = try #require(alpha.registry.records.knownCharter)
+        charter.companies.insert(MemberCompany(name: "delta", carriers: []), at: 2)
+        await write(RegisterKeys.charter, RecordCodec.encode(charter))
+        await gammaCA.publish(for: "gamma", in: cluster)
+        await deltaCA.publish(for: "delta", in: cluster)
+    }
+
+    private func write(_ key: RegisterKey, _ content: [UInt8]) async {
+        _ = await alpha.registers.propose(key, Change(remembered: nil) { _ in content }, timeout: .seconds(1))
+    }
+
+    private func node(of company: String, carriers: [OCN] = []) -> JoinRequest {
+        var request = cluster.applicant(company, carriers: carriers).request
+        request.administrator = nil
+        return request
+    }
+
+    /// Returns the proposal's state and approvals.
+    private func admit(_ join: JoinRequest, replacing node: NodeID? = nil) async throws -> String {
+        let sent = try JoinRequest(text: join.text)
+        let answer = try await alpha.registry.proposals.admit(
+            sent,
+            fingerprint: join.fingerprint,
+            replacing: node,
+            alpha.request
+        )
+        let proposal = try answer.done().record
+        return ([proposal.state.rawValue] + proposal.approvals).joined(separator: " ")
+    }
+
+    @Test("After a restore, a company's first node needs no majority, and its second does")
+    func returning() async throws {
+        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now)) == "approved alpha")
+        #expect(alpha.registry.records.status.latest.members.last?.name == "4 (delta)")
+        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now)) == "open alpha delta")
+    }
+
+    @Test("A company whose node was removed gets its own vote, and no more")
+    func lostNode() async throws {
+        let join = try gammaCA.signing(node(of: "gamma"), at: now)
+        #expect(try await admit(join) == "open alpha gamma")
+        #expect(try await admit(join) == "open alpha gamma")
+    }
+
+    @Test("A company with a working node votes there")
+    func workingNode() async throws {
+        let betaCA = CompanyCA()
+        await betaCA.publish(for: "beta", in: cluster)
+        #expect(try await admit(betaCA.signing(node(of: "beta"), at: now), replacing: NodeID(2)) == "open alpha")
+    }
+
+    @Test("A signature counts only from the company's present CA, and only for the node")
+    func worthless() async throws {
+        var changed = try deltaCA.signing(node(of: "delta"), at: now)
+        changed.nodeKey = node(of: "delta").nodeKey
+        let requests: [JoinRequest] = try [
+            node(of: "delta"), changed, gammaCA.signing(node(of: "delta"), at: now),
+            deltaCA.signing(cluster.applicant("delta").request, at: now),
+            deltaCA.signing(node(of: "delta", carriers: [RegistryFixture.defunct]), at: now),
+        ]
+        for join in requests { #expect(try await admit(join) == "open alpha") }
+        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now), replacing: NodeID(2)) == "open alpha")
+        await CompanyCA().publish(for: "delta", from: StoreID(8), in: cluster)
+        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now)) == "open alpha")
+    }
+
+    @Test("A signature ends after seven days, and with the restore of a later backup")
+    func old() async throws {
+        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now.adding(days: -7))) == "open alpha")
+        let restore = try #require(Restore(cluster: "new", backupTime: now.adding(days: -1)).register)
+        await write(restore.key, restore.content)
+        await alpha.registry.records.restores.load(from: alpha.registers)
+        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now.adding(days: -2))) == "open alpha")
+        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now)) == "approved alpha")
+    }
+
+    @Test("The fingerprint leaves out the signature, which a node of 0.5.0 ignores")
+    func fingerprint() throws {
+        let join = node(of: "delta")
+        #expect(try deltaCA.signing(join, at: now).fingerprint == join.fingerprint)
+    }
+
+    @Test("A company that names its administrator again is told to leave that out")
+    func sameAdministrator() async throws {
+        let join = cluster.applicant("gamma").request
+        let answer = try await alpha.registry.proposals.admit(
+            join,
+            fingerprint: join.fingerprint,
+            replacing: nil,
+            alpha.request
+        )
+        #expect("\(answer)".contains("join without --administrator"))
+    }
+}
