@@ -287,7 +287,8 @@ public final class Registry: Sendable {
                     self.tasks + [self.nodes.announcement(file), self.nodes.authorityAnnouncement]
                 )
             }
-            // These two run once after each start and have no items that become due, so they are not background tasks.
+            // These begin at each start and have no items that become due, so they are not background tasks.
+            group.addTask { [administration] in await administration.backfill.run() }
             group.addTask { [records] in await records.tables.blocks.coCodes.loadAll(from: records.registers) }
             group.addTask { [portOrders, records] in
                 while (try? await Task.sleep(for: .milliseconds(500))) != nil {

@@ -115,12 +115,19 @@ public final class Store: StoreReader, Sendable {
     /// Deletes expired index rows that were kept after their version was replaced. Blocks on disk I/O.
     ///
     /// The deletion is not synced to disk. Any index rows that reappear after a crash are deleted again later.
-    public func forgetIndex(_ rows: [[UInt8]]) {
+    public func forgetIndex(_ rows: [[UInt8]]) { writeIndex(rows, isDeletion: true) }
+
+    /// Adds index rows that the rules did not produce. A crash loses all of them or none. Blocks on disk I/O.
+    package func addIndex(_ rows: [[UInt8]]) { writeIndex(rows, isDeletion: false) }
+
+    private func writeIndex(_ rows: [[UInt8]], isDeletion: Bool) {
         guard !rows.isEmpty else { return }
         do throws(DatabaseError) {
             let open = database.open
             let batch = WriteBatch(open)
-            for row in rows { batch.delete(.index, row) }
+            for row in rows {
+                if isDeletion { batch.delete(.index, row) } else { batch.put(.index, row, []) }
+            }
             try open.write(batch, synced: false)
         } catch {
             failWriting(error)

@@ -66,6 +66,9 @@ static const cconsole_file files[] = {
     {"templates/activity.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/activity.mustache"
     , 0}},
+    {"templates/administration-entry.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/administration-entry.mustache"
+    , 0}},
     {"templates/administration.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/administration.mustache"
     , 0}},
@@ -104,6 +107,9 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/carrier.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/carrier.mustache"
+    , 0}},
+    {"templates/changes.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/changes.mustache"
     , 0}},
     {"templates/cluster.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/cluster.mustache"

@@ -29,6 +29,9 @@ private struct PlannedErasure: Sendable {
 
 /// Erases data from records of any kind.
 extension Erasures {
+    /// The source of a version that erases despite a legal hold.
+    static let overrideMark: String = "legal hold overridden"
+
     /// The maximum number of attempts at an erasure. An erasure starts over if the record changed or this node's
     /// replica is behind.
     private static let erasureAttempts = 8
@@ -127,7 +130,7 @@ extension Erasures {
             )
         }
         var next = record.successor(ordering: rules, version: current.number, records.context(request))
-        if report.isOnHold { next.provenance.source = "legal hold overridden" }
+        if report.isOnHold { next.provenance.source = Self.overrideMark }
         next.follow(record, version: current.number, hasOlderMembers: records.hasMembers(below: .fifth))
         let earlier = ErasureCodec.rules(in: current.content)
         let content = ErasureCodec.content(

@@ -123,6 +123,13 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case erasure = "z"
     /// Nothing more: the one row exists once any fork has been resolved.
     case resolvedFork = "eF"
+
+    // MARK: The administration log
+
+    /// See `ActRow`: a version that a system administrator wrote. The row is never removed.
+    case administrativeAct = "A"
+    /// `position`: how much of this store's replication log is known to have those rows.
+    case indexedActs = "eA"
 }
 
 extension IndexPrefix {

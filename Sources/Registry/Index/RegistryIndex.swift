@@ -19,6 +19,12 @@ public enum RegistryIndex {
     /// Returns the index rows for a version, except those of `WordIndex`. This is a pure function.
     @Sendable
     public static func rows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
+        var rows = recordRows(of: key, version)
+        if let act = ActRow(of: key, version) { rows.append(act.bytes) }
+        return rows
+    }
+
+    private static func recordRows(of key: RegisterKey, _ version: Version) -> [[UInt8]] {
         switch RegisterKeys.kind(of: key) {
         case .number:
             guard version.number > 1,
@@ -115,7 +121,7 @@ public enum RegistryIndex {
     @Sendable
     public static func lastingRows(of rows: [[UInt8]]) -> [[UInt8]] {
         rows.compactMap { row in
-            if isNotice(row) { return row }
+            if isNotice(row) || row.starts(with: ActRow.prefix) { return row }
             if let certificate = pastCertificate(row) { return certificate }
             guard IndexPrefix(of: row) == .holding, let end = row.firstIndex(of: stop) else { return nil }
             return IndexPrefix.pastHolding.bytes + row[1..<end]

@@ -52,6 +52,9 @@ public protocol Registers: Sendable {
     /// Runs a large search against this node's records and index in one step, on a thread that does not serve requests.
     func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result
 
+    /// Adds index rows on this node, for versions that it stored before such rows existed.
+    func addIndex(_ rows: [[UInt8]]) async
+
     /// Deletes obsolete index rows on this node. `rows` must not include any row that belongs to a record's current
     /// version.
     func forgetIndex(_ rows: [[UInt8]]) async

@@ -86,6 +86,21 @@ extension Numbers {
         after previous: NumberRecord?,
         caller: Caller
     ) -> HistoryEntry<TableChange> {
+        HistoryEntry(
+            version: version.number,
+            provenance: records.visibleAuthor(of: record, to: caller),
+            changes: TableChange.between(previous, record, for: caller),
+            hash: version.hash,
+            base: version.base,
+            erasure: HistoryErasure(version),
+            portOutcome: PortOutcome(of: record)
+        )
+    }
+}
+
+extension TableChange {
+    /// Returns what a caller may see of the changes between two versions of a number.
+    static func between(_ previous: NumberRecord?, _ record: NumberRecord, for caller: Caller) -> [TableChange] {
         let changes = differences(from: previous, to: record).compactMap { change -> TableChange? in
             guard change.field.access != .secret else {
                 return TableChange(field: change.field.name, old: nil, new: change.new)
@@ -100,18 +115,10 @@ extension Numbers {
             // reveal that the field was set.
             return old == nil && new == nil ? nil : TableChange(field: change.field.name, old: old, new: new)
         }
-        return HistoryEntry(
-            version: version.number,
-            provenance: records.visibleAuthor(of: record, to: caller),
-            // A value that only came into view, or went out of it, has not changed.
-            changes: changes
-                + TableChange.custom(from: previous, to: record, for: caller).filter { change in
-                    previous?.custom.first { $0.key == change.field } != record.custom.first { $0.key == change.field }
-                },
-            hash: version.hash,
-            base: version.base,
-            erasure: HistoryErasure(version),
-            portOutcome: PortOutcome(of: record)
-        )
+        // A value that only came into view, or went out of it, has not changed.
+        return changes
+            + TableChange.custom(from: previous, to: record, for: caller).filter { change in
+                previous?.custom.first { $0.key == change.field } != record.custom.first { $0.key == change.field }
+            }
     }
 }

@@ -50,7 +50,8 @@ struct DryRunRegisters: Registers {
     /// A dry run writes nothing, so there is nothing to observe.
     func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {}
 
-    /// A dry run removes no index rows.
+    /// A dry run changes no index rows.
+    func addIndex(_ rows: [[UInt8]]) async {}
     func forgetIndex(_ rows: [[UInt8]]) async {}
 
     /// A dry run does no background work.

@@ -15,6 +15,8 @@ public struct RegistryLimits: Hashable, Sendable {
     package var quorumReadLifetime: Duration = .seconds(1)
     /// How long a request waits for a change that is probably on its way to this node.
     package var gossipDelay: Duration = .milliseconds(250)
+    /// How many index rows and records the administration log reads for each kind of change.
+    package var administrationBudget: Int = 4_000
     /// The maximum count of telephone numbers in a bulk lookup.
     public var lookUpSize = 10_000
     /// The maximum number of entries on a page of a list.

@@ -1,4 +1,5 @@
 import Numbering
+import RegistryTestSupport
 import RegistryWeb
 import Testing
 
@@ -26,6 +27,16 @@ struct CountCacheTests {
             return values
         }
         #expect(values.count == 1)
+    }
+
+    @Test("A count that takes over a minute is fresh when it ends")
+    func slow() async throws {
+        let clock = TestClock()
+        _ = try await cache.value(1, now: clock.now) {
+            clock.advance(seconds: 90)
+            return "first"
+        }
+        #expect(try await cache.value(1, now: clock.now) { "second" } == "first")
     }
 
     @Test("A full cache drops only its oldest value")

@@ -5,7 +5,21 @@ import Replication
 /// Searches of what one node knows.
 extension MemoryRegisters {
     public func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
-        localStore.index.rows(prefix: prefix, after: after, limit: limit)
+        let rows = localStore.index.rows(prefix: prefix, after: after, limit: limit)
+        state.withLock { $0.indexRows += rows.count }
+        return rows
+    }
+
+    /// How many index rows `scanIndex` has returned.
+    package var indexRowCount: Int { state.withLock { $0.indexRows } }
+
+    public func addIndex(_ rows: [[UInt8]]) async {
+        state.withLock { state in
+            for row in rows {
+                state.store.index.insert(row)
+                state.behind[node]?.index.insert(row)
+            }
+        }
     }
 
     public func searchIndex(

@@ -56,6 +56,7 @@ public final class MemoryRegisters: Registers {
         var counter: RoundTripCounter?
         var proposals = 0
         var lookUps = 0
+        var indexRows: Int = 0
         var reads = 0
         var lastFeedRead: UInt64?
         var scans: [String: Int] = [:]

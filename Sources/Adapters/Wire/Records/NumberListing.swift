@@ -121,7 +121,7 @@ extension ProtobufReader {
     }
 
     /// Reads a request's operation as a raw number, so that an unknown operation is not an error.
-    private mutating func requestOperation() throws(WireError) -> UInt64 {
+    mutating func requestOperation() throws(WireError) -> UInt64 {
         var operation: UInt64 = 0
         while let tag = try tag() {
             switch tag {

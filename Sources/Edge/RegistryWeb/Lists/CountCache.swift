@@ -24,15 +24,17 @@ package final class CountCache<Key: Hashable & Sendable, Value: Sendable>: Senda
 
     package init() {}
 
-    /// Returns the cached value, or counts it.
+    /// Returns the cached value, or counts it. `now` is read again after the count, so that a slow count is not
+    /// stale when it ends.
     package func value(
         _ key: Key,
-        now: Timestamp,
+        now: @autoclosure () -> Timestamp,
         count: @escaping @Sendable () async throws -> Value
     ) async throws -> Value {
+        let start = now()
         let (task, isNew) = entries.withLock { entries -> (Count, Bool) in
             if let entry = entries[key] {
-                let isFresh = now < entry.countedAt.adding(milliseconds: Self.lifetime)
+                let isFresh = start < entry.countedAt.adding(milliseconds: Self.lifetime)
                 if isFresh || entry.isBeingCounted { return (entry.count, false) }
             } else if entries.count >= Self.capacity {
                 let oldest = entries.min { $0.value.countedAt < $1.value.countedAt }
@@ -40,15 +42,16 @@ package final class CountCache<Key: Hashable & Sendable, Value: Sendable>: Senda
             }
             // The count has its own task, so that it goes on for the others if this request is canceled.
             let task: Count = Task { try await count() }
-            entries[key, default: Entry(count: task, countedAt: now)].isBeingCounted = true
+            entries[key, default: Entry(count: task, countedAt: start)].isBeingCounted = true
             return (task, true)
         }
         guard isNew else { return try await task.value }
         do {
             let value = try await task.value
+            let end = now()
             entries.withLock { entries in
                 // An entry that was evicted meanwhile stays out, which keeps the cache within its capacity.
-                if entries[key] != nil { entries[key] = Entry(count: task, countedAt: now) }
+                if entries[key] != nil { entries[key] = Entry(count: task, countedAt: end) }
             }
             return value
         } catch {

@@ -17,7 +17,10 @@ struct NumberTotals: Sendable {
         // This also authorizes the caller, which a cached total would not.
         let total = try await site.numbers.count(query, caller: caller).value(site)
         guard !total.isExact, total.count > ListTotal.limit, query.text == nil else { return total }
-        let long = try await cache.value(Key(query: query, ocn: caller.ocn, customer: caller.customer), now: now) {
+        let long = try await cache.value(
+            Key(query: query, ocn: caller.ocn, customer: caller.customer),
+            now: request.now
+        ) {
             var long = try await site.numbers.countLongList(query, caller: caller).value(site)
             long?.asOf = now
             return long

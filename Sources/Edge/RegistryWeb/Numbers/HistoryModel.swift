@@ -10,19 +10,10 @@ enum HistoryModel {
         let (site, words) = (request.site, LossWords(request: request))
         return history.entries.reversed().prefix(limit).map { entry in
             var model = frame(entry, site)
-            func row(_ change: TableChange) -> Model {
-                let texts = [change.old, change.new].map { text in
-                    shown(text.map { words.shown($0, in: change.field) }, of: NumberField(rawValue: change.field), site)
-                }
-                return [
-                    "field": change.field, "label": FieldWords.label(change.field),
-                    "old": texts[0], "new": texts[1],
-                    "hasOld": change.old != nil, "hasNew": change.new != nil,
-                    "isSecret": change.isSecret,
-                ]
+            model["changes"] = rows(ofNumber: entry.changes, words, site)
+            model["internals"] = entry.changes.filter { internals.contains($0.field) && $0.new != nil }.map {
+                row($0, words, site)
             }
-            model["changes"] = entry.changes.filter { !internals.contains($0.field) }.map(row)
-            model["internals"] = entry.changes.filter { internals.contains($0.field) && $0.new != nil }.map(row)
             return model
         }
     }
@@ -30,19 +21,40 @@ enum HistoryModel {
     static func make(_ history: TableHistory, _ site: Site, limit: Int) -> [Model] {
         history.entries.reversed().prefix(limit).map { entry in
             var model = frame(entry, site)
-            let hasTypes = PageCountry.current.plan.has(.americanTerms)
-            model["changes"] = entry.changes.filter { hasTypes || $0.field != "companyType" }.map { change -> Model in
-                let texts = [change.old, change.new].map {
-                    change.field == "routingNumber" ? shown($0, of: .routingNumber, site) : shown($0)
-                }
-                return [
-                    "field": change.field, "label": FieldWords.label(change.field), "old": texts[0],
-                    "new": texts[1], "hasOld": change.old != nil, "hasNew": change.new != nil,
-                    "isSecret": false,
-                ]
-            }
+            model["changes"] = rows(entry.changes, site)
             return model
         }
+    }
+
+    /// The rows of the `changes` partial.
+    static func rows(ofNumber changes: [TableChange], _ words: LossWords, _ site: Site) -> [Model] {
+        changes.filter { !internals.contains($0.field) }.map { row($0, words, site) }
+    }
+
+    static func rows(_ changes: [TableChange], _ site: Site) -> [Model] {
+        let hasTypes = PageCountry.current.plan.has(.americanTerms)
+        return changes.filter { hasTypes || $0.field != "companyType" }.map { change -> Model in
+            let texts = [change.old, change.new].map {
+                change.field == "routingNumber" ? shown($0, of: .routingNumber, site) : shown($0)
+            }
+            return [
+                "field": change.field, "label": FieldWords.label(change.field), "old": texts[0],
+                "new": texts[1], "hasOld": change.old != nil, "hasNew": change.new != nil,
+                "isSecret": false,
+            ]
+        }
+    }
+
+    private static func row(_ change: TableChange, _ words: LossWords, _ site: Site) -> Model {
+        let texts = [change.old, change.new].map { text in
+            shown(text.map { words.shown($0, in: change.field) }, of: NumberField(rawValue: change.field), site)
+        }
+        return [
+            "field": change.field, "label": FieldWords.label(change.field),
+            "old": texts[0], "new": texts[1],
+            "hasOld": change.old != nil, "hasNew": change.new != nil,
+            "isSecret": change.isSecret,
+        ]
     }
 
     private static func frame<Change>(_ entry: HistoryEntry<Change>, _ site: Site) -> Model {

@@ -10,6 +10,7 @@ struct DashboardPages: Sendable {
     let hooks: Hooks
     let changes: Changes
     let blocks: Blocks
+    let companies: CompanyNews
 
     private static let rowLimit = 8
 
@@ -47,6 +48,8 @@ struct DashboardPages: Sendable {
         ]
         if let carrier = request.site.carrierModel(caller.ocn) { model["carrier"] = carrier }
         if let requests = await openBlockRequests(caller, request) { model["blockRequests"] = requests }
+        if let votes = companies.votes(caller, request, limit: Self.rowLimit) { model["votes"] = votes }
+        model["interventions"] = try await companies.interventions(caller, request)
         model["mergerNews"] = await MergerNews.recent(request)
         return request.page("dashboard", title: "Home", model)
     }

@@ -62,7 +62,8 @@ public enum RegistryWeb {
                 blockRequests: registry.blockRequests,
                 hooks: registry.hooks,
                 changes: registry.changes,
-                blocks: registry.blocks
+                blocks: registry.blocks,
+                companies: CompanyNews(log: registry.administration)
             ).routes,
             PasskeyPages(sessions: registry.sessions, profile: profile).routes,
             ProgramPages(sessions: registry.sessions).routes,

@@ -1,5 +1,6 @@
 import Dispatch
 import Paxos
+import Registry
 import Replication
 import Storage
 
@@ -69,5 +70,6 @@ package final class StoreFiller {
     package func end(knowing others: [StoreID]) {
         for other in others { writes.append(.cursor(other, position)) }
         flush()
+        store.addIndex([ActBackfill.mark(through: position)])
     }
 }

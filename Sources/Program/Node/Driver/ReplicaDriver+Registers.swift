@@ -52,6 +52,10 @@ extension ReplicaDriver: Registers {
         await onReaderQueue { search(StoreView(store: $0)) }
     }
 
+    package func addIndex(_ rows: [[UInt8]]) async {
+        await addStoreIndex(rows)
+    }
+
     package func forgetIndex(_ rows: [[UInt8]]) async {
         await forgetStoreIndex(rows)
     }

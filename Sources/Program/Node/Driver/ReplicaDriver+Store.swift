@@ -34,6 +34,10 @@ extension ReplicaDriver {
         await onReaderQueue { $0.keys(withContent: isWanted) }
     }
 
+    func addStoreIndex(_ rows: [[UInt8]]) async {
+        await onReaderQueue { $0.addIndex(rows) }
+    }
+
     func forgetStoreIndex(_ rows: [[UInt8]]) async {
         await onReaderQueue { $0.forgetIndex(rows) }
     }

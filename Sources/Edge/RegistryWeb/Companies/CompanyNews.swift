@@ -1,0 +1,51 @@
+import Numbering
+import Registry
+
+/// What Home says about the other companies of a shared cluster.
+struct CompanyNews: Sendable {
+    private struct Reader: Hashable {
+        let company: String
+        let role: Role
+        let ocn: OCN?
+    }
+
+    private static let days: Int = 7
+
+    private let log: AdministrationLog
+    private let searches: CountCache<Reader, [String: Timestamp]> = CountCache()
+
+    init(log: AdministrationLog) {
+        self.log = log
+    }
+
+    /// The proposals that wait for the answer of the caller's company, or `nil` if there are none.
+    func votes(_ caller: Caller, _ request: PageRequest, limit: Int) -> Model? {
+        let waiting = request.records.proposals(awaiting: caller)
+        guard !waiting.isEmpty else { return nil }
+        return [
+            "figure": "\(waiting.count)",
+            "proposals": waiting.prefix(limit).map { proposal -> Model in
+                [
+                    "id": proposal.id, "summary": proposal.request.summary, "company": proposal.company,
+                    "author": HistoryModel.name(ofActor: proposal.author),
+                    "expires": request.site.timeModel(proposal.expiresAt),
+                ]
+            },
+        ]
+    }
+
+    /// The companies whose administrators have recently changed the caller's records, latest first.
+    func interventions(_ caller: Caller, _ request: PageRequest) async throws -> [Model] {
+        guard let company = request.records.knownCharter?.company(of: caller) else { return [] }
+        let start = request.now.adding(days: -Self.days)
+        let latest = try await searches.value(
+            Reader(company: company, role: caller.role, ocn: caller.ocn),
+            now: request.now
+        ) {
+            await log.interventions(since: start, for: caller)
+        }
+        return latest.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map {
+            ["company": $0, "latest": request.site.timeModel($1), "href": "/administration?days=\(Self.days)"]
+        }
+    }
+}

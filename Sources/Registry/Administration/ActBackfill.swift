@@ -1,0 +1,92 @@
+import Numbering
+import Paxos
+import Replication
+import Synchronization
+
+/// Gives `ActRow`s to the versions that this store accepted under a release that wrote none.
+///
+/// A row in the index marks how far the replication log is covered. So the work resumes after a restart, comes along
+/// with a copy of the store, and after a downgrade and another upgrade covers just what lies between.
+package final class ActBackfill: Sendable {
+    private static let pageSize: Int = 500
+    private static let versionPage: UInt64 = 64
+
+    private let records: Records
+    private let isWorking: Atomic<Bool> = Atomic(false)
+
+    init(records: Records) {
+        self.records = records
+    }
+
+    /// Whether older acts may still be missing from the index.
+    var isBehind: Bool { isWorking.load(ordering: .relaxed) }
+
+    /// Returns the row that says that a store's log is covered through a position.
+    package static func mark(through position: UInt64) -> [UInt8] { IndexPrefix.indexedActs.row("\(position)") }
+
+    /// Catches up, and then keeps the mark current until the task is canceled.
+    func run() async {
+        // The pause lets requests come first.
+        guard await catchUp(pausing: { try await Task.sleep(for: .milliseconds(20)) }) else { return }
+        while (try? await Task.sleep(for: .seconds(10))) != nil {
+            // The store itself has indexed everything since.
+            let position = await records.registers.changes(after: await marks().position, limit: 1).head
+            if hasRoom { await save([], through: position) }
+        }
+    }
+
+    /// Returns `false` if `pause` threw.
+    package func catchUp(pausing pause: () async throws -> Void) async -> Bool {
+        var position = await marks().position
+        // A record that changes moves to the end of the log, so the end is fixed only once it is in sight.
+        var end: UInt64?
+        repeat {
+            let page = await records.registers.changes(after: position, limit: hasRoom ? Self.pageSize : 1)
+            if hasRoom {
+                var rows: Set<[UInt8]> = []
+                for entry in page.entries { rows.formUnion(await self.rows(of: entry.register)) }
+                await save(Array(rows), through: page.next)
+                position = page.next
+            }
+            if !page.hasMore { end = end ?? page.head }
+            isWorking.store(position < end ?? .max, ordering: .relaxed)
+            guard isBehind else { return true }
+        } while (try? await pause()) != nil
+        return false
+    }
+
+    /// A failed write would disable the store.
+    private var hasRoom: Bool { records.status.storeTrouble == nil }
+
+    private func rows(of register: ScannedRegister) async -> [[UInt8]] {
+        let key = register.key
+        guard ActRow.Kind(key) != nil, let type = Redaction.recordType(of: key) else { return [] }
+        let start = records.now.adding(days: -AdministrationLog.longestDays)
+        var rows: [[UInt8]] = []
+        var versions = [register.accepted.version]
+        while let oldest = versions.first {
+            rows += versions.compactMap { ActRow(of: key, $0)?.bytes }
+            // A version is never older than the one before it, so the walk can stop at the first old one.
+            guard oldest.number > 1, type.init(content: oldest.content)?.updatedAt ?? start >= start else { break }
+            let last = oldest.number - 1
+            versions = await records.registers.history(key, (oldest.number - min(last, Self.versionPage))...last)
+        }
+        return rows
+    }
+
+    /// A crash can leave an older mark beside the newest one.
+    private func marks() async -> (rows: [[UInt8]], position: UInt64) {
+        let prefix = IndexPrefix.indexedActs.bytes
+        let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: 16)
+        return (
+            rows, rows.compactMap { UInt64(String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) }.max() ?? 0
+        )
+    }
+
+    private func save(_ rows: [[UInt8]], through position: UInt64) async {
+        let old = await marks()
+        guard position > old.position else { return }
+        await records.registers.addIndex(rows + [Self.mark(through: position)])
+        await records.registers.forgetIndex(old.rows)
+    }
+}

@@ -1,0 +1,114 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// The index row of a version that a system administrator wrote. It lasts as long as the history does.
+///
+///     prefix kind operation isFirst | hour author carrier | version key
+///     the series                    | the group           |
+///
+/// A series is one kind of change, newest hour first. A bulk change is one group for each carrier, which a reader can
+/// step over. A number's key lacks its last digit, so that an import writes a tenth as many rows.
+struct ActRow {
+    /// The records that the log covers. Accounts are not among them, because their keys are personal data. The raw
+    /// values are stored.
+    enum Kind: UInt8 {
+        case number, block, areaCode, carrier, hook, certificate, customer, identityProvider, policy, plan, fields
+        case charter, merger, portOrder, reversal
+
+        init?(_ key: RegisterKey) {
+            switch RegisterKeys.kind(of: key) {
+            case .number: self = .number
+            case .block: self = .block
+            case .areaCode: self = .areaCode
+            case .ocn: self = .carrier
+            case .hook where key != RegisterKeys.secretSeal: self = .hook
+            case .certificate: self = .certificate
+            case .customer: self = .customer
+            case .identityProvider: self = .identityProvider
+            case .policy: self = .policy
+            case .country: self = .plan
+            case .fieldCatalog: self = .fields
+            case .charter: self = .charter
+            // Nodes change the numbers of these three, so the numbers' histories don't name the administrator.
+            case nil where RegisterKeys.isMerger(key): self = .merger
+            case nil where RegisterKeys.portOrder(key) != nil: self = .portOrder
+            case nil where RegisterKeys.isPortReversal(key): self = .reversal
+            case .hook, .apiKey, .account, .session, .blockRequest, .proposal, .membershipAuthor, nil: return nil
+            }
+        }
+    }
+
+    static let prefix: [UInt8] = IndexPrefix.administrativeAct.bytes
+    private static let hourLength: UInt64 = 3_600_000
+    /// Hours count down from here, so that 0xff sorts after all of them.
+    private static let lastHour: UInt64 = 0x7fff_ffff
+    private static var hourPlace: Range<Int> { 4..<8 }
+    private static var authorPlace: Range<Int> { 8..<12 }
+    private static var versionPlace: Range<Int> { 16..<24 }
+
+    let bytes: [UInt8]
+
+    init?(_ bytes: [UInt8]) {
+        guard bytes.count > Self.versionPlace.upperBound else { return nil }
+        self.bytes = bytes
+    }
+
+    init?(of key: RegisterKey, _ version: Version) {
+        guard let kind = Kind(key), let stamp = AdministratorStamp(content: version.content, isNumber: kind == .number)
+        else { return nil }
+        let head = Self.versionPlace.upperBound
+        let length = key.count - (kind == .number ? 1 : 0)
+        bytes = [UInt8](unsafeUninitializedCapacity: head + length) { buffer, count in
+            let row = UnsafeMutableRawBufferPointer(buffer)
+            (row[0], row[1]) = (Self.prefix[0], kind.rawValue)
+            (row[2], row[3]) = (UInt8(truncatingIfNeeded: stamp.operation), version.number == 1 ? 1 : 0)
+            row.storeBytes(of: Self.hour(of: stamp.time), toByteOffset: Self.hourPlace.lowerBound, as: UInt32.self)
+            row.storeBytes(of: stamp.author.bigEndian, toByteOffset: Self.authorPlace.lowerBound, as: UInt32.self)
+            row.storeBytes(of: stamp.carrier.bigEndian, toByteOffset: Self.authorPlace.upperBound, as: UInt32.self)
+            row.storeBytes(of: version.number.bigEndian, toByteOffset: Self.versionPlace.lowerBound, as: UInt64.self)
+            key.withBytes { for place in 0..<length { row[head + place] = $0[place] } }
+            count = head + length
+        }
+    }
+
+    var kind: Kind? { Kind(rawValue: bytes[1]) }
+    var series: [UInt8] { Array(bytes[..<Self.hourPlace.lowerBound]) }
+    var group: [UInt8] { Array(bytes[..<Self.versionPlace.lowerBound]) }
+    var version: UInt64 { number(at: Self.versionPlace) }
+
+    /// The last moment of the row's hour.
+    var end: Timestamp {
+        Timestamp(millisecondsSinceEpoch: (Self.lastHour - number(at: Self.hourPlace) + 1) * Self.hourLength - 1)
+    }
+
+    /// The records that the row may stand for.
+    var keys: [RegisterKey] {
+        let text = String(decoding: bytes[Self.versionPlace.upperBound...], as: UTF8.self)
+        return (kind == .number ? (0...9).map { "\(text)\($0)" } : [text]).compactMap { RegisterKey(checking: $0) }
+    }
+
+    /// Whether this is a version's row, or was until the version's author was erased.
+    func lists(_ key: RegisterKey, _ version: Version) -> Bool {
+        guard var row = ActRow(of: key, version)?.bytes else { return false }
+        if AdministratorStamp(content: version.content, isNumber: false)?.isAuthorErased == true {
+            row[Self.authorPlace] = bytes[Self.authorPlace]
+        }
+        return row == bytes
+    }
+
+    /// Returns the place in a series where an hour begins.
+    static func start(of series: [UInt8], at time: Timestamp) -> [UInt8] {
+        series + withUnsafeBytes(of: hour(of: time)) { [UInt8]($0) }
+    }
+
+    /// Returns the place after the last row of a series or group.
+    static func end(of part: [UInt8]) -> [UInt8] { part + [0xff] }
+
+    private static func hour(of time: Timestamp) -> UInt32 {
+        UInt32(lastHour - time.millisecondsSinceEpoch / hourLength).bigEndian
+    }
+
+    private func number(at place: Range<Int>) -> UInt64 { bytes[place].reduce(0) { $0 << 8 | UInt64($1) } }
+}

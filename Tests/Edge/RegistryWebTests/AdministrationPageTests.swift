@@ -1,0 +1,87 @@
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import Testing
+
+@Suite("What the console says about other companies' administrators", .inEachCountry)
+struct AdministrationPageTests {
+    private let web: WebFixture
+    private let cluster: SharedCluster
+    private let registry: Registry
+
+    init() async throws {
+        web = try await WebFixture()
+        cluster = try await SharedCluster(web.core)
+        registry = web.core.registry
+    }
+
+    private func page(_ path: String) async throws -> String {
+        try await web.ask(.get, path, as: .systemAdministrator).text
+    }
+
+    /// Gamma reroutes a carrier's number from `old.NAME.example`, and adds a webhook at `hook.NAME.example`.
+    private func meddle(with carrier: Caller, _ digits: String, _ name: String) async throws {
+        let number = RegistryFixture.number("\(home)" + digits)
+        let routes = try ["old", "new"].map { try NumberChanges(["reachability": "sip:a@\($0).\(name).example"]) }
+        _ = try await registry.numbers.allocate(
+            number,
+            to: nil,
+            changes: routes[0],
+            RegistryFixture.request(name, carrier)
+        ).done()
+        _ = try await registry.numbers.update(number, changes: routes[1], cluster.gamma.request).done()
+        let address = try #require(WebAddress("https://hook.\(name).example/private-token"))
+        _ = try await registry.hooks.add(HookDraft(address: address, ocn: carrier.ocn), cluster.gamma.request).done()
+    }
+
+    @Test("Home lists a proposal until the company has answered it")
+    func votes() async throws {
+        try await cluster.requireApprovals()
+        let draft = APIKeyDraft(name: "second", role: .systemAdministrator, ocn: nil)
+        let id = try #require(try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request).done().proposal)
+        #expect(try await page("/home").contains("/companies#\(id)\">Create an API key"))
+        #expect(try await !web.ask(.get, "/home", as: .carrier).text.contains(id))
+        _ = try await registry.proposals.answer(id, approves: false, cluster.alpha.request).done()
+        #expect(try await !page("/home").contains(id))
+    }
+
+    @Test("Home tells a company of changes to its own records only")
+    func interventions() async throws {
+        let warning = "An administrator of gamma changed your records"
+        try await meddle(with: web.core.telnyxCaller, "2122200771", "beta")
+        #expect(try await !page("/home").contains(warning))
+        try await meddle(with: web.core.verizonCaller, "2122200772", "alpha")
+        web.core.clock.advance(seconds: 61)
+        #expect(try await page("/home").contains(warning))
+        #expect(try await web.ask(.get, "/home", as: .carrier).text.contains(warning))
+    }
+
+    @Test("The log names each act with its old value, and approvals hide another member's private ones")
+    func acts() async throws {
+        try await meddle(with: web.core.telnyxCaller, "2122200771", "beta")
+        try await meddle(with: web.core.verizonCaller, "2122200772", "alpha")
+        var (carrier, area) = (OCNDraft(), AreaCodeDraft())
+        (carrier.isActive, area.status) = (true, .open)
+        let code = try #require(AreaCode("\(home.code)-226"))
+        _ = try await registry.ocns.put(RegistryFixture.defunct, carrier, cluster.gamma.request).done()
+        _ = try await registry.areaCodes.put(code, area, cluster.gamma.request).done()
+        (carrier.isActive, area.status) = (false, .closed)
+        _ = try await registry.ocns.put(RegistryFixture.defunct, carrier, cluster.gamma.request).done()
+        _ = try await registry.areaCodes.put(code, area, cluster.gamma.request).done()
+
+        let common = [
+            "Carrier deactivated", "Carrier reactivated", "Area code closed", "Number rerouted", "Webhook added",
+            "old.alpha.example", "hook.alpha.example",
+        ]
+        let rivals = ["old.beta.example", "hook.beta.example"]
+        let open = try await page("/administration")
+        #expect((common + rivals + ["private-token"]).filter { open.contains($0) } == common + rivals)
+        #expect(open.contains("Numbering plan added") == (home == .gb))
+        try await cluster.requireApprovals()
+        for path in ["/administration", "/administration?format=csv"] {
+            let bounded = try await page(path)
+            #expect((common + rivals).filter { bounded.contains($0) } == common)
+        }
+    }
+}
