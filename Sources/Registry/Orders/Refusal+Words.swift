@@ -16,6 +16,7 @@ extension Refusal {
             case .locked(let locks), .denied(.otherLock(let locks)): [locks.rawValue]
             case .requestIDReused(let operation), .denied(.outsideScopes(let operation)): [operation.rawValue]
             case .portOrdered(let id): [id.uuid]
+            case .denied(.needsVote): ["vote"]
             case .upgradeNeeded(let nodes): nodes
             case .rule(let violation): [violation.rule.rawValue, violation.detail]
             // The value can be personal, and results are not erased.
@@ -31,7 +32,7 @@ extension Refusal {
         var candidates: [Refusal] = [
             .notAssigned, .notHolder, .notFound, .blockChanging, .areaCodeClosed, .forked, .denied(.otherOCN),
             .reserved(until: time), .aging(until: time), .tooManyChanges(until: time), .portPending(since: time),
-            .portTooLate(since: time),
+            .portTooLate(since: time), .denied(.needsVote),
             .poolLimit(Int(first) ?? 0, until: time), .upgradeNeeded(nodes: words.compactMap { UInt16($0) }),
             .field(FieldError(field: first, value: "", rule: last)),
         ]

@@ -38,7 +38,15 @@ struct Referee: Sendable {
         case .updateField(let name, let choices, let help):
             try await records.customFields.change(.update(name, choices: choices, help: help), request).value()
         case .removeField(let name): try await records.customFields.change(.remove(name), request).value()
-        case .resolveFork(let value): try await forks.resolve(keeping: value, request).value()
+        case .resolveFork(let value):
+            let answer = await forks.resolve(keeping: value, request)
+            // A resolved fork leaves nothing by which to recognize a retry.
+            if answer.refusal == .notFound {
+                throw .rejected(
+                    .field(FieldError(field: "fork", value: "", rule: "is resolved already; check the record"))
+                )
+            }
+            try answer.value()
         }
     }
 

@@ -120,9 +120,9 @@ struct CompanyTests {
         try await cluster.requireApprovals()
         #expect(try await answer(removal(of: 3, by: alpha), true, by: beta).done() == .done)
         #expect(members == ["1 (alpha)", "2 (beta)"])
-        #expect(
-            refusal(try await alpha.registry.companies.remove("gamma", alpha.request)).contains("admit another first")
-        )
+        let early = try proposal(await alpha.registry.companies.remove("gamma", alpha.request))
+        let preview = try await beta.registry.proposals.show(early, to: beta.caller).done().record.request.preview
+        #expect(preview.last?.new == Charter.warningForTwo)
 
         let applicant = cluster.applicant("delta")
         let join = applicant.request
@@ -193,15 +193,15 @@ struct CompanyTests {
         #expect(refusal(try await answer(id, true, by: gamma)).contains("no longer a system administrator"))
     }
 
-    @Test("Approvals need three companies, and leave other work alone")
+    @Test("Approvals need two companies, and leave a company's own credentials alone")
     func scope() async throws {
         let alone = try await RegistryFixture()
         let request = RegistryFixture.request("on", alone.administrator)
         #expect(
-            refusal(await alone.registry.policies.set(["requireApproval": "true"], request)).contains("needs 3 member")
+            refusal(await alone.registry.policies.set(["requireApproval": "true"], request)).contains("needs 2 member")
         )
         try await cluster.requireApprovals()
-        _ = try await beta.registry.policies.set(["pinDays": "3"], beta.request).done()
+        _ = try proposal(await beta.registry.policies.set(["pinDays": "3"], beta.request))
         for ocn in [RegistryFixture.telnyx, RegistryFixture.defunct] {
             let draft = APIKeyDraft(name: "billing", role: .carrier, ocn: ocn)
             #expect(try await beta.registry.apiKeys.make(draft, beta.request).done().proposal == nil)
@@ -270,5 +270,20 @@ struct CompanyTests {
         _ = try await gamma.registry.erasures.erase(account: gamma.mail, gamma.request).done()
         let stored = try alpha.registry.proposals.list(for: alpha.caller).done()
         #expect(!"\(stored)".contains(gamma.mail.text))
+    }
+
+    @Test("Two companies are warned, and then need each other")
+    func twoCompanies() async throws {
+        var policy = ClusterPolicy()
+        policy.requiresApproval = true
+        #expect(alpha.registry.records.warning(aboutApprovalsIn: policy) == nil)
+        _ = try await alpha.registry.cluster.changeMembership(.remove(NodeID(3)), alpha.request).get()
+        try await alpha.registry.companies.remove("gamma", alpha.request).done()
+        #expect(alpha.registry.records.warning(aboutApprovalsIn: policy) == Charter.warningForTwo)
+        try await cluster.requireApprovals()
+        for (approves, state) in [(false, ProposalState.rejected), (true, .done)] {
+            let id = try proposal(await alpha.registry.policies.set(["requireApproval": "false"], alpha.request))
+            #expect(try await answer(id, approves, by: beta).done() == state)
+        }
     }
 }

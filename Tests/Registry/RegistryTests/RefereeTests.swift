@@ -1,0 +1,304 @@
+import Numbering
+import Paxos
+import Registry
+import RegistryTestSupport
+import Replication
+import Testing
+import Wire
+
+/// Beta's carrier has a CO code, and a number in it. Approvals are on.
+private struct Scene {
+    let cluster: SharedCluster
+    let number = RegistryFixture.number("\(home)2122200001")
+    let free = RegistryFixture.number("\(home)2122201001")
+    let code = RegistryFixture.block(home.block("212220"))
+    let part = RegistryFixture.block(home.block("212220-1"))
+
+    var registry: Registry { cluster.alpha.registry }
+    var alpha: RegistryRequest { get throws { try cluster.alpha.request } }
+    var beta: RegistryRequest { get throws { try cluster.beta.request } }
+    var gamma: RegistryRequest { get throws { try cluster.gamma.request } }
+
+    var record: NumberRecord {
+        get throws {
+            try RecordCodec.decodeNumber(
+                #require(cluster.alpha.registers.local(RegisterKeys.key(number))).version.content
+            )
+        }
+    }
+
+    init() async throws {
+        var limits = RegistryFixture.limits
+        limits.deactivationTimeout = .zero
+        cluster = try await SharedCluster(RegistryFixture(limits: limits))
+        await cluster.fixture.setDefaultLRNs()
+        _ = try await registry.numbers.allocate(number, to: telnyx, changes: .none, beta).done()
+        _ = try await registry.blocks.change(code, .grant(telnyx), beta).done()
+        try await cluster.requireApprovals()
+    }
+
+    /// Has the other companies approve the proposal that a request has made.
+    @discardableResult
+    func approve<Value>(
+        _ answer: Answer<Value>,
+        ending state: ProposalState = .done,
+        sourceLocation: SourceLocation = #_sourceLocation
+    ) async throws -> Proposal {
+        let found: String? = if case .rejected(.approvalNeeded(let id)) = answer { id } else { nil }
+        let id = try #require(found, "\(answer)", sourceLocation: sourceLocation)
+        _ = try await registry.proposals.answer(id, approves: true, gamma).done()
+        let proposal = try await registry.proposals.answer(id, approves: true, alpha).done().record
+        #expect(proposal.state == state, "\(proposal.failure ?? "")", sourceLocation: sourceLocation)
+        return proposal
+    }
+}
+
+private let verizon = RegistryFixture.verizon
+private let telnyx = RegistryFixture.telnyx
+
+private func reason<Value>(_ answer: Answer<Value>) -> Refusal? {
+    if case .rejected(let refusal) = answer { refusal } else { nil }
+}
+
+@Suite("What a company's administrator does alone, by a vote, or not at all", .inEachCountry)
+struct RefereeTests {
+    @Test("Another member's number, routing and contacts are refused")
+    func refused() async throws {
+        let scene = try await Scene()
+        let (registry, before) = (scene.registry, try scene.record)
+        #expect(reason(try await registry.numbers.release(scene.number, scene.alpha)) == .notHolder)
+        #expect(reason(try await registry.numbers.suspend(scene.number, scene.alpha)) == .notHolder)
+        #expect(reason(try await registry.erasures.erase(scene.number, scene.alpha)) == .notHolder)
+        #expect(
+            reason(try await registry.blocks.setRouting(of: scene.code, to: nil, scene.alpha)) == .denied(.otherOCN)
+        )
+        var draft = OCNDraft()
+        draft.contacts = [.init(name: "Desk", mail: "desk@alpha.example")]
+        #expect(reason(try await registry.ocns.put(telnyx, draft, scene.alpha)) == .denied(.otherOCN))
+        let row = InventoryRow(line: 1, number: scene.free, ocn: verizon, entry: InventoryEntry(isPorted: true))
+        #expect(
+            try await registry.orders.migrate([row], from: nil, isDryRun: false, scene.alpha).done().rows.problems.count
+                == 1
+        )
+        #expect(try scene.record == before)
+        #expect(try registry.records.unansweredProposals(of: scene.gamma.caller) == 0)
+    }
+
+    @Test("A kind of record or an operation that nobody has classified is refused")
+    func unclassified() async throws {
+        struct Novelty: RegistryRecord {
+            var provenance: Provenance
+            var requests = RequestRing()
+        }
+        let scene = try await Scene()
+        let (boundary, record) = (try #require(scene.alpha.caller.enforcedBoundary), try scene.record)
+        #expect(
+            AuthorizationTable.clearance(from: nil, to: Novelty(provenance: record.provenance), within: boundary)
+                == .refused
+        )
+        let passed = Numbering.Operation.allCases.filter { operation in
+            var next = record
+            next.provenance.operation = operation
+            return AuthorizationTable.clearance(from: record, to: next, within: boundary) == .alone
+        }
+        #expect(passed == [.refusePIN])
+    }
+
+    @Test("Free blocks and carriers of no member need no vote")
+    func routine() async throws {
+        let scene = try await Scene()
+        let (registry, guest) = (scene.registry, RegistryFixture.defunct)
+        var draft = OCNDraft()
+        draft.isActive = true
+        _ = try await registry.ocns.put(guest, draft, scene.alpha).done()
+        let number = RegistryFixture.number("\(home)4152200001")
+        _ = try await registry.numbers.allocate(number, to: guest, changes: .none, scene.alpha).done()
+        _ = try await registry.numbers.quarantine(number, scene.gamma).done()
+        let grant = try await registry.blocks.change(
+            RegistryFixture.block(home.block("212221")),
+            .grant(telnyx),
+            scene.alpha
+        )
+        #expect(try grant.done().block.record.holder == telnyx)
+    }
+
+    @Test("A transfer waits for the vote, and a retry then gets its result")
+    func transfer() async throws {
+        let scene = try await Scene()
+        let (request, routing) = (try scene.alpha, try PortRouting.Changes(routingNumber: "\(home)2129990000"))
+        #expect(
+            reason(await scene.registry.dryRun().ports.handOver(scene.number, to: verizon, request))
+                == .denied(.needsVote)
+        )
+        let answer = await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request)
+        #expect(try scene.record.ocn == telnyx)
+        #expect(try await scene.approve(answer).request.preview.first?.old == "Telnyx LLC (073H, beta)")
+        #expect(try scene.record.routingNumber == routing.routingNumber)
+        #expect(await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request).isReplay)
+    }
+
+    @Test("A vote against one company doesn't hit the number's next one")
+    func movedOn() async throws {
+        let scene = try await Scene()
+        let answer = try await scene.registry.numbers.quarantine(scene.number, scene.gamma)
+        _ = try await scene.registry.ports.handOver(scene.number, to: verizon, scene.beta).done()
+        #expect(
+            try await scene.approve(answer, ending: .failed).failure
+                == "The number has gone to alpha since the proposal."
+        )
+    }
+
+    @Test("A company can't undo or ignore what a majority has imposed on it")
+    func imposed() async throws {
+        let scene = try await Scene()
+        let (numbers, number) = (scene.registry.numbers, scene.number)
+        _ = try await numbers.lock(number, [.carrierPort, .legalHold], scene.beta).done()
+        try await scene.approve(numbers.lock(number, .registryRelease, scene.alpha))
+        #expect(reason(try await numbers.release(number, scene.beta)) == .locked(.registryRelease))
+        try await scene.approve(numbers.unlock(number, .registryRelease, scene.beta))
+        for end in [numbers.resume, numbers.release] {
+            try await scene.approve(numbers.quarantine(number, scene.alpha))
+            try await scene.approve(end(number, scene.beta))
+        }
+        #expect(try scene.record.state == .aging)
+        for (isActive, request) in [(false, try scene.alpha), (true, try scene.beta)] {
+            var draft = OCNDraft()
+            draft.isActive = isActive
+            try await scene.approve(scene.registry.ocns.put(telnyx, draft, request))
+            #expect(scene.registry.records.tables.ocn(telnyx)?.record.isActive == isActive)
+        }
+    }
+
+    @Test("In a port, an administrator has its own carrier's part and no other")
+    func port() async throws {
+        let scene = try await Scene()
+        let (ports, number) = (scene.registry.ports, scene.number)
+        _ = try await ports.request(of: number, to: verizon, pin: nil, scene.alpha).done()
+        #expect(reason(try await ports.move(of: number, .approve(dueAt: nil), scene.alpha)) == .notHolder)
+        #expect(reason(try await ports.move(of: number, .cancel, scene.gamma)) == .notHolder)
+        #expect(reason(try await scene.registry.numbers.release(number, scene.beta))?.code == "port-pending")
+        #expect(
+            reason(try await scene.registry.numbers.lock(number, .subscriberPort, scene.beta))?.code
+                == "approval-needed"
+        )
+        _ = try await ports.move(of: number, .approve(dueAt: scene.cluster.fixture.clock.now), scene.beta).done()
+        #expect(try scene.record.ocn == verizon)
+    }
+
+    @Test(
+        "A reversal is first a request to the other carrier, and a majority can force it",
+        arguments: ["agreed", "unanswered", "declined", "outsider"]
+    )
+    func reversal(course: String) async throws {
+        let scene = try await Scene()
+        let (reversals, subject) = (scene.registry.portReversals, ReversalSubject.number(scene.number))
+        _ = try await scene.registry.ports.handOver(scene.number, to: verizon, scene.beta).done()
+        let asked = try await reversals.request(subject, cause: .other, scene.beta).done().record
+        #expect(asked.state == .requested)
+        switch course {
+        case "agreed": _ = try await reversals.answer(asked.id, .approve, scene.alpha).done()
+        case "unanswered": try await scene.approve(reversals.answer(asked.id, .approve, scene.beta))
+        case "declined":
+            _ = try await reversals.answer(asked.id, .decline, scene.alpha).done()
+            try await scene.approve(reversals.request(subject, cause: .other, scene.beta))
+        default: try await scene.approve(reversals.request(subject, cause: .other, scene.gamma))
+        }
+        #expect(try scene.record.ocn == telnyx)
+    }
+
+    @Test("A list takes no part of a member's block, and a vote does")
+    func blocks() async throws {
+        let scene = try await Scene()
+        let blocks = scene.registry.blocks
+        var listed = ListedBlock(scene.part)
+        listed.ocn = verizon
+        let row = BlockImportRow(line: 1, prefix: scene.part, ocn: verizon, companyType: nil)
+        let report =
+            home == .us
+            ? try await blocks.importRows([row], addsOCNs: false, movesInService: true, scene.alpha)
+            : try await blocks.importRows(
+                [(1, listed)],
+                country: "GB",
+                addsOCNs: false,
+                movesInService: true,
+                scene.alpha
+            )
+        #expect(try report.done().problems.count == 1)
+        let answer = try await blocks.change(scene.part, .transfer(verizon), scene.alpha)
+        #expect(blocks.show(scene.part) == nil)
+        try await scene.approve(answer)
+        #expect(blocks.show(scene.part)?.record.holder == verizon)
+        try await scene.approve(blocks.change(scene.part, .reclaim, scene.beta))
+        #expect(blocks.show(scene.part)?.record.holder == nil)
+    }
+
+    @Test("Area codes, plans and shared fields bind everyone")
+    func common() async throws {
+        let scene = try await Scene()
+        let (registry, code) = (scene.registry, try #require(AreaCode("\(home.code)-415")))
+        var draft = AreaCodeDraft()
+        (draft.status, draft.place, draft.position) = (.closed, "CA", .some(nil))
+        draft.agingEdit = .init(residentialDays: 60, businessDays: nil)
+        try await scene.approve(registry.areaCodes.put(code, draft, scene.alpha))
+        let area = try #require(registry.records.tables.areaCode(code)).record
+        #expect(
+            area.status == .closed && area.place == "CA" && area.position == nil
+                && area.agingPolicy.residentialDays == 60
+        )
+
+        let (plan, request) = (TestCountry.britishPlan.setting("timeZone", "Europe/Dublin"), try scene.alpha)
+        _ = await registry.countries.put(plan, request)
+        scene.cluster.fixture.clock.advance(seconds: 1)
+        try await scene.approve(scene.cluster.beta.registry.countries.put(plan, request))
+        #expect(await registry.countries.named("GB")?.record.plan.document["timeZone"] == "Europe/Dublin")
+
+        let fields = registry.records.customFields
+        var field = CustomField(
+            name: "tier",
+            kind: .choice,
+            choices: ["gold plus", "silver"],
+            handling: FieldHandling(.shared, survivesPort: true)
+        )
+        for change in [ChangeCatalog.Change.add(field), .update("tier", choices: nil, help: "Level"), .remove("tier")] {
+            try await scene.approve(fields.change(change, scene.alpha))
+        }
+        (field.help, field.isRemoved) = ("Level", true)
+        #expect(fields.known(to: nil) == [field])
+    }
+
+    @Test("A fork in which another member has a value needs a vote")
+    func fork() async throws {
+        let (scene, other) = (try await Scene(), try await RegistryFixture())
+        let key = RegisterKeys.key(scene.number)
+        _ = try await other.registry.numbers.allocate(
+            scene.number,
+            to: nil,
+            changes: .none,
+            RegistryFixture.request("other", other.verizonCaller)
+        ).done()
+        scene.cluster.alpha.registers.fork(key, to: try #require(other.registers.store.registers[key]))
+        await scene.registry.runDueWork()
+        let own = try scene.registry.forks.fork(key, caller: scene.alpha.caller).values[0].id
+        try await scene.approve(scene.registry.forks.resolve(keeping: own, scene.alpha))
+        #expect(scene.registry.forks.count == 0)
+    }
+
+    @Test("Another company's credentials are not listed, and no request shows one")
+    func credentials() async throws {
+        let scene = try await Scene()
+        let (accounts, caller) = (scene.registry.accounts, try scene.alpha.caller)
+        #expect(try accounts.list(visibleTo: caller).done().map(\.record.mail) == [scene.cluster.alpha.mail])
+        #expect(
+            try Set(
+                scene.registry.apiKeys.list(visibleTo: caller).done().map {
+                    $0.record.company ?? $0.record.ocn?.description
+                }
+            ) == [nil, "9104"]
+        )
+        #expect(
+            reason(
+                try await scene.registry.dryRun().accounts.change(scene.cluster.beta.mail, AccountDraft(), scene.alpha)
+            )?.code == "denied"
+        )
+    }
+}
