@@ -197,7 +197,16 @@ public final class Registry: Sendable {
             companies: companies,
             identityProviders: identityProviders,
             policies: policies,
-            mergers: mergers
+            mergers: mergers,
+            referee: Referee(
+                records: records,
+                reversals: portReversals,
+                blocks: blocks,
+                ocns: ocns,
+                areaCodes: areaCodes,
+                countries: countries,
+                forks: forks
+            )
         )
         administration = AdministrationLog(records: records, cluster: cluster)
     }

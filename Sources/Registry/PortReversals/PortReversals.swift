@@ -25,6 +25,20 @@ public final class PortReversals: Sendable {
         cause: PortReversalRecord.Cause,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortReversalRecord>> {
+        await records.refereed(request) {
+            await self.request(subject, cause: cause, portedAt: nil, $0)
+        } orPropose: {
+            try await motion(toReverse: subject, cause: cause, $0)
+        }
+    }
+
+    /// With `portedAt`, only the port of that time is reversed.
+    func request(
+        _ subject: ReversalSubject,
+        cause: PortReversalRecord.Cause,
+        portedAt: Timestamp?,
+        _ request: RegistryRequest
+    ) async -> Answer<Versioned<PortReversalRecord>> {
         let caller = request.caller
         if let refusal = denial(of: caller) ?? records.upgradeNeeded(for: .third) { return .rejected(refusal) }
         let context = records.context(request)
@@ -41,7 +55,7 @@ public final class PortReversals: Sendable {
                 let key = RegisterKeys.key(portReversal: record.id)
                 return await carriedOut(await records.run(key, command(record.id, record.port).decide))
             }
-            guard earlier != nil || record.state == .requested && !caller.isCarrier(record.requester) else {
+            guard earlier != nil || record.state == .requested && !record.isRequested(by: caller) else {
                 return await carriedOut(.done(reversal, isReplay: true))
             }
             return await answer(record.id, .approve, RegistryRequest(id: request.id, caller: caller))
@@ -53,9 +67,21 @@ public final class PortReversals: Sendable {
         if let own = known.first(where: { entry(in: $0) != nil }) { return await join(own) }
         return await .of {
             let (port, numbers) = try await completedPort(subject, caller: caller)
+            guard portedAt ?? port.portedAt == port.portedAt else {
+                return .rejected(
+                    .field(FieldError(field: "number", value: "", rule: "has been ported again since the proposal"))
+                )
+            }
             // A request that an earlier release stored has an ID of another kind.
             if let open = known.first(where: { $0.record.port == port && $0.record.isOpen(at: records.now) }) {
                 return await join(open)
+            }
+            if caller.enforcedBoundary != nil,
+                known.map(\.record).contains(where: {
+                    $0.port == port && $0.state == .declined && $0.isRequested(by: caller)
+                })
+            {
+                return .rejected(.denied(.needsVote))
             }
             var ask = command(id(of: subject, port, numbers, attempt: 0), port)
             if case .refuse(let refusal) = ask.decide(current: nil, version: 0) { return .rejected(refusal) }
@@ -130,6 +156,38 @@ public final class PortReversals: Sendable {
         _ step: AnswerReversal.Step,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortReversalRecord>> {
+        await records.refereed(request) {
+            await give(step, to: id, $0)
+        } orPropose: { request in
+            guard step == .approve,
+                let asked = try await records.read(RegisterKeys.key(portReversal: id), as: PortReversalRecord.self),
+                let subject = asked.subject
+            else { return nil }
+            return try await motion(toReverse: subject, cause: asked.cause, request)
+        }
+    }
+
+    /// An administrator turns to the other companies if it has no side in a port, approves its own request, or asks again
+    /// after a refusal.
+    private func motion(toReverse subject: ReversalSubject, cause: PortReversalRecord.Cause, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Motion
+    {
+        let (port, numbers) = try await completedPort(subject, caller: request.caller)
+        let end = port.reversibleUntil(ports.policy)
+        guard records.now < end else { throw .rejected(.portTooLate(since: end)) }
+        let count = try await sorted(numbers, of: port).value().returnable.count
+        return Motion(
+            act: .reverse(subject, cause, portedAt: port.portedAt),
+            preview: [
+                .init("carrier", old: records.title(of: port.gaining), new: records.title(of: port.losing)),
+                .init("numbers", new: "\(count)"), .init("reason", new: cause.sentence),
+            ]
+        )
+    }
+
+    private func give(_ step: AnswerReversal.Step, to id: Identifier, _ request: RegistryRequest) async -> Answer<
+        Versioned<PortReversalRecord>
+    > {
         if let refusal = denial(of: request.caller) ?? records.upgradeNeeded(for: .third) { return .rejected(refusal) }
         let key = RegisterKeys.key(portReversal: id)
         let answer = AnswerReversal(context: records.context(request), step: step)
@@ -171,7 +229,10 @@ public final class PortReversals: Sendable {
         }
         guard let stored else { throw .rejected(denial ?? .portState(state)) }
         let port = try await succeeded(stored, numbers)
-        if let denial, !caller.isCarrier(port.losing), !caller.isCarrier(port.gaining) { throw .rejected(denial) }
+        if let denial, ![port.losing, port.gaining].contains(where: { caller.isCarrier($0) || caller.administers($0) })
+        {
+            throw .rejected(denial)
+        }
         return (port, numbers)
     }
 

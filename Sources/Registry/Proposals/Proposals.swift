@@ -11,6 +11,7 @@ package struct Proposals: Sendable {
     let identityProviders: IdentityProviders
     let policies: Policies
     let mergers: Mergers
+    let referee: Referee
 
     /// Lists the proposals in the local replica, newest first.
     package func list(for caller: Caller) -> Answer<[Versioned<Proposal>]> {

@@ -247,6 +247,8 @@ public enum AuthorizationError: Error, Hashable, Sendable {
     case quotaReached
     /// Only another party can set or remove these locks.
     case otherLock(NumberLocks)
+    /// The change needs a majority of the member companies, and this request makes no proposal.
+    case needsVote
     /// Another member company runs the node that was asked.
     case otherNode
 }

@@ -288,6 +288,8 @@ extension Problem {
         case .outsideScopes(let operation): "The API key's scopes do not include \(operation.rawValue)."
         case .otherOCN: "The record does not belong to your carrier."
         case .otherNumber: "The number does not belong to this subscriber or customer."
+        case .needsVote:
+            "This change needs a majority of the member companies. To propose it, request it by itself for one record, not in a list or a dry run."
         case .quotaReached: "The subscriber already has a number."
         case .otherLock(let locks): "Only another party can set or remove \(locks.names.joined(separator: ", "))."
         }

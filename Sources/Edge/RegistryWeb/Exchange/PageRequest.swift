@@ -48,7 +48,7 @@ package struct PageRequest: Sendable {
         let token = cookies[Cookies.session]
         // Only session tokens are accepted in the cookie, not API key tokens.
         if let token, SessionToken.isToken(token[...]) {
-            authentication = try? await site.sessions.authentication(by: token[...])
+            authentication = try? await site.sessions.authentication(by: token[...], isWrite: http.method == .post)
         }
         caller = authentication?.caller
         session = authentication?.session

@@ -46,6 +46,12 @@ struct PolicyUpdate: AsyncParsableCommand {
         try await options.run { client in
             let before = try await client.v1.policy.show()
             let changes = try adopted(from: before).merging(given) { $1 }
+            // A person sees this in the preview.
+            if changes[PolicySetting.approval.name] == "true", !options.confirmation.hasAudience, !options.dryRun.isOn,
+                (try? await client.v1.companies.list())?.items.count == 2
+            {
+                Terminal.say(Charter.warningForTwo)
+            }
             let after = try await update(before, with: changes, asking: question, client)
             guard !options.output.quiet else { return StandardOutput.write(line: "\(after.version)") }
             let rows = after.settings.filter { changes[$0.name] != nil }.map { setting in
