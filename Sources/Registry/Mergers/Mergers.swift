@@ -111,6 +111,16 @@ public final class Mergers: Sendable {
             .map { $0.shown(to: request.caller) }
     }
 
+    /// Whether the caller could stop a merger that was just read.
+    package func allowsStopping(_ entry: Versioned<MergerRecord>, caller: Caller) -> Bool {
+        records.refusal(for: caller, on: entry) {
+            Command(
+                key: RegisterKeys.key(merger: entry.record.id),
+                decide: StopMerger(context: records.context($0)).decide
+            ).withinBoundary.decide
+        } == nil
+    }
+
     // MARK: - Reading
 
     /// Returns a merger's progress from a quorum read.

@@ -13,7 +13,9 @@ extension Numbers {
         // A lock or a quarantine takes the number out of its port order, so the order does not block them.
         let order = offer == .lock || offer == .quarantine ? nil : entry.record.boundOrder
         // On another member company's number, these become proposals.
-        let asker = [.lock, .unlock, .quarantine].contains(offer) ? caller.proposing : caller
+        let refereed: [Offer] =
+            [.lock, .unlock] + (entry.record.state == .quarantined ? [.resume, .release] : [.quarantine])
+        let asker = refereed.contains(offer) ? caller.proposing : caller
         let refusal = records.refusal(for: asker, on: entry) { request in
             var command = command(for: offer, entry.record, records.context(request))
             if let order = order.flatMap(orderBook.localPortOrder) { command = command.under(order, at: records.now) }

@@ -140,6 +140,45 @@ struct HookPostTests {
         #expect(event["data"]?["operation"]?.string == "requestPort")
     }
 
+    @Test("Once approvals are on, no company's webhook gets another member's events")
+    func companies() async throws {
+        let cluster = try await Cluster()
+        let shared = try await SharedCluster(cluster.fixture)
+        let (registry, telnyx) = (cluster.fixture.registry, cluster.fixture.telnyxCaller)
+        let server = LocalServer { _, _ in .init(200, "") }
+        try await server.run { address in
+            func add(_ path: String, _ ocn: OCN?, by company: SharedCluster.Company) async throws -> String {
+                let draft = HookDraft(address: try #require(WebAddress(address + path)), ocn: ocn)
+                return try await registry.hooks.add(draft, company.request).done().hook.record.id
+            }
+            _ = try await add("/alpha-all", nil, by: shared.alpha)
+            _ = try await add("/beta-all", nil, by: shared.beta)
+            _ = try await add("/beta-own", telnyx.ocn, by: shared.beta)
+            let planted = try await add("/planted", telnyx.ocn, by: shared.alpha)
+            let taken = try await add("/beta-second", telnyx.ocn, by: shared.beta)
+            _ = try await registry.hooks.change(
+                taken,
+                HookEdit(address: WebAddress(address + "/taken")),
+                shared.alpha.request
+            ).done()
+            try await shared.requireApprovals()
+            _ = try await registry.numbers.allocate(
+                Self.number,
+                to: nil,
+                changes: .none,
+                RegistryFixture.request("a", telnyx)
+            ).done()
+            await Self.work(try cluster.post(registry))
+            #expect(server.asked.map(\.path).sorted() == ["/beta-all", "/beta-own"])
+
+            let paused = try registry.hooks.list(visibleTo: telnyx).done().filter { $0.record.pauseReason != nil }
+            #expect(Set(paused.map(\.record.id)) == [planted, taken])
+            _ = try await registry.hooks.change(planted, HookEdit(state: .active), RegistryFixture.request("b", telnyx))
+                .done()
+            #expect(registry.hooks.active(planted) != nil)
+        }
+    }
+
     @Test("When a node dies, another node sends its pending events, and none is sent twice")
     func adoptAbandoned() async throws {
         let cluster = try await Cluster()

@@ -34,6 +34,8 @@ extension AuthorizationTable {
         case let next as APIKeyRecord:
             return crosses || next.role == .systemAdministrator && next.grantsMore(than: current as? APIKeyRecord)
                 ? .vote : .alone
+        case let next as HookRecord where next.ocn == nil && operation == .resolveFork:
+            return next.company == boundary.company ? .alone : .vote
         case is IdentityProviderRecord:
             return crosses ? .vote : .alone
         case let next as MergerRecord where crosses:

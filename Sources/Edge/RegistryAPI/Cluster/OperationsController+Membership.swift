@@ -43,9 +43,10 @@ extension Model<API.Membership> {
 
 extension OperationsController {
     /// Adds to the cluster's status what an operator needs to give a new node its predecessor's settings.
-    func addSettings(to status: inout Model<API.Cluster>) {
+    func addSettings(to status: inout Model<API.Cluster>, for caller: Caller) {
         let nodes = registry.nodes
         status.members = status.members.map { member in
+            guard !records.bars(caller, fromNode: UInt16(member.id)) else { return member }
             var member = member
             member.localSettings = nodes.settings(of: NodeID(UInt16(member.id)))
             return member
@@ -56,7 +57,7 @@ extension OperationsController {
                 if case .missing(let node?) = coverage { $0.formerNode = Int(node.rawValue) }
             }
         }
-        guard let own = nodes.record(of: records.status.node)?.file,
+        guard !records.bars(caller, fromNode: records.node), let own = nodes.record(of: records.status.node)?.file,
             let predecessor = nodes.predecessor(comparedWith: own)
         else { return }
         status.predecessor = Model {

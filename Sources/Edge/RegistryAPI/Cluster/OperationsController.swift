@@ -58,13 +58,14 @@ struct OperationsController: Controller {
     }
 
     private func status(_ call: APIRequest) async throws(Problem) -> Reply<API.Cluster> {
-        if let denial = cluster.denial(to: try call.identifiedCaller()) { throw Problem(refused: denial) }
+        let caller = try call.identifiedCaller()
+        if let denial = cluster.denial(to: caller) { throw Problem(refused: denial) }
         let features = await registry.nodes.featuresInUse()
         let work = await registry.nodes.backgroundWork()
         let status = records.status
         let readiness = records.readiness
         let now = configuration.moment?()
-        let showsSettings = cluster.showsSettings(to: try call.identifiedCaller())
+
         return Reply {
             $0.node = Int(status.node.rawValue)
             $0.store = status.store.description
@@ -102,7 +103,7 @@ struct OperationsController: Controller {
             }
             $0.backgroundWork = work.map(\.model)
             $0.asOf = records.now
-            if showsSettings { addSettings(to: &$0) }
+            if cluster.showsSettings(to: caller) { addSettings(to: &$0, for: caller) }
         }
     }
 

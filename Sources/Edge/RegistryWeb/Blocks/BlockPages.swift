@@ -221,7 +221,9 @@ struct BlockPages: Sendable {
             }
         } else if prefix.size > 1_000 {
             model["size"] = CountWords.grouped(prefix.size)
-            model["canList"] = PageRoute.admits(request.caller, .operation(.listHoldings))
+            model["canList"] =
+                PageRoute.admits(request.caller, .operation(.listHoldings))
+                && request.caller?.isBarred(from: record?.record.holder) != true
         } else {
             model["grid"] = try await grid(prefix, request)
         }

@@ -25,6 +25,9 @@ struct ExperimentPages: Sendable {
 
     private func experiment(_ request: PageRequest) throws -> any Experiment {
         guard let experiment = request.site.configuration.experiment else { throw Explanation.notFound }
+        guard !request.records.bars(try request.person(), fromNode: request.records.node) else {
+            throw Explanation(.denied(.otherNode), site: request.site)
+        }
         return experiment
     }
 
@@ -67,8 +70,11 @@ struct ExperimentPages: Sendable {
         var knowsHolder: Bool { copy.hasSuffix(NumberState.assigned.rawValue) }
     }
 
+    /// The nodes that may be sent the visitor's session.
     private func members(_ request: PageRequest) -> [UInt16] {
-        request.site.configuration.api.members().map(\.id.rawValue).sorted()
+        request.site.configuration.api.members().map(\.id.rawValue).sorted().filter { node in
+            request.caller.map { !request.records.bars($0, fromNode: node) } ?? false
+        }
     }
 
     /// Queries every node on the visitor's behalf.
@@ -191,6 +197,7 @@ struct ExperimentPages: Sendable {
                 let nodeOne = request.form["nodeOne"].flatMap({ UInt16($0) }),
                 let nodeTwo = request.form["nodeTwo"].flatMap({ UInt16($0) })
             else { throw Explanation.field("ocn", "is required for both carriers") }
+            guard Set(members(request)).isSuperset(of: [nodeOne, nodeTwo]) else { throw Explanation.notFound }
             let number = try await number(request)
             let token = request.sessionToken ?? ""
             let before = try await look(request, at: number)

@@ -52,7 +52,7 @@ extension Explanation {
             say("Only the nodes of \(company) can send this code.", address.map { "Continue at \($0)." } ?? "")
         case .approvalNeeded(let id):
             say("This change needs a majority of the member companies.", "It was saved as proposal \(id).")
-            advice = "It runs by itself once they approve. Follow it under Settings, Companies."
+            advice = "It runs by itself once they approve."
         case .wrongCredentials:
             say("Incorrect email, phone number or password.", "Check what you entered and try again.")
             advice = "Five wrong passwords in a row temporarily lock the account."

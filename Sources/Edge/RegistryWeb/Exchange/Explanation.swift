@@ -25,6 +25,8 @@ package struct Explanation: Error, Sendable {
     var isUnknown = false
     /// The requested number, if it is already allocated. The error page then suggests similar numbers.
     var takenNumber: TelephoneNumber?
+    /// Whether the change was saved as a proposal, which is no failure.
+    var isProposed: Bool { code == ProblemCode.approvalNeeded.rawValue }
 
     init(_ status: HTTPResponse.Status, _ code: String, _ title: String, detail: String = "", advice: String = "") {
         self.status = status

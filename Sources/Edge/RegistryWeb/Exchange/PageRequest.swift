@@ -244,7 +244,7 @@ package struct PageRequest: Sendable {
             "status": "\(explanation.status.code)",
             "code": explanation.code,
             "requestID": context.id,
-            "isUnknown": explanation.isUnknown && isRepeatable,
+            "isUnknown": explanation.isUnknown && isRepeatable, "isProposed": explanation.isProposed,
         ]
         if explanation.isUnknown, isRepeatable {
             model["action"] = http.uri.path

@@ -85,6 +85,8 @@ struct HookPages: Sendable {
         var deliveries: [HookDelivery] = []
         if case .done(let known, _) = await hooks.deliveries(of: id, for: try request.person()) { deliveries = known }
         var model = Self.model(hook, try await hooks.failing(visibleTo: request.person()), request.site)
+        model["pauseReason"] = hook.pauseReason ?? ""
+        model["isBounded"] = request.caller?.enforcedBoundary != nil
         model["isGone"] = hook.state == .gone
         model["isEmpty"] = deliveries.isEmpty
         model["rows"] = deliveries.map { delivery -> Model in

@@ -32,7 +32,7 @@ struct MergerPages: Sendable {
             caller: request.person()
         ).value(request.site)
         var model: Model = [
-            "rows": page.items.map { Self.model($0.record, request.site) }, "hasRows": !page.items.isEmpty,
+            "rows": page.items.map { Self.model($0.record, request) }, "hasRows": !page.items.isEmpty,
         ]
         for name in ["from", "to", "blocks"] {
             model["form" + name.capitalizedFirst] = request.form[name] ?? request.query[name] ?? ""
@@ -48,7 +48,7 @@ struct MergerPages: Sendable {
             guard merger.state == .planned else {
                 return request.redirect("/mergers/\(merger.id.uuid)", notice: "This merger is already running.")
             }
-            return request.page("merger", title: "Review merger", Self.model(merger, request.site))
+            return request.page("merger", title: "Review merger", Self.model(merger, request))
         }
     }
 
@@ -61,8 +61,11 @@ struct MergerPages: Sendable {
 
     private func show(_ request: PageRequest) async throws -> Response {
         guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
-        let merger = try await mergers.show(id, caller: request.person()).value(request.site).record
-        return request.page("merger", title: "Carrier merger", Self.model(merger, request.site))
+        let caller = try request.person()
+        let entry = try await mergers.show(id, caller: caller).value(request.site)
+        var model = Self.model(entry.record, request)
+        model["canStop"] = entry.record.state == .running && mergers.allowsStopping(entry, caller: caller)
+        return request.page("merger", title: "Carrier merger", model)
     }
 
     private func stop(_ request: PageRequest) async throws -> Response {
@@ -95,11 +98,13 @@ struct MergerPages: Sendable {
         return MergerScope(source: source, target: target, blocks: blocks)
     }
 
-    private static func model(_ merger: MergerRecord, _ site: Site) -> Model {
+    private static func model(_ merger: MergerRecord, _ request: PageRequest) -> Model {
+        let site = request.site
         let scope = merger.scope
         let (moved, planned) = (merger.moved[.numbers], merger.planned[.numbers])
         let isPlanned = merger.state == .planned
-        let kinds = MergerCounts.Kind.allCases
+        let hidesCounts = request.caller.map(merger.hidesCounts) ?? true
+        let kinds = MergerCounts.Kind.allCases.filter { $0.isPublic || !hidesCounts }
         let counts = kinds.map { kind -> Model in
             ["name": kind.words, "count": CountWords.grouped(isPlanned ? merger.planned[kind] : merger.moved[kind])]
         }
@@ -131,7 +136,9 @@ struct MergerPages: Sendable {
             "isPlanned": isPlanned, "isRunning": merger.state == .running, "isStopped": merger.state == .stopped,
             "hasMoved": !merger.moved.isZero,
             "isBlocked": merger.conflicts.contains(where: \.kind.isBlocking),
-            "isEmpty": merger.planned.isZero && !merger.conflicts.contains { $0.kind == .portBetweenCarriers },
+            "hidesCounts": hidesCounts,
+            "isEmpty": !hidesCounts && merger.planned.isZero
+                && !merger.conflicts.contains { $0.kind == .portBetweenCarriers },
             "canDeactivate": scope.isWhole && merger.state == .completed
                 && site.records.tables.ocn(scope.source)?.record.isActive == true,
             "position": "\(moved)", "total": "\(max(moved, planned, 1))", "moved": CountWords.grouped(moved),

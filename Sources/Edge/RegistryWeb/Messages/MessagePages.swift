@@ -16,7 +16,9 @@ struct MessagePages: Sendable {
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         var model: Model = ["to": request.form["to"] ?? "", "isVoice": request.form["channel"] == "voice"]
         // If no messaging provider is configured, there are no deliveries to list, and the page says so.
-        if case .done(let services, _) = await messages.services(for: try request.person()) {
+        let answer = await messages.services(for: try request.person())
+        if answer.refusal != .notFound {
+            let services = try answer.value(request.site)
             let list = try await messages.list(for: try request.person()).value(request.site)
             model["isSending"] = true
             model["services"] = services.map { Self.model($0, request.site) }

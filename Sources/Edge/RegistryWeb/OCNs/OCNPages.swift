@@ -159,6 +159,7 @@ struct OCNPages: Sendable {
             "canRoute": request.may(.setRouting, .init(ocn: ocn)),
             "hasBlocks": !blocks.items.isEmpty, "hasMoreBlocks": blocks.next != nil,
         ]
+        model["canEdit"] = request.may(.manageOCNs, .init(ocn: ocn))
         model["mergerNews"] = await MergerNews.all(of: ocn, request)
         let signing = certificates.list(of: ocn)
         model["hasCertificates"] = !signing.isEmpty

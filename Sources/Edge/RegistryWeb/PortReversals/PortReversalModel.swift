@@ -59,7 +59,7 @@ enum PortReversalModel {
     static func row(_ reversal: PortReversalRecord, _ request: PageRequest) -> Model {
         let site = request.site
         let state = reversal.state(at: request.now)
-        let isMine = request.caller?.isCarrier(reversal.respondent) ?? false
+        let isMine = request.caller?.sides(with: reversal.respondent, against: reversal.requester) ?? false
         var subject = "Port order, " + CountWords.counted(reversal.numbers.count, "number")
         if case .number(let number) = reversal.subject { subject = site.configuration.national(number) }
         let (text, tag) =

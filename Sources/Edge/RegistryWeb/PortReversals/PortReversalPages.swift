@@ -76,7 +76,12 @@ struct PortReversalPages: Sendable {
             let plan = try answer.value(request.site)
             model["routes"] = impact.sentences.map { ["text": $0] as Model }
             model["reversal"] = PortReversalModel.details(plan.record, request)
-            model["isImmediate"] = plan.record.state == .approved
+            let port = plan.record.port
+            let needsVote =
+                plan.record.answeredBy == .registry
+                && (caller.isBarred(from: port.gaining) || caller.isBarred(from: port.losing))
+            model["needsVote"] = needsVote
+            model["isImmediate"] = plan.record.state == .approved && !needsVote
             let causes = PortReversalRecord.Cause.allCases.map { ($0.rawValue, String($0.sentence.dropLast())) }
             model["causes"] = Choices.model(causes, chosen: request.form["cause"])
         } catch {
@@ -112,6 +117,9 @@ struct PortReversalPages: Sendable {
         model["canAnswer"] = canAnswer
         // A system administrator can do both, and needs only one way to end the request.
         model["canWithdraw"] = !canAnswer && reversals.allows(.withdraw, on: entry, caller: caller)
+        model["canPropose"] =
+            caller.enforcedBoundary != nil && !canAnswer
+            && reversals.allows(.approve, on: entry, caller: caller.proposing)
         let events = await request.site.portQueue.events(of: entry, caller: caller)
         model["steps"] = PortReversalModel.steps(events, of: entry.record, request.site)
         if let problem { model["problem"] = AlertModel.make(problem) }

@@ -10,7 +10,7 @@ struct PortOrderModel {
 
     private var site: Site { request.site }
 
-    private var isForVisitor: Bool { request.caller?.isCarrier(order.losing) ?? false }
+    private var isForVisitor: Bool { request.caller?.sides(with: order.losing, against: order.gaining) ?? false }
 
     var model: Model {
         let title = Self.count(order.count, of: order.count + removedCount)

@@ -31,12 +31,22 @@ struct PortingModel {
         if let lock = lock(caller) { model["lock"] = lock }
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: record.number, customer: record.customer)
         let isPortable = record.obstaclesToPorting(to: nil, nil, at: request.now).isEmpty
+        let isRivals = caller.isBarred(from: record.ocn)
         let isForeign = !caller.role.isServed && caller.ocn != record.ocn
         model["canRequest"] =
             record.obstaclesToPorting(to: nil, nil, at: request.now, requestedUnder: request.country.plan).isEmpty
             && isForeign && request.may(.requestPort, resource)
         model["canMove"] = isPortable && caller.isServed(with: record) && request.may(.requestPort, resource)
-        model["canHandOver"] = isPortable && request.may(.handOverNumber, record.resource)
+        model["canHandOver"] = isPortable && request.may(.handOverNumber, isRivals ? .common : record.resource)
+        model["isRivals"] = isRivals
+        // Everybody can see that a number was ported, even without seeing the port.
+        if isRivals, !record.showsPort(to: caller) {
+            model["refereePath"] = PortReversalModel.requestPath(
+                CompletedPort(record.port),
+                of: .number(record.number),
+                request
+            )
+        }
         model["handOverOCN"] = request.form["ocn"] ?? ""
         let shown = ["port", "pin", "lock"].contains { model[$0] != nil }
         return shown || model["canRequest"] as? Bool == true ? model : nil
@@ -70,10 +80,12 @@ struct PortingModel {
         let isOn = record.locks.contains(own)
         guard request.allows(isOn ? .unlock : .lock, on: entry) else { return nil }
         var consequences: [String] = []
-        if record.pin?.isUsable(at: request.now) ?? false {
+        if !caller.isBarred(from: record.ocn), record.pin?.isUsable(at: request.now) ?? false {
             consequences.append("The current \(PageCountry.pin) will stop working.")
         }
-        if record.port?.isOpen ?? false, caller.role != .carrier, caller.role != .ocnManager {
+        if record.showsPort(to: caller), record.port?.isOpen ?? false, caller.role != .carrier,
+            caller.role != .ocnManager
+        {
             consequences.append("The pending port will be canceled.")
         }
         return [

@@ -26,7 +26,10 @@ struct SinglePortPages: Sendable {
             var shown = PortModel(request, entry, next: path)
         else { throw problem ?? Explanation.notFound }
         let port = shown.port
-        if let order = port.order, port.showsDetails(to: caller) || caller.role.isForAllCarriers, problem == nil {
+        if let order = port.order,
+            port.showsDetails(to: caller) || caller.oversees(port.gaining) || caller.oversees(port.losing),
+            problem == nil
+        {
             return request.redirect("/port-orders/" + order.uuid)
         }
         shown.isOwnPage = true

@@ -111,7 +111,7 @@ enum AlertModel {
     static func make(_ explanation: Explanation) -> Model {
         [
             "title": explanation.title, "detail": explanation.detail, "advice": explanation.advice,
-            "field": explanation.field ?? "",
+            "field": explanation.field ?? "", "isProposed": explanation.isProposed,
             "near": explanation.takenNumber.map { "/find?like=" + $0.description.percentEncoded } ?? "",
         ]
     }

@@ -206,6 +206,12 @@ package struct ClientOptions: ParsableArguments, Sendable {
             // The server's error message is about HTTP headers, which doesn't help a command-line user.
             Terminal.complain(configuration.apiKey == nil ? "You are not logged in." : "\(problem)")
             Terminal.say("Log in: e164 login --node \(configuration.nodes[0])")
+        } else if case .refused(let problem)? = error as? ClientError, problem.code == "approval-needed",
+            let id = problem.members["proposal"]?.string
+        {
+            Terminal.say("\(problem)")
+            Terminal.say("The other companies approve it with: e164 proposal approve \(id)")
+            Terminal.say("Follow it with: e164 proposal list")
         } else {
             Terminal.complain("\(error)")
         }

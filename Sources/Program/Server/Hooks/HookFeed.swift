@@ -66,6 +66,7 @@ package actor HookFeed {
         // Other nodes may already have sent all the events that fill a webhook's queue.
         let rounds = ready.count < positions.count ? Self.fullRounds : Self.rounds
         if round % rounds == 0 { await sender.takeMarks(registry) }
+        if round % Self.rounds == 0 { await registry.hooks.pausePlanted() }
         round += 1
         let head = registry.hooks.head
         var hasMore = false
@@ -101,7 +102,7 @@ package actor HookFeed {
         for event in version.record.events(after: version.former) {
             let priority: Message.Priority =
                 event.kind != .port ? .ordinary : version.record.port?.order == nil ? .urgent : .portOrder
-            for hook in hooks where hook.hears(event, at: provenance.time) {
+            for hook in hooks where hook.hears(event, at: provenance.time) && registry.hooks.admits(event, to: hook) {
                 guard readers.contains(Reader(hook: hook.id, priority: priority)) else { continue }
                 let recipient = Recipient.webhook(hook.id)
                 let change = "\(version.record.number) \(version.version) \(event.kind.rawValue)"

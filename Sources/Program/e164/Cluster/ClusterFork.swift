@@ -80,6 +80,7 @@ struct ClusterForkKeep: AsyncParsableCommand {
                 if !discarded.isEmpty { Terminal.say("These values were discarded. Tell their authors.") }
                 if !discarded.isEmpty || output.format != .table { discarded.write(output) }
             }
+            var hasProposed = false
             for (var fork, id) in choices {
                 fork.values.removeAll { $0.id == id }
                 do throws(ClientError) {
@@ -92,10 +93,16 @@ struct ClusterForkKeep: AsyncParsableCommand {
                         Terminal.say("\(fork.record) may have been resolved, so its other values are listed too.")
                         discarded.append(fork)
                     }
+                    if error.problem?.code == "approval-needed" {
+                        Terminal.say("\(id): \(error)")
+                        hasProposed = true
+                        continue
+                    }
                     guard error.problem?.status == 404 else { throw error }
                     Terminal.say("\(fork.record) is already resolved. Its history shows which value was kept.")
                 }
             }
+            if hasProposed { throw ExitStatus.refused.code }
         }
     }
 
