@@ -112,7 +112,12 @@ public final class Accounts: Sendable {
     ) async -> Answer<Versioned<AccountRecord>> {
         if let denial = denial(of: request.caller) { return .rejected(denial) }
         let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { [records] current, version in
-            guard let current, records.administers(current, change == nil ? request.caller : request.caller.proposing)
+            // A proposal would confirm that an address belongs to another company's customer.
+            guard let current,
+                records.administers(
+                    current,
+                    change == nil || current.role.isServed ? request.caller : request.caller.proposing
+                )
             else { return .refuse(.notFound) }
             return decide(current, version)
         }

@@ -44,14 +44,27 @@ public final class AreaCodes: Sendable {
             return Command(key: key, decide: put.decide)
         }
         return await records.refereed(request) {
-            await deactivations.closed(records.run(command($0)), key)
+            await deactivations.closed(records.run(heedingWiderCode(command($0), of: areaCode, $0.caller)), key)
         } orPropose: { request in
-            guard let (old, new) = try await records.votable(command(request)) else { return nil }
+            guard let (old, new) = try await records.effect(of: command(request)) else { return nil }
             var proposed = draft
             if draft.agingEdit != nil { proposed.agingPolicy = new.agingPolicy }
             // The voters are not shown a status that stays, so it must not undo a closure in the meantime.
             if old?.status == new.status { proposed.status = nil }
             return Motion(act: .areaCode(areaCode, proposed), preview: Records.preview(from: old, to: new))
+        }
+    }
+
+    /// Outside +1, the longest area code applies, so a new one could undo what the companies have decided for a wider one.
+    private func heedingWiderCode(_ command: Command<AreaCodeRecord>, of areaCode: AreaCode, _ caller: Caller)
+        -> Command<AreaCodeRecord>
+    {
+        guard caller.enforcedBoundary != nil,
+            let wider = records.tables.areaCodes.map(\.record).filter({ areaCode.prefix.hasPrefix($0.areaCode.prefix) })
+                .max(by: { $0.areaCode.prefix.count < $1.areaCode.prefix.count })
+        else { return command }
+        return command.refusing {
+            $0 == nil && ($1.status, $1.agingPolicy) != (wider.status, wider.agingPolicy) ? .denied(.needsVote) : nil
         }
     }
 

@@ -90,6 +90,13 @@ public final class Blocks: Sendable {
         await records.refereed(request) {
             await make(change, to: prefix, mustExist: mustExist, rateCenter: rateCenter, $0)
         } orPropose: { _ in
+            if let rateCenter {
+                throw FieldError(
+                    field: "rateCenter",
+                    value: rateCenter.text,
+                    rule: "can't be part of a proposal; set it afterward"
+                )
+            }
             let holder = try await standing(of: prefix).holder
             return Motion(
                 act: .block(prefix, change, company: records.knownCharter?.company(of: holder)),
@@ -235,6 +242,7 @@ public final class Blocks: Sendable {
                 put.holderRecord = added
             }
         }
+        if context.caller.enforcedBoundary != nil { put.contested = records.blocks(contestedWith: holder) }
         put.keptAfter = records.tables.blocks.keptLRNs(in: prefix.numbers).map(\.since).max() ?? .epoch
         return put
     }

@@ -27,8 +27,18 @@ public final class PortReversals: Sendable {
     ) async -> Answer<Versioned<PortReversalRecord>> {
         await records.refereed(request) {
             await self.request(subject, cause: cause, portedAt: nil, $0)
-        } orPropose: {
-            try await motion(toReverse: subject, cause: cause, $0)
+        } orPropose: { proposing in
+            if (try? await completedPort(subject, caller: request.caller)) != nil {
+                return try await motion(toReverse: subject, cause: cause, proposing)
+            }
+            // A company that has no side in the port learns only what its proposal tells everybody.
+            if records.isDryRun { throw RequestFailure.rejected(.denied(.needsVote)) }
+            do throws(RequestFailure) {
+                return try await motion(toReverse: subject, cause: cause, proposing)
+            } catch {
+                guard case .rejected = error else { throw error }
+                return nil
+            }
         }
     }
 

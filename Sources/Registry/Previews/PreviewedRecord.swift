@@ -131,6 +131,7 @@ extension HookRecord: PreviewedRecord {
 extension AuditedRecord {
     /// The fields of the record's history, which are all that a caller can read of its earlier versions.
     func facts(for caller: Caller, at now: Timestamp) -> [RecordFact] {
+        guard caller.enforcedBoundary == nil || isReadable(by: caller) else { return [] }
         let counters: Set<String> = ["wrongPasswords", "lockedUntil", "sessionGeneration", "verified", "lastUsedAt"]
         let fields = zip(auditedFields, visible(to: caller).auditedFields).filter { !counters.contains($0.0.name) }
         let facts = fields.map { (field, seen) -> RecordFact in

@@ -31,18 +31,20 @@ extension Records {
         }
     }
 
-    /// Returns what a proposing caller's command would write, if a majority can approve that. Throws the command's refusal.
-    func votable<Record>(_ command: Command<Record>) async throws(RequestFailure) -> (old: Record?, new: Record)? {
+    /// Returns what a command would write, if anything. Throws its refusal.
+    func effect<Record>(of command: Command<Record>) async throws(RequestFailure) -> (old: Record?, new: Record)? {
         let current = try await latest(command.key, as: Record.self).value()
         switch command.decide(current?.record, current?.version ?? 0) {
         case .refuse(let refusal): throw .rejected(refusal)
         case .repeated: return nil
-        case .write(let next):
-            let clearance = next.provenance.boundary.map {
-                AuthorizationTable.clearance(from: current?.record, to: next, within: $0)
-            }
-            return clearance == .vote ? (current?.record, next) : nil
+        case .write(let next): return (current?.record, next)
         }
+    }
+
+    /// Returns the effect of a proposing caller's command, if a majority can approve it.
+    func votable<Record>(_ command: Command<Record>) async throws(RequestFailure) -> (old: Record?, new: Record)? {
+        guard let (old, new) = try await effect(of: command), let boundary = new.provenance.boundary else { return nil }
+        return AuthorizationTable.clearance(from: old, to: new, within: boundary) == .vote ? (old, new) : nil
     }
 
     /// Returns the motion for a step on a number. It shows only what every carrier can see.
@@ -55,8 +57,23 @@ extension Records {
         if old?.state != new.state {
             preview.append(.init("status", old: (old?.state ?? .available).rawValue, new: new.state.rawValue))
         }
+        if case .transfer = step, old?.locks.contains(.carrierPort) == true {
+            preview.append(.init("lock", old: "carrier_port", new: nil))
+        }
         if case .transfer(_, let lrn?) = step { preview.append(.init("LRN", new: lrn.description)) }
         return Motion(act: .number(new.number, step, company: knownCharter?.company(of: old?.ocn)), preview: preview)
+    }
+
+    /// Returns `PutBlock.contested`, as far as this node knows. Otherwise, a company could grant itself such a block or its parts.
+    func blocks(contestedWith holder: OCN?) -> [BlockPrefix] {
+        guard let company = knownCharter?.company(of: holder) else { return [] }
+        return tables.companies.proposals.map(\.record).compactMap { proposal in
+            guard proposal.request.arguments["company"] == company,
+                [.open, .approved, .done].contains(proposal.state(at: now)),
+                case .block(let block, _, _)? = try? RefereedAct(proposal.request)
+            else { return nil }
+            return block
+        }
     }
 
     /// Names a carrier for voters: `Acme Telecom (9104, acme)`.

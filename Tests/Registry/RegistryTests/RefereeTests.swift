@@ -131,7 +131,9 @@ struct RefereeTests {
                 == .denied(.needsVote)
         )
         let answer = await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request)
-        #expect(try scene.record.ocn == telnyx)
+        #expect(
+            try await scene.registry.numbers.lock(scene.number, .carrierPort, scene.beta).done().record.ocn == telnyx
+        )
         #expect(try await scene.approve(answer).request.preview.first?.old == "Telnyx LLC (073H, beta)")
         #expect(try scene.record.routingNumber == routing.routingNumber)
         #expect(await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request).isReplay)
@@ -156,6 +158,12 @@ struct RefereeTests {
         try await scene.approve(numbers.lock(number, .registryRelease, scene.alpha))
         #expect(reason(try await numbers.release(number, scene.beta)) == .locked(.registryRelease))
         try await scene.approve(numbers.unlock(number, .registryRelease, scene.beta))
+        try await scene.approve(numbers.unlock(number, .legalHold, scene.beta))
+        var shell = OCNDraft()
+        shell.isActive = true
+        _ = try await scene.registry.ocns.put(RegistryFixture.defunct, shell, scene.beta).done()
+        let escape = MergerScope(source: telnyx, target: RegistryFixture.defunct, blocks: [])
+        #expect(reason(try await scene.registry.mergers.start(escape, scene.beta))?.code == "approval-needed")
         for end in [numbers.resume, numbers.release] {
             try await scene.approve(numbers.quarantine(number, scene.alpha))
             try await scene.approve(end(number, scene.beta))
@@ -201,7 +209,12 @@ struct RefereeTests {
         case "declined":
             _ = try await reversals.answer(asked.id, .decline, scene.alpha).done()
             try await scene.approve(reversals.request(subject, cause: .other, scene.beta))
-        default: try await scene.approve(reversals.request(subject, cause: .other, scene.gamma))
+        default:
+            #expect(
+                reason(try await scene.registry.dryRun().portReversals.request(subject, cause: .other, scene.gamma))
+                    == .denied(.needsVote)
+            )
+            try await scene.approve(reversals.request(subject, cause: .other, scene.gamma))
         }
         #expect(try scene.record.ocn == telnyx)
     }
@@ -230,6 +243,7 @@ struct RefereeTests {
         #expect(blocks.show(scene.part)?.record.holder == verizon)
         try await scene.approve(blocks.change(scene.part, .reclaim, scene.beta))
         #expect(blocks.show(scene.part)?.record.holder == nil)
+        #expect(reason(try await blocks.change(scene.part, .grant(verizon), scene.alpha))?.code == "approval-needed")
     }
 
     @Test("Area codes, plans and shared fields bind everyone")
@@ -245,6 +259,10 @@ struct RefereeTests {
             area.status == .closed && area.place == "CA" && area.position == nil
                 && area.agingPolicy.residentialDays == 60
         )
+
+        if home == .gb {
+            try await scene.approve(registry.areaCodes.put(#require(AreaCode("44-4152")), AreaCodeDraft(), scene.alpha))
+        }
 
         let (plan, request) = (TestCountry.britishPlan.setting("timeZone", "Europe/Dublin"), try scene.alpha)
         _ = await registry.countries.put(plan, request)
@@ -300,5 +318,12 @@ struct RefereeTests {
                 try await scene.registry.dryRun().accounts.change(scene.cluster.beta.mail, AccountDraft(), scene.alpha)
             )?.code == "denied"
         )
+        var draft = AccountDraft()
+        draft.name = "Renamed"
+        let preview = ChangePreview(for: caller)
+        _ = try await preview.observing {
+            try await scene.registry.dryRun().accounts.change(scene.cluster.beta.mail, draft, scene.alpha).done()
+        }
+        #expect(preview.entries.isEmpty)
     }
 }

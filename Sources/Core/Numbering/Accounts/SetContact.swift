@@ -152,7 +152,7 @@ extension CommandContext {
             let state = record.effectiveState(at: now)
             throw state == .aging ? .aging(until: record.stateUntil ?? .latest) : .state(state)
         }
-        guard caller.overridesLocks(of: record.ocn) || !record.locks.contains(.registryUpdate) else {
+        guard caller.overridesLocks || !record.locks.contains(.registryUpdate) else {
             throw .locked(.registryUpdate)
         }
         return record

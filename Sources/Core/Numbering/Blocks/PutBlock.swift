@@ -47,6 +47,8 @@ public struct PutBlock: Sendable {
     package var obstacle: Refusal?
     /// The holder of the CO code, who has a thousands-block without a record. Only a company's administrator needs it.
     package var codeHolder: OCN?
+    /// The blocks that the companies have voted to take from the holder's company, or are voting on.
+    package var contested: [BlockPrefix] = []
 
     public init(
         context: CommandContext,
@@ -143,18 +145,25 @@ public struct PutBlock: Sendable {
         return lrns.count == 1 ? lrns.first ?? nil : nil
     }
 
-    /// A company can give a block to another, but not take one from it, close it or choose its LRN.
+    /// A company can give a block to another, but not take one from it, alter it or choose its LRN.
     private func refusalAtBoundary(after current: BlockRecord?) -> Refusal? {
         let caller = context.caller
         guard caller.enforcedBoundary != nil else { return nil }
         let olds = replaced + [current].compactMap(\.self)
         let holders = olds.map(\.holder) + [current == nil ? codeHolder : nil]
         if holders.contains(where: { $0 != holder && caller.isBarred(from: $0) }) { return .denied(.needsVote) }
+        if current?.holder != holder, contested.contains(where: { $0.numbers.overlaps(prefix.numbers) }) {
+            return .denied(.needsVote)
+        }
         guard caller.isBarred(from: holder) else { return nil }
-        let closes = availability == .closed && olds.contains { $0.holder == holder && $0.availability == .open }
+        let alters = olds.contains {
+            $0.holder == holder
+                && (availability ?? $0.availability != $0.availability
+                    || $0.rateCenter != nil && rateCenter ?? $0.rateCenter != $0.rateCenter)
+        }
         let reroutes =
             routingNumber != nil && routingNumber != (current?.holder == holder ? current?.routingNumber : inheritedLRN)
-        return closes || reroutes ? .denied(.otherOCN) : nil
+        return alters || reroutes ? .denied(.otherOCN) : nil
     }
 
     private func refusalOfHolder(after current: BlockRecord?) -> Refusal? {

@@ -65,10 +65,8 @@ extension Caller {
         return caller
     }
 
-    /// Whether the registry's locks on a carrier's numbers don't bind the caller. A member's administrator must obey them.
-    func overridesLocks(of ocn: OCN?) -> Bool {
-        role == .systemAdministrator && enforcedBoundary?.isMembers(ocn) != true
-    }
+    /// Whether the registry's locks don't bind the caller. With approvals on, they bind everybody.
+    var overridesLocks: Bool { role == .systemAdministrator && enforcedBoundary == nil }
 
     /// Whether the caller takes one carrier's side in a port, as an administrator does against another member.
     package func sides(with carrier: OCN?, against other: OCN?) -> Bool {

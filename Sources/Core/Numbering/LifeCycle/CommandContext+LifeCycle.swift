@@ -49,7 +49,7 @@ extension CommandContext {
         guard let move = LifeCycle.move(of: operation, from: state, isHeld: current.ocn != nil) else {
             throw state == .aging ? .aging(until: current.stateUntil ?? .latest) : .state(state)
         }
-        guard !caller.overridesLocks(of: current.ocn) else {
+        guard !caller.overridesLocks else {
             return (current, move)
         }
         if move.guards.contains(.registryOnly), caller.role != .systemAdministrator {

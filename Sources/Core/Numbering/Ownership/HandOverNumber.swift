@@ -10,6 +10,8 @@ public struct HandOverNumber: Sendable {
     public var gainingRecord: OCNRecord?
     /// Only a system administrator can give a routing, because the other caller is the losing carrier.
     public var routing = PortRouting.Changes.none
+    /// Whether a majority of the companies decides, which the losing carrier must not veto with its own lock.
+    package var overrulesCarrier: Bool = false
 
     public init(context: CommandContext, number: TelephoneNumber, gaining: OCN, gainingRecord: OCNRecord?) {
         self.context = context
@@ -29,6 +31,7 @@ public struct HandOverNumber: Sendable {
         do throws(Refusal) {
             var record = try context.portable(current, for: .handOverNumber)
             try context.authorize(.handOverNumber, number, ocn: record.ocn)
+            if overrulesCarrier { record.locks.remove(.carrierPort) }
             if let obstacle = record.obstaclesToPorting(to: gaining, gainingRecord, at: context.now).first {
                 throw obstacle
             }

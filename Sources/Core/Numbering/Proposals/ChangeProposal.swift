@@ -4,7 +4,7 @@
 package struct ChangeProposal: Sendable {
     package enum Change: Sendable {
         /// Counts as the company's approval if its author could give one. `needsMajority` is `false` for an admission while
-        /// the policy requires no approvals.
+        /// the policy requires no approvals, and for a company's return after a restore.
         case make(id: String, Proposal.Request, needsMajority: Bool)
         case approve
         /// The company that made the proposal cancels it this way.

@@ -42,6 +42,10 @@ extension AuthorizationTable {
             // Either party can stop a merger that goes wrong.
             return current == nil
                 ? .vote : boundary.isOwn(next.scope.source) || boundary.isOwn(next.scope.target) ? .alone : .refused
+        case let next as MergerRecord
+        where current == nil && boundary.isOwn(next.scope.source) && !boundary.isOwn(next.scope.target):
+            // Outside the company, its numbers would escape a quarantine or a lock.
+            return .vote
         case let next as OCNRecord
         where boundary.isMembers(next.ocn) && next.isActive != (current as? OCNRecord)?.isActive:
             return .vote
@@ -73,11 +77,15 @@ extension AuthorizationTable {
         switch operation {
         case .lockNumber, .unlockNumber:
             let changed = next.locks.symmetricDifference(current?.locks ?? [])
-            let isRegistrys = !changed.isDisjoint(with: [.registryPort, .registryUpdate, .registryRelease])
-            // The hold on a free number may protect any company's history.
-            return isOthers || endsOthersPort || hasReferee && isRegistrys
-                || holder == nil && operation == .unlockNumber ? .vote : .alone
+            // These follow a number to any carrier, and a hold may protect any company's history.
+            let isLasting =
+                !changed.isDisjoint(with: [.registryUpdate, .registryRelease])
+                || operation == .unlockNumber
+                    && (changed.contains(.legalHold) || next.provenance.source == LegalHold.liftMark)
+            return isOthers || endsOthersPort || isLasting || hasReferee && changed.contains(.registryPort)
+                ? .vote : .alone
         case .quarantineNumber,
+            .takeOverNumber where next.state == .quarantined && next.ocn == nil,
             .resumeNumber where current?.state == .quarantined,
             .releaseNumber where current?.state == .quarantined:
             return hasReferee || endsOthersPort ? .vote : .alone

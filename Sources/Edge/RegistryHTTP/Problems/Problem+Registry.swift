@@ -33,7 +33,7 @@ extension Problem {
         case .notHolder:
             self.init(.notHolder)
         case .denied(let error):
-            self.init(.forbidden, Self.sentence(error))
+            self.init(.forbidden, Self.sentence(error), error == .needsVote ? [.init("needsVote", .bool(true))] : [])
         case .versionMismatch(let current):
             self.init(
                 .versionMismatch,

@@ -32,8 +32,10 @@ struct KeyRevoke: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run(change: dryRun.apply) { client in
-            if confirmation.hasAudience, !dryRun.isOn {
-                sayDescendants(of: try await revoke(client, isPreview: true), tense: "will be")
+            if confirmation.hasAudience, !dryRun.isOn,
+                let key = try await Confirmation.unlessWithheld({ try await revoke(client, isPreview: true) })
+            {
+                sayDescendants(of: key, tense: "will be")
             }
             let isOwn = client.configuration.apiKey?.token.hasPrefix("e164_\(id)_") ?? false
             if isOwn, confirmation.hasAudience || dryRun.isOn { Terminal.say("You are using this API key now.") }

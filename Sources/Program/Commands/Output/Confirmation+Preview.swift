@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 import RegistryClient
 import RegistryContract
@@ -14,9 +15,18 @@ extension Confirmation {
             if let question { try ask(question) }
             return
         }
-        let lines = try await consequences()
+        let lines = try await Self.unlessWithheld(consequences) ?? []
         for line in lines { Terminal.say(line) }
         if !isDryRun, question != nil || !lines.isEmpty { try ask(question ?? "Continue?") }
+    }
+
+    /// Returns `nil` if a dry run is refused because it would show another company's record. The change can still be proposed.
+    static func unlessWithheld<Value>(_ dryRun: () async throws -> Value) async throws -> Value? {
+        do {
+            return try await dryRun()
+        } catch ClientError.refused(let problem) where problem.members["needsVote"] != nil {
+            return nil
+        }
     }
 
     /// Reviews a request, showing the node's preview of its losses.
