@@ -3,7 +3,8 @@ import Paxos
 import Replication
 import Synchronization
 
-/// Gives `ActRow`s to the versions that this store accepted under a release that wrote none.
+/// Gives `ActRow`s to the versions that this store accepted under a release that wrote none, and removes the rows
+/// that have become too old for the log.
 ///
 /// A row in the index marks how far the replication log is covered. So the work resumes after a restart, comes along
 /// with a copy of the store, and after a downgrade and another upgrade covers just what lies between.
@@ -24,14 +25,36 @@ package final class ActBackfill: Sendable {
     /// Returns the row that says that a store's log is covered through a position.
     package static func mark(through position: UInt64) -> [UInt8] { IndexPrefix.indexedActs.row("\(position)") }
 
-    /// Catches up, and then keeps the mark current until the task is canceled.
+    /// Catches up, and then keeps the mark current and prunes until the task is canceled.
     func run() async {
         // The pause lets requests come first.
-        guard await catchUp(pausing: { try await Task.sleep(for: .milliseconds(20)) }) else { return }
+        guard await catchUp(pausing: { try await Task.sleep(for: .milliseconds(5)) }) else { return }
+        var nextPruning = records.now
         while (try? await Task.sleep(for: .seconds(10))) != nil {
             // The store itself has indexed everything since.
             let position = await records.registers.changes(after: await marks().position, limit: 1).head
             if hasRoom { await save([], through: position) }
+            if records.now >= nextPruning {
+                await prune()
+                nextPruning = records.now.adding(days: 1)
+            }
+        }
+    }
+
+    /// Removes the rows of the hours before the log's longest period.
+    package func prune() async {
+        let registers = records.registers
+        var last: [UInt8]?
+        while let first = await registers.scanIndex(prefix: ActRow.prefix, after: last, limit: 1).first,
+            let series = ActRow(first)?.series
+        {
+            var place: [UInt8]? = ActRow.start(of: series, at: start.adding(milliseconds: -3_600_000))
+            while place != nil, hasRoom, !Task.isCancelled {
+                let rows = await registers.scanIndex(prefix: series, after: place, limit: Self.pageSize)
+                await registers.forgetIndex(rows)
+                place = rows.last
+            }
+            last = ActRow.end(of: series)
         }
     }
 
@@ -58,14 +81,15 @@ package final class ActBackfill: Sendable {
     /// A failed write would disable the store.
     private var hasRoom: Bool { records.status.storeTrouble == nil }
 
+    private var start: Timestamp { records.now.adding(days: -AdministrationLog.longestDays) }
+
     private func rows(of register: ScannedRegister) async -> [[UInt8]] {
         let key = register.key
         guard ActRow.Kind(key) != nil, let type = Redaction.recordType(of: key) else { return [] }
-        let start = records.now.adding(days: -AdministrationLog.longestDays)
         var rows: [[UInt8]] = []
         var versions = [register.accepted.version]
         while let oldest = versions.first {
-            rows += versions.compactMap { ActRow(of: key, $0)?.bytes }
+            rows += versions.compactMap { ActRow(of: key, $0) }.filter { $0.end >= start }.map(\.bytes)
             // A version is never older than the one before it, so the walk can stop at the first old one.
             guard oldest.number > 1, type.init(content: oldest.content)?.updatedAt ?? start >= start else { break }
             let last = oldest.number - 1

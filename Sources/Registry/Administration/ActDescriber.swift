@@ -68,6 +68,17 @@ struct ActDescriber {
         case let new as IdentityProviderRecord:
             return confined(act(.identityProvider(new.ocn), changes(old as? IdentityProviderRecord, new), [new.ocn]))
         case let new as CustomerRecord: return confined(act(.customer(of: new.id.ocn), [], [new.id.ocn]))
+        case let new as APIKeyRecord:
+            guard let ocn = new.ocn else { return nil }
+            let changes = records.administers(new, reader) ? access(old as? APIKeyRecord, new) : []
+            var act = act(.apiKey(of: ocn), changes, [ocn])
+            if new.revokedAt != nil { act.effect = .removed }
+            return confined(act)
+        case let new as AccountRecord:
+            guard let ocn = new.ocn else { return nil }
+            let old = old as? AccountRecord
+            let changes = records.administers(new, reader) ? access(old, new) : []
+            return confined(act(.account(of: ocn), changes, [old?.ocn, ocn]))
         case let new as FieldCatalog:
             let names = difference("fields", old as? FieldCatalog, new) { $0.fields.active.map(\.name).listed }
             return new.ocn == nil ? act(.fields, names) : confined(act(.fields, names, [new.ocn]))
@@ -147,6 +158,13 @@ struct ActDescriber {
 
     private func changes<Record: AuditedRecord>(_ old: Record?, _ new: Record) -> [TableChange] {
         new.isReadable(by: reader) ? Records.changes(from: old?.visible(to: reader), to: new.visible(to: reader)) : []
+    }
+
+    /// Names an API key or account, and says how its access changed. Its own history has the rest.
+    private func access<Record: AuditedRecord>(_ old: Record?, _ new: Record) -> [TableChange] {
+        let fields = ["name", "role", "expiresAt"] + (old == nil ? [] : ["scopes", "disabled"])
+        return changes(nil, new).filter { ["id", "mail"].contains($0.field) }
+            + changes(old, new).filter { fields.contains($0.field) }
     }
 
     private func difference<Record>(_ field: String, _ old: Record?, _ new: Record, _ text: (Record) -> String)

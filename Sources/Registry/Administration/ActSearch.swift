@@ -1,27 +1,42 @@
 import Numbering
 import Paxos
 import Replication
+import Wire
 
 /// One reader's walk through the rows of `ActRow`. Each series has its own budget, so that no kind of change can crowd
-/// out another.
+/// out another. An hour that is begun is finished, and each of its groups gets a share.
 struct ActSearch {
     /// How many changes of a bulk change are read.
     private static let sample: Int = 50
     /// How many records an act lists.
     private static let examples: Int = 20
+    /// What a group may spend after those before it have used up the budget.
+    private static let leastShare: Int = 10
+    /// How many versions of a CO code are searched for its holder at some time.
+    private static let codeVersions: UInt64 = 64
 
     private let describer: ActDescriber
+    private let ignoredCompany: String?
     private let isWanted: (AdministrativeAct) -> Bool
     private var folded: [String: AdministrativeAct] = [:]
     /// A version has two rows if it was indexed both before and after its author was erased.
     private var seen: Set<String> = []
-    private var budget: Int = 0
+    private var accountsByAlias: [RegisterKey: [RegisterKey]] = [:]
+    /// How many rows and records of the current series have been read.
+    private var spent: Int = 0
+    /// The end of the latest hour with a group that was cut short before it showed any act.
+    private(set) var skippedAt: Timestamp?
     /// The latest time at which the budget of a series ran out.
     private(set) var stoppedAt: Timestamp?
 
-    init(_ records: Records, for reader: Caller, where isWanted: @escaping (AdministrativeAct) -> Bool = { _ in true })
-    {
+    init(
+        _ records: Records,
+        for reader: Caller,
+        ignoring company: String? = nil,
+        where isWanted: @escaping (AdministrativeAct) -> Bool = { _ in true }
+    ) {
         describer = ActDescriber(records: records, reader: reader)
+        ignoredCompany = company
         self.isWanted = isWanted
     }
 
@@ -32,15 +47,19 @@ struct ActSearch {
 
     /// Reads the hours that a period touches.
     mutating func run(over period: ClosedRange<Timestamp>) async {
+        let budget = describer.records.limits.administrationBudget
         var last: [UInt8]?
         while let series = await row(in: ActRow.prefix, after: last)?.series {
-            budget = describer.records.limits.administrationBudget
+            spent = 0
+            var hour: (end: Timestamp?, limit: Int) = (nil, 0)
             var place = ActRow.start(of: series, at: period.upperBound)
             while let first = await row(in: series, after: place), first.end >= period.lowerBound {
-                guard await readGroup(from: first) else {
+                guard spent < budget || first.end == hour.end, !Task.isCancelled else {
                     stoppedAt = max(stoppedAt ?? .epoch, first.end)
                     break
                 }
+                if first.end != hour.end { hour = (first.end, spent + budget) }
+                await readGroup(from: first, until: spent + max((hour.limit - spent) / 2, Self.leastShare))
                 place = ActRow.end(of: first.group)
             }
             last = ActRow.end(of: series)
@@ -51,30 +70,65 @@ struct ActSearch {
         await registers.scanIndex(prefix: part, after: place, limit: 1).first.flatMap { ActRow($0) }
     }
 
-    /// Returns `false` if the budget ran out.
-    private mutating func readGroup(from first: ActRow) async -> Bool {
-        let isListImport = first.version == 1 && [.block, .areaCode, .carrier].contains(first.kind)
+    private mutating func readGroup(from first: ActRow, until limit: Int) async {
+        // A list of blocks is not among these, because any of its rows can take a part of a CO code.
+        let isListImport = first.version == 1 && [.areaCode, .carrier].contains(first.kind)
         var names: [String] = []
         var next: ActRow? = first
         while let row = next {
-            if isListImport || row.kind == .number, names.count >= Self.sample {
+            if spent >= limit || (isListImport || row.kind == .number) && names.count >= Self.sample {
                 for name in names { folded[name]?.hasMore = true }
-                return true
+                if names.isEmpty { skippedAt = max(skippedAt ?? .epoch, row.end) }
+                return
             }
-            guard budget > 0, !Task.isCancelled else { return false }
-            budget -= 1
-            for key in row.keys {
-                guard let (old, new) = await change(of: key, listedBy: row) else { continue }
-                if let act = describer.act(key, from: old, to: new, isFirst: row.version == 1), isWanted(act) {
+            spent += 1
+            for key in keys(of: row) {
+                guard let (previous, new) = await change(of: key, listedBy: row) else { continue }
+                if let ignoredCompany, describer.records.company(ofAuthor: new.provenance) == ignoredCompany { return }
+                var old = previous
+                if row.version == 1, let block = new as? BlockRecord { old = await partOfCode(before: block) }
+                let isFirst = row.version == 1 && old == nil
+                if let act = describer.act(key, from: old, to: new, isFirst: isFirst), isWanted(act) {
                     if seen.insert("\(key) \(row.version)").inserted { names.append(add(act, of: key, row)) }
-                } else if isListImport || Self.concernsOnlyHolder(new, isFirst: row.version == 1) {
+                } else if isListImport || Self.concernsOnlyHolder(new, isFirst: isFirst) {
                     // The rest of the group is hidden for the same reason.
-                    return true
+                    return
                 }
             }
             next = await self.row(in: row.group, after: row.bytes)
         }
-        return true
+    }
+
+    private mutating func keys(of row: ActRow) -> [RegisterKey] {
+        guard row.kind == .account else { return row.keys }
+        if accountsByAlias.isEmpty {
+            for account in describer.records.tables.accounts {
+                accountsByAlias[ActRow.alias(of: account.record), default: []].append(
+                    RegisterKeys.key(account.record.mail)
+                )
+            }
+        }
+        return row.keys.flatMap { accountsByAlias[$0] ?? [] }
+    }
+
+    /// Returns a thousands-block as its CO code had it, if the block's first version changed its holder or LRN.
+    private func partOfCode(before block: BlockRecord) async -> BlockRecord? {
+        let key = RegisterKeys.key(block.prefix.wholeCode)
+        guard block.prefix.thousandsDigit != nil, let current = registers.local(key)?.version else { return nil }
+        var code = BlockRecord(content: current.content)
+        if code?.updatedAt ?? .epoch > block.updatedAt {
+            let first = max(current.number, Self.codeVersions) - Self.codeVersions + 1
+            code = await registers.history(key, first...current.number).compactMap { BlockRecord(content: $0.content) }
+                .last { $0.updatedAt <= block.updatedAt }
+        }
+        guard let code, code.holder != nil,
+            code.holder != block.holder || ![nil, code.routingNumber].contains(block.routingNumber),
+            // A list has thousands of pooled blocks, which are news only to a member.
+            block.deactivation != nil || describer.records.knownCharter?.company(of: code.holder) != nil
+        else { return nil }
+        var part = block
+        (part.holder, part.companyType, part.routingNumber) = (code.holder, code.companyType, code.routingNumber)
+        return part
     }
 
     /// Whether this is a kind of bulk change that can't take a number from a carrier other than its row's.
@@ -96,7 +150,7 @@ struct ActSearch {
         guard let current = registers.local(key)?.version, let type = Redaction.recordType(of: key),
             current.number > number || row.lists(key, current)
         else { return nil }
-        budget -= 1
+        spent += 1
         let versions = current.number == 1 ? [current] : await registers.history(key, max(1, number - 1)...number)
         guard let version = versions.last, row.lists(key, version), let new = type.init(content: version.content) else {
             return nil

@@ -1,15 +1,24 @@
 import Numbering
 import Replication
 
-/// Finds administrators' acts in the records' own histories, so that nothing can be changed without appearing.
+/// Finds administrators' acts in the records' own histories, so that no way of making a change can bypass it.
 package struct AdministrationLog: Sendable {
     package struct Findings: Sendable {
         /// Newest first.
         package let acts: [AdministrativeAct]
         /// If the search stopped early, the time up to which acts may be missing.
         package let stoppedAt: Timestamp?
+        /// The end of the latest hour that had too many changes of one kind to read, unless an act says so itself.
+        package let skippedAt: Timestamp?
         /// Whether this node is still indexing what an earlier release wrote.
         package let isIndexing: Bool
+    }
+
+    package struct Interventions: Sendable {
+        /// The time of each company's latest act.
+        package let latest: [String: Timestamp]
+        /// Whether the search left changes unread.
+        package let isPartial: Bool
     }
 
     /// How far back the log goes.
@@ -32,21 +41,25 @@ package struct AdministrationLog: Sendable {
         var search = ActSearch(records, for: caller)
         await search.run(over: period)
         let acts = (await memberActs(in: period, for: caller) + search.acts).sorted { $0.time > $1.time }
-        return .done(Findings(acts: acts, stoppedAt: search.stoppedAt, isIndexing: isIndexing), isReplay: false)
+        return .done(
+            Findings(acts: acts, stoppedAt: search.stoppedAt, skippedAt: search.skippedAt, isIndexing: isIndexing),
+            isReplay: false
+        )
     }
 
-    /// Returns the other companies whose administrators have acted in place of the caller's carrier or company, with the
-    /// time of each one's latest act.
-    package func interventions(since start: Timestamp, for caller: Caller) async -> [String: Timestamp] {
+    /// Returns the other companies whose administrators have acted in place of the caller's carrier or company.
+    package func interventions(since start: Timestamp, for caller: Caller) async -> Interventions {
         guard cluster.denial(to: caller) == nil, let charter = records.knownCharter, charter.companies.count > 1,
             let own = charter.company(of: caller).flatMap({ charter[$0] })
-        else { return [:] }
+        else { return Interventions(latest: [:], isPartial: false) }
         let carriers = Set(caller.carrier.map { [$0] } ?? own.carriers)
-        var search = ActSearch(records, for: caller) {
-            $0.company != own.name && !carriers.isDisjoint(with: $0.overridden)
-        }
+        var search = ActSearch(records, for: caller, ignoring: own.name) { !carriers.isDisjoint(with: $0.overridden) }
         await search.run(over: start...Timestamp.latest)
-        return Dictionary(search.acts.compactMap { act in act.company.map { ($0, act.time) } }, uniquingKeysWith: max)
+        let times = search.acts.compactMap { act in act.company.map { ($0, act.time) } }
+        return Interventions(
+            latest: Dictionary(times, uniquingKeysWith: max),
+            isPartial: search.stoppedAt != nil || search.skippedAt != nil
+        )
     }
 
     private func memberActs(in period: ClosedRange<Timestamp>, for caller: Caller) async -> [AdministrativeAct] {

@@ -15,6 +15,8 @@ package struct AdministrativeAct: Sendable {
         case certificate(OCN)
         case identityProvider(OCN)
         case customer(of: OCN)
+        case apiKey(of: OCN)
+        case account(of: OCN)
         case hook(String)
         case areaCode(AreaCode)
         case block(BlockPrefix)

@@ -3,19 +3,18 @@ import Paxos
 import Replication
 import Wire
 
-/// The index row of a version that a system administrator wrote. It lasts as long as the history does.
+/// The index row of a version that a system administrator wrote. It lasts as long as the log shows it.
 ///
 ///     prefix kind operation isFirst | hour author carrier | version key
 ///     the series                    | the group           |
 ///
 /// A series is one kind of change, newest hour first. A bulk change is one group for each carrier, which a reader can
-/// step over. A number's key lacks its last digit, so that an import writes a tenth as many rows.
+/// step over. A number's key lacks its last digit, so that a bulk change writes a tenth as many rows.
 struct ActRow {
-    /// The records that the log covers. Accounts are not among them, because their keys are personal data. The raw
-    /// values are stored.
+    /// The records that the log covers. The raw values are stored.
     enum Kind: UInt8 {
         case number, block, areaCode, carrier, hook, certificate, customer, identityProvider, policy, plan, fields
-        case charter, merger, portOrder, reversal
+        case charter, merger, portOrder, reversal, apiKey, account
 
         init?(_ key: RegisterKey) {
             switch RegisterKeys.kind(of: key) {
@@ -31,11 +30,13 @@ struct ActRow {
             case .country: self = .plan
             case .fieldCatalog: self = .fields
             case .charter: self = .charter
+            case .apiKey: self = .apiKey
+            case .account: self = .account
             // Nodes change the numbers of these three, so the numbers' histories don't name the administrator.
             case nil where RegisterKeys.isMerger(key): self = .merger
             case nil where RegisterKeys.portOrder(key) != nil: self = .portOrder
             case nil where RegisterKeys.isPortReversal(key): self = .reversal
-            case .hook, .apiKey, .account, .session, .blockRequest, .proposal, .membershipAuthor, nil: return nil
+            case .hook, .session, .blockRequest, .proposal, .membershipAuthor, nil: return nil
             }
         }
     }
@@ -58,6 +59,23 @@ struct ActRow {
     init?(of key: RegisterKey, _ version: Version) {
         guard let kind = Kind(key), let stamp = AdministratorStamp(content: version.content, isNumber: kind == .number)
         else { return nil }
+        var (key, carrier) = (key, stamp.carrier)
+        switch kind {
+        // Loading an inventory takes nothing from anybody, and must not cost a row for each record.
+        case .number: if version.number == 1, stamp.isAllocation { return nil }
+        case .customer: if version.number == 1 { return nil }
+        case .block:
+            // The new blocks of a list are one group, and the changes of holder that were ordered singly are another.
+            guard let block = try? RecordCodec.decodeBlockListing(version.content) else { return nil }
+            carrier = block.isChanging ? 1 : version.number == 1 ? 0 : block.holder?.packed ?? 0
+        case .apiKey:
+            guard let ocn = APIKeyRecord(content: version.content)?.ocn else { return nil }
+            carrier = ocn.packed
+        case .account:
+            guard let account = AccountRecord(content: version.content), let ocn = account.ocn else { return nil }
+            (key, carrier) = (Self.alias(of: account), ocn.packed)
+        default: break
+        }
         let head = Self.versionPlace.upperBound
         let length = key.count - (kind == .number ? 1 : 0)
         bytes = [UInt8](unsafeUninitializedCapacity: head + length) { buffer, count in
@@ -66,7 +84,7 @@ struct ActRow {
             (row[2], row[3]) = (UInt8(truncatingIfNeeded: stamp.operation), version.number == 1 ? 1 : 0)
             row.storeBytes(of: Self.hour(of: stamp.time), toByteOffset: Self.hourPlace.lowerBound, as: UInt32.self)
             row.storeBytes(of: stamp.author.bigEndian, toByteOffset: Self.authorPlace.lowerBound, as: UInt32.self)
-            row.storeBytes(of: stamp.carrier.bigEndian, toByteOffset: Self.authorPlace.upperBound, as: UInt32.self)
+            row.storeBytes(of: carrier.bigEndian, toByteOffset: Self.authorPlace.upperBound, as: UInt32.self)
             row.storeBytes(of: version.number.bigEndian, toByteOffset: Self.versionPlace.lowerBound, as: UInt64.self)
             key.withBytes { for place in 0..<length { row[head + place] = $0[place] } }
             count = head + length
@@ -83,7 +101,12 @@ struct ActRow {
         Timestamp(millisecondsSinceEpoch: (Self.lastHour - number(at: Self.hourPlace) + 1) * Self.hourLength - 1)
     }
 
-    /// The records that the row may stand for.
+    /// Stands in for an account's key, which is personal data. Accounts can share an alias.
+    static func alias(of account: AccountRecord) -> RegisterKey {
+        RegisterKey("u\(account.createdAt.millisecondsSinceEpoch)")
+    }
+
+    /// The records that the row may stand for, or an account's alias.
     var keys: [RegisterKey] {
         let text = String(decoding: bytes[Self.versionPlace.upperBound...], as: UTF8.self)
         return (kind == .number ? (0...9).map { "\(text)\($0)" } : [text]).compactMap { RegisterKey(checking: $0) }

@@ -126,7 +126,7 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
 
     // MARK: The administration log
 
-    /// See `ActRow`: a version that a system administrator wrote. The row is never removed.
+    /// See `ActRow`: a version that a system administrator wrote. `ActBackfill` removes the row after a year.
     case administrativeAct = "A"
     /// `position`: how much of this store's replication log is known to have those rows.
     case indexedActs = "eA"

@@ -55,8 +55,8 @@ public protocol Registers: Sendable {
     /// Adds index rows on this node, for versions that it stored before such rows existed.
     func addIndex(_ rows: [[UInt8]]) async
 
-    /// Deletes obsolete index rows on this node. `rows` must not include any row that belongs to a record's current
-    /// version.
+    /// Deletes obsolete index rows on this node. `rows` must not include any row by which a record's current
+    /// version is still looked up.
     func forgetIndex(_ rows: [[UInt8]]) async
 
     /// Returns the requested versions in ascending order, fetching any missing versions from peers. The result omits

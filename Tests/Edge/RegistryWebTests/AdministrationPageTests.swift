@@ -9,9 +9,12 @@ struct AdministrationPageTests {
     private let web: WebFixture
     private let cluster: SharedCluster
     private let registry: Registry
+    private let warning: String = "An administrator of gamma changed your records"
 
     init() async throws {
-        web = try await WebFixture()
+        var limits = RegistryFixture.limits
+        limits.administrationBudget = 60
+        web = try await WebFixture(limits: limits)
         cluster = try await SharedCluster(web.core)
         registry = web.core.registry
     }
@@ -48,7 +51,6 @@ struct AdministrationPageTests {
 
     @Test("Home tells a company of changes to its own records only")
     func interventions() async throws {
-        let warning = "An administrator of gamma changed your records"
         try await meddle(with: web.core.telnyxCaller, "2122200771", "beta")
         #expect(try await !page("/home").contains(warning))
         try await meddle(with: web.core.verizonCaller, "2122200772", "alpha")
@@ -83,5 +85,67 @@ struct AdministrationPageTests {
             let bounded = try await page(path)
             #expect((common + rivals).filter { bounded.contains($0) } == common)
         }
+    }
+
+    @Test("A bulk change hides no act of the same hour, and both pages say that it was not read in full")
+    func crowdedHour() async throws {
+        let numbers = (1_000...1_070).map { RegistryFixture.number("\(home)212220\($0)") }
+        #expect(try await !page("/home").contains("too many changes"))
+        for number in numbers.dropLast() {
+            _ = try await registry.numbers.reserve(number, for: RegistryFixture.telnyx, cluster.beta.request).done()
+        }
+        _ = try await registry.numbers.allocate(
+            numbers[70],
+            to: RegistryFixture.verizon,
+            changes: .none,
+            cluster.alpha.request
+        ).done()
+        for number in numbers { _ = try await registry.numbers.release(number, cluster.beta.request).done() }
+        web.core.clock.advance(seconds: 61)
+        let (news, log) = (try await page("/home"), try await page("/administration"))
+        #expect(news.contains("An administrator of beta changed") && news.contains("too many changes"))
+        #expect(log.contains("2122201070") && log.contains("too large to read in full"))
+    }
+
+    @Test("Taking a part of a block names the carrier that had it then")
+    func partOfBlock() async throws {
+        let blocks = ["212330", "212330-4", "212229"].map { RegistryFixture.block(home.block($0)) }
+        _ = try await registry.blocks.change(blocks[0], .grant(RegistryFixture.verizon), cluster.alpha.request).done()
+        // A harmless act comes first in the group.
+        _ = try await registry.blocks.change(blocks[2], .grant(RegistryFixture.telnyx), cluster.gamma.request).done()
+        _ = try await registry.blocks.change(blocks[1], .transfer(RegistryFixture.telnyx), cluster.gamma.request).done()
+        if home == .us {
+            web.core.clock.advance(seconds: 1)
+            _ = try await registry.blocks.change(blocks[0], .reclaim, cluster.alpha.request).done()
+        }
+        #expect(try await page("/home").contains(warning))
+        let headline = home.choose(us: "Block transferred", gb: "Block taken back")
+        let lines = try await page("/administration?format=csv").split(whereSeparator: \.isNewline)
+        #expect(lines.contains { $0.contains(headline) && $0.contains("Verizon") })
+    }
+
+    @Test("A company sees the API keys and accounts that another made for its carrier", arguments: [true, false])
+    func credentials(isKey: Bool) async throws {
+        for (name, ocn) in [("planted-alpha", RegistryFixture.verizon), ("planted-beta", RegistryFixture.telnyx)] {
+            if isKey {
+                _ = try await registry.apiKeys.make(
+                    APIKeyDraft(name: name, role: .carrier, ocn: ocn),
+                    cluster.gamma.request
+                ).done()
+            } else {
+                var draft = AccountDraft()
+                (draft.name, draft.role, draft.ocn) = (name, .carrier, ocn)
+                _ = try await registry.accounts.make(
+                    SharedCluster.mail("\(name)@gamma.example"),
+                    draft,
+                    cluster.gamma.request
+                ).done()
+            }
+        }
+        #expect(try await page("/home").contains(warning))
+        #expect(try await !web.ask(.get, "/administration", as: .carrier).text.contains("planted-beta"))
+        try await cluster.requireApprovals()
+        let log = try await page("/administration")
+        #expect(log.contains("planted-alpha") && !log.contains("planted-beta"))
     }
 }

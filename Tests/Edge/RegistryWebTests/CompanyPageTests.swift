@@ -48,6 +48,10 @@ struct CompanyPageTests {
     func log() async throws {
         let (registry, beta) = (web.core.registry, cluster.beta)
         let numbers = ["2122200771", "2122200772", "2122200773"].map { RegistryFixture.number("\(home)" + $0) }
+        // The log leaves out a number's first allocation.
+        for (number, carrier) in zip(numbers, [web.core.verizonCaller, web.core.telnyxCaller, web.core.telnyxCaller]) {
+            _ = try await registry.numbers.reserve(number, for: nil, RegistryFixture.request("first", carrier)).done()
+        }
         // Beta's administrator acts for alpha's carrier, for its own, and again for alpha's.
         for (number, ocn) in zip(numbers, [RegistryFixture.verizon, RegistryFixture.telnyx]) {
             _ = try await registry.numbers.allocate(number, to: ocn, changes: .none, beta.request).done()
@@ -59,6 +63,8 @@ struct CompanyPageTests {
             cluster.gamma.request
         ).done()
         #expect(try await web.post("/numbers/\(numbers[0])/update", as: .carrier, ["cnam": "LATER"]).status == 303)
+        let open = try await web.ask(.get, "/administration", as: .systemAdministrator).text
+        #expect(numbers.map { open.contains($0.description.suffix(10)) } == [true, false, true])
         try await cluster.requireApprovals()
 
         let all = try await web.ask(.get, "/administration", as: .systemAdministrator).text
@@ -67,7 +73,7 @@ struct CompanyPageTests {
         ] {
             #expect(all.contains(text), "\(text)")
         }
-        #expect(numbers.map { all.contains($0.description.suffix(10)) } == [true, false, true])
+        #expect(numbers.map { all.contains($0.description.suffix(10)) } == [true, false, false])
         let own = try await web.ask(.get, "/administration", as: .carrier).text
         #expect(numbers.map { own.contains($0.description.suffix(10)) } == [true, false, false])
         #expect(own.contains("Made node 3 (gamma) a voter"))

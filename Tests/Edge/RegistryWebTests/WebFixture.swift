@@ -32,13 +32,14 @@ struct WebFixture: Sendable {
 
     init(
         isSecure: Bool = false,
+        limits: RegistryLimits = RegistryFixture.limits,
         policy: NumberingPolicy = NumberingPolicy(),
         porting: PortingPolicy = PortingPolicy(),
         certificates: [CertificateTerm] = [],
         orderQueue: RequestQueue? = nil,
         onReading: @escaping @Sendable () -> Void = {}
     ) async throws {
-        core = try await RegistryFixture(policy: policy, porting: porting)
+        core = try await RegistryFixture(limits: limits, policy: policy, porting: porting)
         var api = APIConfiguration().following(core.registry)
         api.numbering = { [numbering = api.numbering] in
             onReading()

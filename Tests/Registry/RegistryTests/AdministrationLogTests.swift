@@ -45,34 +45,80 @@ struct AdministrationLogTests {
         await fixture.registers.scanIndex(prefix: IndexPrefix.administrativeAct.bytes, after: nil, limit: 1_000)
     }
 
-    @Test("An import writes a row for ten numbers, and a larger one neither costs a reader more nor hides an act")
+    private func suspend(_ lines: Range<Int>) async throws {
+        try await allocate(lines)
+        for line in lines { _ = try await registry.numbers.suspend(number(line), request).done() }
+    }
+
+    @Test("Neither a new number nor a carrier's change gets a row")
+    func noRows() async throws {
+        let before = await rows()
+        try await allocate(0..<1)
+        _ = try await registry.numbers.reserve(number(1), for: RegistryFixture.verizon, request).done()
+        _ = try await registry.numbers.suspend(number(0), RegistryFixture.request("own", fixture.verizonCaller)).done()
+        #expect(await rows() == before)
+    }
+
+    @Test("Rows that are too old for the log are removed, and not written again")
+    func oldRows() async throws {
+        try await allocate(0..<1)
+        try await rename("OLD")
+        let old = await rows()
+        fixture.clock.advance(seconds: 3_600)
+        try await rename("NEW")
+        let recent = await rows().filter { !old.contains($0) }
+        fixture.clock.advance(days: AdministrationLog.longestDays)
+        await registry.administration.backfill.prune()
+        #expect(await rows() == recent && recent.count == 1)
+        _ = await registry.administration.backfill.catchUp {}
+        #expect(await rows() == recent)
+    }
+
+    @Test("An account's address is not in the index, and leaves the log when the account is erased")
+    func account() async throws {
+        func values() async throws -> [String] {
+            try await search().acts.flatMap(\.entries).flatMap(\.changes).compactMap(\.new)
+        }
+        let mail = SharedCluster.mail("jane@verizon.example")
+        var draft = AccountDraft()
+        (draft.name, draft.role, draft.ocn) = ("Jane", .carrier, RegistryFixture.verizon)
+        _ = try await registry.accounts.make(mail, draft, request).done()
+        #expect(try await values().contains(mail.text))
+        #expect(await !rows().contains { String(decoding: $0, as: UTF8.self).contains("jane") })
+        draft.isDisabled = true
+        _ = try await registry.accounts.change(mail, draft, request).done()
+        _ = try await registry.erasures.erase(account: mail, request).done()
+        #expect(try await !values().contains { $0.lowercased().contains("jane") })
+    }
+
+    @Test("A bulk change writes a row for ten numbers, and a larger one neither costs a reader more nor hides an act")
     func rowsRead() async throws {
         func cost() async throws -> Int {
             let before = fixture.registers.indexRowCount + fixture.registers.lookUpCount
             #expect(try await names() == ["FIRST"])
             return fixture.registers.indexRowCount + fixture.registers.lookUpCount - before
         }
-        try await allocate(0..<60)
+        try await suspend(0..<60)
         try await rename("FIRST")
         let (small, written) = (try await cost(), await rows().count)
-        try await allocate(60..<600)
+        try await suspend(60..<300)
         #expect(try await cost() == small)
         #expect(small < 120 && fixture.registers.scanCount(prefix: "n") == 0)
-        #expect(await rows().count == written + 54)
+        #expect(await rows().count == written + 24)
         let found = try await search()
-        #expect(found.stoppedAt == nil && found.acts.filter(\.hasMore).map(\.count) == [50])
+        #expect(found.stoppedAt == nil && found.acts.filter(\.hasMore).map(\.count) == [30])
     }
 
     @Test("A search that stops early says where, and still has the other kinds of change")
     func budget() async throws {
-        try await allocate(0..<1)
+        try await suspend(0..<1)
         for hour in 0..<40 {
             fixture.clock.advance(seconds: 3_600)
             try await rename("N\(hour)")
         }
         let found = try await search()
         let end = try #require(found.stoppedAt)
-        #expect(found.acts.contains { $0.provenance?.operation == .allocateNumber })
+        #expect(found.acts.contains { $0.provenance?.operation == .suspendNumber })
         let (later, earlier) = (try await names(), try await names(until: end))
         #expect(later.count < 40 && later.union(earlier).count == 40)
     }

@@ -2,8 +2,8 @@ import Numbering
 
 /// What the index needs to know about a version that a system administrator wrote.
 ///
-/// Every node looks for this in every version that it accepts, so reading it allocates nothing, and ends after the
-/// provenance for any other author.
+/// Every node looks for this in every version that it accepts, so reading it allocates nothing, and for any other
+/// author ends at the role, which is a record's third value.
 package struct AdministratorStamp: Sendable {
     package private(set) var time: Timestamp = .epoch
     /// A digest of the actor, because an address can be erased.
@@ -16,6 +16,14 @@ package struct AdministratorStamp: Sendable {
     private static let erasedAuthor: UInt32 = Array(MailAddress.erased.text.utf8).withUnsafeBytes(digest)
 
     package var isAuthorErased: Bool { author == Self.erasedAuthor }
+
+    /// Whether the operation is one that adds numbers to an inventory.
+    package var isAllocation: Bool {
+        switch Operation(wireCode: operation) {
+        case .allocateNumber, .reserveNumber, .importNumbers, .takeOverNumber: true
+        default: false
+        }
+    }
 
     /// Returns `nil` for other roles' versions, for nodes' own work, and for versions that only count an attempt.
     package init?(content: [UInt8], isNumber: Bool) {
@@ -51,6 +59,8 @@ package struct AdministratorStamp: Sendable {
             case .varint(1): time = try reader.time("provenance.time")
             case .bytes(2): actor = try reader.bytes()
             case .varint(3): role = try reader.varint()
+            // A carrier's role is not written, so the node that follows it settles the question.
+            case .varint(4) where role != Role.systemAdministrator.wireCode: return false
             case .varint(5): operation = try reader.varint()
             case .bytes(6), .bytes(7):
                 hasOperation = true

@@ -28,6 +28,9 @@ extension AdministrativeAct {
         case (.hook, _): "Webhook \(effect.rawValue)"
         case (.certificate, _): "Certificate \(effect.rawValue)"
         case (.identityProvider, _): "Single sign-on \(effect.rawValue)"
+        case (.apiKey, .removed): "API key revoked"
+        case (.apiKey, _): "API key \(effect.rawValue)"
+        case (.account, _): "Account \(effect.rawValue)"
         case (.customer, _): "Customer \(effect.rawValue)"
         }
     }
@@ -50,7 +53,8 @@ extension AdministrativeAct.Entry {
             return ("Custom fields", request.may(.importNumbers, .init(ocn: request.caller?.ocn)) ? "/fields" : "")
         case .portOrder(let id): return ("Port order", "/port-orders/" + id.uuid)
         case .reversal(let id): return ("Reversal", "/port-reversals/" + id.uuid)
-        case .carrier(let ocn), .merger(let ocn), .certificate(let ocn), .identityProvider(let ocn), .customer(let ocn):
+        case .carrier(let ocn), .merger(let ocn), .certificate(let ocn), .identityProvider(let ocn), .customer(let ocn),
+            .apiKey(let ocn), .account(let ocn):
             return (request.site.carrier(ocn), "/ocns/\(ocn)")
         // A removed webhook has no page.
         case .hook(let id): return ("Webhook \(id)", "/hooks")

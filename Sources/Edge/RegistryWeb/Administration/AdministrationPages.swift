@@ -28,11 +28,10 @@ struct AdministrationPages: Sendable {
             "rows": shown.map { Self.row($0, request) },
         ]
         if let until { model["until"] = site.timeModel(until) }
+        if let time = found.skippedAt { model["skippedAt"] = site.timeModel(min(time, request.now)) }
         if let time = found.stoppedAt {
-            // One hour can have more than a search reads, and the link must get past it.
-            let next = time < until ?? .latest ? time : time.adding(milliseconds: -3_600_000)
             model["stoppedAt"] = site.timeModel(min(time, request.now))
-            model["earlier"] = "/administration?days=\(days)&until=" + next.description.percentEncoded
+            model["earlier"] = "/administration?days=\(days)&until=" + time.description.percentEncoded
         }
         return request.page("administration", title: "Administration log", model)
     }

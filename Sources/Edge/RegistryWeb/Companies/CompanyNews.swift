@@ -12,7 +12,7 @@ struct CompanyNews: Sendable {
     private static let days: Int = 7
 
     private let log: AdministrationLog
-    private let searches: CountCache<Reader, [String: Timestamp]> = CountCache()
+    private let searches: CountCache<Reader, AdministrationLog.Interventions> = CountCache()
 
     init(log: AdministrationLog) {
         self.log = log
@@ -35,17 +35,22 @@ struct CompanyNews: Sendable {
     }
 
     /// The companies whose administrators have recently changed the caller's records, latest first.
-    func interventions(_ caller: Caller, _ request: PageRequest) async throws -> [Model] {
-        guard let company = request.records.knownCharter?.company(of: caller) else { return [] }
+    func interventions(_ caller: Caller, _ request: PageRequest) async throws -> Model {
+        guard let company = request.records.knownCharter?.company(of: caller) else {
+            return ["intervening": [Model](), "isPartlyChecked": false]
+        }
         let start = request.now.adding(days: -Self.days)
-        let latest = try await searches.value(
+        let found = try await searches.value(
             Reader(company: company, role: caller.role, ocn: caller.ocn),
             now: request.now
         ) {
             await log.interventions(since: start, for: caller)
         }
-        return latest.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map {
-            ["company": $0, "latest": request.site.timeModel($1), "href": "/administration?days=\(Self.days)"]
+        let companies = found.latest.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.map { company, time -> Model in
+            ["company": company, "latest": request.site.timeModel(time)]
         }
+        return [
+            "intervening": companies, "isPartlyChecked": found.isPartial, "href": "/administration?days=\(Self.days)",
+        ]
     }
 }
