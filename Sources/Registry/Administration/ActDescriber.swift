@@ -21,7 +21,8 @@ struct ActDescriber {
         } else if isFirst {
             act.effect = .added
         }
-        (act.provenance, act.company) = (records.visible(new.provenance, to: reader), company)
+        let carriers: [OCN?] = act.carriers.isEmpty ? [nil] : act.overridden
+        (act.provenance, act.company) = (records.visible(new.provenance, to: reader, actingOn: carriers), company)
         return act
     }
 

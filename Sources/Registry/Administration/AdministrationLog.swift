@@ -70,7 +70,7 @@ package struct AdministrationLog: Sendable {
             acts.append(
                 AdministrativeAct(
                     entries: [.init(subject: .members(event.summary), changes: [])],
-                    provenance: event.author.map { records.visible($0, to: caller) },
+                    provenance: event.author.map { records.visible($0, to: caller, actingOn: [nil]) },
                     company: event.company
                 )
             )

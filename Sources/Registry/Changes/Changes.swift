@@ -81,10 +81,14 @@ public final class Changes: Sendable {
             if showsActor, ocn == nil, case .number(let entry) = content {
                 showsActor = !records.isOtherCompanysWork(entry.record, for: caller)
             }
+            let shown =
+                if case .number(let entry) = content { records.visibleAuthor(of: entry.record, to: caller) } else {
+                    records.visible(provenance, to: caller, actingOn: [ocn])
+                }
             return RegistryChange(
                 cursor: cursor.at(position, of: store),
                 content: content,
-                provenance: records.visible(provenance, to: caller),
+                provenance: shown,
                 showsActor: showsActor
             )
         }

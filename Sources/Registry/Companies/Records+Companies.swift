@@ -25,7 +25,7 @@ extension Records {
 
     /// Returns an administrator or auditor with its company's boundary, as far as this node knows it.
     package func bounded(_ caller: Caller, assumingApprovals: Bool = false) -> Caller {
-        guard caller.role.isForAllCarriers,
+        guard tables.companies.isShared, caller.role.isForAllCarriers,
             let boundary = tables.companies.boundary(
                 of: caller.credential.company,
                 isEnforced: assumingApprovals || tables.policy.requiresApproval
@@ -38,12 +38,15 @@ extension Records {
 
     /// Like `bounded`, before a change. A quorum confirms the boundary, because an operator can make its own node lag.
     package func confirmingBoundary(of caller: Caller) async -> Caller {
+        await withConfirmedBoundary(caller) ?? bounded(caller, assumingApprovals: true)
+    }
+
+    /// Returns `nil` if no quorum answers.
+    func withConfirmedBoundary(_ caller: Caller) async -> Caller? {
         guard caller.role.isForAllCarriers, isShared else { return caller }
-        guard status.isQuorumReachable else { return bounded(caller, assumingApprovals: true) }
-        guard case .impossible = await ask(for: [RegisterKeys.charter, RegisterKeys.policy]) else {
-            return bounded(caller)
-        }
-        return bounded(caller, assumingApprovals: true)
+        guard status.isQuorumReachable else { return nil }
+        if case .impossible = await ask(for: [RegisterKeys.charter, RegisterKeys.policy]) { return nil }
+        return bounded(caller)
     }
 
     /// Unlike `Caller.isBarred`, this leaves out the accounts of a company that has left, which somebody must be able to erase.
@@ -53,8 +56,11 @@ extension Records {
 
     /// Returns what the companies must know before a policy turns approvals on.
     package func warning(aboutApprovalsIn policy: ClusterPolicy) -> String? {
-        policy.requiresApproval && !tables.policy.requiresApproval && knownCharter?.companies.count == 2
-            ? Charter.warningForTwo : nil
+        guard policy.requiresApproval, !tables.policy.requiresApproval else { return nil }
+        let warnings = [knownCharter?.companies.count == 2 ? Charter.warningForTwo : nil, adoptionWarning].compactMap(
+            \.self
+        )
+        return warnings.isEmpty ? nil : warnings.joined(separator: " ")
     }
 
     func custody() async throws(RequestFailure) -> Custody {

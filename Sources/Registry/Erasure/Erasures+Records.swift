@@ -130,6 +130,11 @@ extension Erasures {
             )
         }
         var next = record.successor(ordering: rules, version: current.number, records.context(request))
+        if let former = record as? HookRecord, var hook = next as? HookRecord {
+            // The erased address may be all that says whose webhook this is.
+            hook.company = records.creatingCompany(of: former)
+            next = hook as? Record ?? next
+        }
         if report.isOnHold { next.provenance.source = Self.overrideMark }
         next.follow(record, version: current.number, hasOlderMembers: records.hasMembers(below: .fifth))
         let earlier = ErasureCodec.rules(in: current.content)

@@ -83,8 +83,10 @@ package struct Fork: Sendable {
     }
 
     /// The part of a value's ID that names its record.
-    static func id(of key: RegisterKey) -> String {
-        VersionHash.hash(number: 1, base: .none, content: key.bytes).description.prefix(8) + "-"
+    static func id(of key: RegisterKey) -> String { hash(of: key).prefix(8) + "-" }
+
+    static func hash(of key: RegisterKey) -> String {
+        VersionHash.hash(number: 1, base: .none, content: key.bytes).description
     }
 
     /// The current value's ID, which doesn't depend on the version, because counters can still add versions.

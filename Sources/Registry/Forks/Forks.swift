@@ -90,9 +90,14 @@ package final class Forks: Sendable {
 
     // MARK: - Listing
 
-    /// Returns the keys of the forked records in ascending order.
-    package func keys(caller: Caller) -> Answer<[RegisterKey]> {
-        denial(to: caller).map { .rejected($0) } ?? .done(records.forks.records.sorted(), isReplay: false)
+    /// Returns the keys of the forked records, sorted by their cursors.
+    package func keys(caller: Caller) -> Answer<[(key: RegisterKey, cursor: String)]> {
+        if let refusal = denial(to: caller) { return .rejected(refusal) }
+        // A key can be the email address of another member's user.
+        let keys = records.forks.records.map {
+            (key: $0, cursor: caller.enforcedBoundary == nil ? $0.text : Fork.hash(of: $0))
+        }
+        return .done(keys.sorted { $0.cursor < $1.cursor }, isReplay: false)
     }
 
     /// Describes one of the records that `keys` returned, from the local replica.

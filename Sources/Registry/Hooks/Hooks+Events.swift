@@ -26,7 +26,7 @@ extension Hooks {
 
     /// All active webhooks.
     public var active: [HookRecord] {
-        records.tables.hooks.map(\.record).filter { $0.state == .active && !isPlanted($0) }
+        records.tables.hooks.map(\.record).filter { $0.state == .active && !isUntrusted($0) }
     }
 
     /// The last position in this node's replication log.

@@ -218,7 +218,7 @@ public final class Hooks: Sendable {
 
     /// Returns an active webhook, or `nil` if the webhook is paused, was removed, or was reported gone by its receiver.
     public func active(_ id: String) -> HookRecord? {
-        records.tables.hook(id).flatMap { $0.record.state == .active && !isPlanted($0.record) ? $0.record : nil }
+        records.tables.hook(id).flatMap { $0.record.state == .active && !isUntrusted($0.record) ? $0.record : nil }
     }
 
     /// Returns a webhook's valid signing secrets, starting with the current secret. The list is empty if this node

@@ -84,7 +84,7 @@ struct JobRunner {
     /// Processes the job's next part and returns the updated job.
     private func advanced(_ job: OrderJob) async throws -> OrderJob {
         var next = job
-        if job.step != .undoing, !job.isCancelled, await !authorize(&next) {
+        if job.step != .undoing, !job.isCancelled, try await !authorize(&next) {
             next.problem = "The account or API key that placed the job no longer has the right to it."
         }
         do throws(OrderError) {
@@ -119,8 +119,11 @@ struct JobRunner {
     }
 
     /// Gives the job its author's present boundary, and returns whether the author could still place it.
-    private func authorize(_ job: inout OrderJob) async -> Bool {
-        guard let author = await records.present(job.caller) else { return false }
+    private func authorize(_ job: inout OrderJob) async throws -> Bool {
+        guard let present = await records.present(job.caller) else { return false }
+        guard let author = await records.withConfirmedBoundary(present) else {
+            throw Setback.temporary("the rights of the job's author could not be confirmed")
+        }
         if let boundary = author.credential.boundary {
             job.caller.credential.boundary = boundary
             job.caller.credential.company = author.credential.company

@@ -18,23 +18,25 @@ extension Order {
         return [ocn, filtered].compactMap(\.self) + (carriers ?? [])
     }
 
-    /// Whether the order selects by a release, which has named its numbers. See `HoldingsQuery.carriers`.
-    var followsRelease: Bool {
-        if case .holdings(let query) = selection { query.release != nil } else { false }
-    }
-
     /// Returns the order for the carriers of the caller's company, unless it names a carrier or its numbers.
     func limited(toCompanyOf caller: Caller) throws(OrderError) -> Order {
         guard caller.role == .systemAdministrator, ocn == nil, carriers == nil, spansCarriers,
             let own = caller.credential.boundary?.ownCarriers
         else { return self }
-        guard !own.isEmpty || followsRelease else {
+        guard !own.isEmpty || selection.followsRelease else {
             let rule = "is required, because your company has no carrier of its own"
             throw .refused(.field(FieldError(field: "ocn", value: "", rule: rule)))
         }
         var order = self
         order.carriers = Set(own)
         return order
+    }
+}
+
+extension Order.Selection {
+    /// Whether it selects by a release, which has named its numbers. See `HoldingsQuery.carriers`.
+    var followsRelease: Bool {
+        if case .holdings(let query) = self { query.release != nil } else { false }
     }
 }
 

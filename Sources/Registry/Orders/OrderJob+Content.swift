@@ -66,7 +66,9 @@ extension OrderJob {
         if let selectedCustomer { lines.add("selected-customer", selectedCustomer.description) }
         if let newCustomer { lines.add("new-customer", newCustomer.description) }
         lines.add("node", "\(node)", "\(updatedAt)")
-        return Array(((carriers == nil ? Self.tag : Self.limitedTag) + "\n" + lines.text).utf8)
+        // An older node must read a finished job to erase it. But it could carry out a finished dry run.
+        let suitsOlderNodes = carriers == nil || step.isEnd && !isDryRun
+        return Array(((suitsOlderNodes ? Self.tag : Self.limitedTag) + "\n" + lines.text).utf8)
     }
 
     /// Decodes a job, or returns `nil` if this node cannot read it.

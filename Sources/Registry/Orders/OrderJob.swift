@@ -190,9 +190,16 @@ public struct OrderJob: Equatable, Sendable {
         order.locks = locks
         order.isDryRun = step.isTrial
         // A release can have covered more carriers, and only the query tells whose release it was.
-        if case .holdings(let query) = self.selection, query.release != nil { return order }
-        order.carriers = carriers
+        if !wholeSelection.followsRelease { order.carriers = carriers }
         return order
+    }
+
+    private var wholeSelection: Order.Selection {
+        switch selection {
+        case .range(let first): .range(first: first, count: total)
+        case .matching(let query): .matching(query, count: total)
+        case .holdings(let query): .holdings(resolved(query))
+        }
     }
 
     func resolved(_ query: HoldingsQuery) -> HoldingsQuery {
@@ -211,12 +218,7 @@ public struct OrderJob: Equatable, Sendable {
 
     /// A copy of the job's order with the dry-run option turned off, for use after a successful dry run.
     public var carriedOut: Order {
-        var order =
-            switch selection {
-            case .range(let first): order(.range(first: first, count: total))
-            case .matching(let query): order(.matching(query, count: total))
-            case .holdings(let query): order(.holdings(resolved(query)))
-            }
+        var order = order(wholeSelection)
         (order.isDryRun, order.isAllOrNothing) = (false, isAllOrNothing)
         return order
     }

@@ -4,11 +4,6 @@ import Wire
 extension Records {
     /// Returns a caller with the rights that it has now, or `nil` if its API key or account no longer works.
     func present(_ author: Caller) async -> Caller? {
-        guard let caller = await working(author) else { return nil }
-        return await confirmingBoundary(of: caller)
-    }
-
-    private func working(_ author: Caller) async -> Caller? {
         // Work that waited for a node to come back must not rest on what that node knew before.
         if author.actor.hasPrefix("key:"), let key = RegisterKeys.key(apiKey: String(author.actor.dropFirst(4))) {
             _ = await ask(for: [key])
@@ -25,14 +20,31 @@ extension Records {
 
     /// Returns the author of a change, limited to the details that this reader of the history or the change feed may
     /// see.
-    func visible(_ provenance: Provenance, to reader: Caller) -> Provenance {
-        provenance.visible(to: reader, author: author(named: provenance.actor))
+    ///
+    /// With approvals, another company's administrator is named only if one of the `carriers` that it acted on is no
+    /// other member's. There, `nil` stands for a shared record.
+    func visible(_ provenance: Provenance, to reader: Caller, actingOn carriers: [OCN?] = []) -> Provenance {
+        let author = author(named: provenance.actor)
+        if tables.companies.isShared, provenance.role.isForAllCarriers, !provenance.isByNode,
+            tables.policy.requiresApproval, let charter = knownCharter
+        {
+            let own = charter.company(of: reader)
+            let isColleague = author.map { charter.company(of: $0) == own } ?? false
+            guard isColleague || carriers.contains(where: { [nil, own].contains(charter.company(of: $0)) }) else {
+                return provenance.withholding(author)
+            }
+        }
+        return provenance.visible(to: reader, author: author)
     }
 
-    /// The same for a version of a number. A company learns no more than a carrier about another's work on its own numbers.
+    /// The same for a version of a number. A port's step is its author's own business, and a free number was anybody's.
     func visibleAuthor(of record: NumberRecord, to reader: Caller) -> Provenance {
-        let isStranger = isOtherCompanysWork(record, for: reader)
-        return visible(record.provenance, to: isStranger ? Caller(role: .carrier, actor: reader.actor) : reader)
+        switch record.provenance.operation {
+        case .requestPort, .refusePIN, .resubmitPort, .setRouting, .approvePort, .rejectPort, .disputePort, .cancelPort,
+            .restorePort, .completePort, .reversePort, .handOverNumber:
+            visible(record.provenance, to: reader)
+        default: visible(record.provenance, to: reader, actingOn: record.state == .available ? [] : [record.ocn])
+        }
     }
 
     /// Whether another member company wrote this version for a member's carrier, or freed the number with it.

@@ -31,10 +31,11 @@ extension Records {
             // If the account's own user made the change, show the author, because the reader already knows the
             // account's email address.
             let isByOwner = (record as? AccountRecord)?.mail.text == record.provenance.actor
+            let shown = visible(record.provenance, to: caller, actingOn: [reading.resource(stored).ocn])
             entries.append(
                 HistoryEntry(
                     version: version.number,
-                    provenance: isByOwner ? record.provenance : visible(record.provenance, to: caller),
+                    provenance: isByOwner ? record.provenance : shown,
                     changes: Self.changes(from: previous, to: record),
                     hash: version.hash,
                     base: version.base,

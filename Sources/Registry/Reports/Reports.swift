@@ -22,7 +22,7 @@ public final class Reports: Sendable {
         if let denial = records.denial(of: .listHoldings, caller: caller, resource: .init(ocn: query.ocn)) {
             return .rejected(denial)
         }
-        if query.ocn == nil { query.hidden = caller.enforcedBoundary?.otherCarriers ?? [] }
+        query.hidden = caller.hiddenCarriers(inListOf: query.ocn)
         query.limit = max(1, min(query.limit, records.limits.reportRows))
         let page: Page<UtilizationRow, String> =
             switch query.grouping {

@@ -1,6 +1,8 @@
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
+import Replication
 import Testing
 import Wire
 
@@ -54,6 +56,39 @@ struct RivalViewTests {
             let totals = try await answers { try await registry.portQueue.list(query, caller: $0).done().total }
             #expect(totals == [1, 1, 0])
         }
+    }
+
+    @Test("A port doesn't name the other company's administrator or its request, even to a carrier's staff")
+    func authors() async throws {
+        let asked = try cluster.beta.request
+        _ = try await registry.ports.request(of: numbers[0], to: RegistryFixture.telnyx, pin: nil, asked).done()
+        let version = try #require(cluster.fixture.registers.local(RegisterKeys.key(numbers[0]))).version
+        let entry = Versioned(try RecordCodec.decodeNumber(version.content), version: version.number)
+        #expect(
+            await registry.portQueue.timeline(of: entry, caller: asked.caller).events.map(\.author) == [
+                asked.caller.actor
+            ]
+        )
+        for reader in [try cluster.alpha.caller, verizon.caller] {
+            #expect(await registry.portQueue.timeline(of: entry, caller: reader).events.map(\.author) == [nil])
+            let history = try await registry.numbers.history(of: numbers[0], caller: reader).done().entries
+            let feed = try await registry.changes.list(from: .beginning, limit: 1_000, caller: reader).done().changes
+            let steps = (history.map(\.provenance) + feed.map(\.provenance)).filter { $0.operation == .requestPort }
+            #expect(steps.map(\.requestID.text) == ["withheld", "withheld"])
+        }
+    }
+
+    @Test("The cursor of a forked account is not its address")
+    func forkCursor() async throws {
+        let key = RegisterKeys.key(cluster.beta.mail)
+        let earlier = try #require(cluster.fixture.registers.store.registers[key])
+        var draft = AccountDraft()
+        draft.isDisabled = true
+        _ = try await cluster.beta.registry.accounts.change(cluster.beta.mail, draft, cluster.beta.request).done()
+        cluster.fixture.registers.fork(key, to: earlier)
+        await registry.runDueWork()
+        let cursors = try registry.forks.keys(caller: cluster.alpha.caller).done().map(\.cursor)
+        #expect(cursors.map { $0.contains("beta") } == [false])
     }
 
     @Test("A list continues past another member's rows, and no cursor names one")

@@ -10,7 +10,10 @@ extension Provenance {
     /// - Returns: The unchanged provenance if `reader` may see the author, and otherwise a copy that identifies the
     ///   author only by role or, for a carrier's staff, by OCN.
     public func visible(to reader: Caller, author: Caller?) -> Provenance {
-        guard !isAttributed(to: reader, author: author) else { return self }
+        isAttributed(to: reader, author: author) ? self : withholding(author)
+    }
+
+    package func withholding(_ author: Caller?) -> Provenance {
         var shown = self
         shown.actor = author?.carrier.map { "OCN \($0)" } ?? role.words
         shown.requestID = Self.withheld

@@ -8,8 +8,8 @@ import Replication
 extension OperationsController {
     func forks(_ call: APIRequest, _ query: Model<API.PageQuery>) throws(Problem) -> Reply<API.Page<API.Fork>> {
         let caller = try call.identifiedCaller()
-        return Reply(sorted: try registry.forks.keys(caller: caller).get(), by: \.text, query, asOf: records.now) {
-            let fork = registry.forks.fork($0, caller: caller)
+        return Reply(sorted: try registry.forks.keys(caller: caller).get(), by: \.cursor, query, asOf: records.now) {
+            let fork = registry.forks.fork($0.key, caller: caller)
             return Model {
                 $0.record = fork.record
                 $0.values = fork.values.map(Self.model)

@@ -86,6 +86,7 @@ struct HookPages: Sendable {
         if case .done(let known, _) = await hooks.deliveries(of: id, for: try request.person()) { deliveries = known }
         var model = Self.model(hook, try await hooks.failing(visibleTo: request.person()), request.site)
         model["pauseReason"] = hook.pauseReason ?? ""
+        model["awaitsAdoption"] = hooks.awaitsAdoption(hook, by: try request.person())
         model["isBounded"] = request.caller?.enforcedBoundary != nil
         model["isGone"] = hook.state == .gone
         model["isEmpty"] = deliveries.isEmpty

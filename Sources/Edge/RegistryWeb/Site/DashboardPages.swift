@@ -112,9 +112,20 @@ struct DashboardPages: Sendable {
             }
             let attempts = PortWords.attempts(of: ocn, request)
             if !attempts.isEmpty { alerts.append((attempts, "/help#pin", "About \(PageCountry.pin)s")) }
-            if case .done(let all, _) = hooks.list(visibleTo: caller), all.contains(where: { $0.record.state == .gone })
-            {
+        }
+        if case .done(let listed, _) = hooks.list(visibleTo: caller) {
+            let all = listed.map(\.record)
+            if caller.ocn != nil, all.contains(where: { $0.state == .gone }) {
                 alerts.append(("A webhook was turned off because its URL is gone.", "/hooks", "View webhooks"))
+            }
+            if let hook = all.first(where: { $0.pauseReason != nil }) {
+                alerts.append(
+                    ("The registry paused a webhook, so its events are lost.", "/hooks/\(hook.id)", "View webhook")
+                )
+            }
+            if let hook = all.first(where: { hooks.awaitsAdoption($0, by: caller) }) {
+                let text = "Unless you adopt it, one of your webhooks is paused when approvals are on."
+                alerts.append((text, "/hooks/\(hook.id)", "View webhook"))
             }
         }
         if caller.role.isForAllCarriers {

@@ -47,10 +47,11 @@ struct PolicyUpdate: AsyncParsableCommand {
             let before = try await client.v1.policy.show()
             let changes = try adopted(from: before).merging(given) { $1 }
             // A person sees this in the preview.
-            if changes[PolicySetting.approval.name] == "true", !options.confirmation.hasAudience, !options.dryRun.isOn,
-                (try? await client.v1.companies.list())?.items.count == 2
-            {
-                Terminal.say(Charter.warningForTwo)
+            if changes[PolicySetting.approval.name] == "true", !options.confirmation.hasAudience, !options.dryRun.isOn {
+                let preview = try? await client.v1.policy.update.preview(()) {
+                    $0.settings = changes.map { (name: $0.key, value: $0.value) }
+                }
+                for warning in preview?.warnings ?? [] { Terminal.say(TextTable.printable(warning)) }
             }
             let after = try await update(before, with: changes, asking: question, client)
             guard !options.output.quiet else { return StandardOutput.write(line: "\(after.version)") }

@@ -66,7 +66,7 @@ package actor HookFeed {
         // Other nodes may already have sent all the events that fill a webhook's queue.
         let rounds = ready.count < positions.count ? Self.fullRounds : Self.rounds
         if round % rounds == 0 { await sender.takeMarks(registry) }
-        if round % Self.rounds == 0 { await registry.hooks.pausePlanted() }
+        if round % Self.rounds == 0 { await registry.hooks.pauseUntrusted() }
         round += 1
         let head = registry.hooks.head
         var hasMore = false
