@@ -74,6 +74,7 @@ class Competitors(CompanyTest):
         self.lost_credentials_are_recovered(delta, beta, gamma)
         self.no_secret_was_handed_over(companies)
         self.restore(alpha, beta, gamma, delta)
+        self.restore_without_a_ca(alpha, beta, gamma)
 
     def restore(self, alpha, beta, gamma, delta):
         """Beta restores the founder's backup. Alpha and gamma return, and delta never does."""
@@ -85,7 +86,12 @@ class Competitors(CompanyTest):
             for label in list(company.processes):
                 company.stop(label)
         gamma.run("cluster backup --from cluster/node-5 --to own.e164")
-        self.assertIn("belong to gamma", gamma.run(f"cluster restore own.e164 trial --node {gamma.host}").stderr)
+        trial = gamma.run(f"cluster restore own.e164 trial --keep-ca cluster --node {gamma.host}")
+        self.assertIn("belong to gamma", trial.stderr)
+        beta.run(f"cluster create unrelated --node {beta.host}")
+        refused = beta.attempt(f"cluster restore alpha.e164 trial --keep-ca unrelated --node {beta.host}")
+        self.assertIn("doesn't know the CA", refused.stderr)
+        self.assertFalse((beta.folder / "trial").exists())
 
         (beta.folder / "cluster").rename(beta.folder / "old")
         restored = beta.run(f"cluster restore alpha.e164 cluster --keep-ca old --node {beta.host}")
@@ -109,6 +115,13 @@ class Competitors(CompanyTest):
         admission = beta.json(f"cluster admit old/request.txt --fingerprint {fingerprint}")
         self.assertEqual((admission["state"], admission["approvals"]), ("open", ["beta"]))
 
+        # Alpha's ca.key is offline at first.
+        (alpha.folder / "cluster/ca.key").rename(alpha.folder / "offline.key")
+        fingerprint = alpha.ask_to_join(beta, alpha.host, "")
+        self.assertEqual(beta.json(f"cluster admit request.txt --fingerprint {fingerprint}")["state"], "open")
+        alpha.stop("join")
+        (alpha.folder / "offline.key").rename(alpha.folder / "cluster/ca.key")
+
         # Gamma's directory still has a node 3, of the old cluster.
         voters = {1: "beta"}
         for node, company in [(2, alpha), (3, gamma)]:
@@ -127,10 +140,56 @@ class Competitors(CompanyTest):
 
         # Gamma loses its only node. Its request counts as its vote once beta's node has noticed.
         gamma.stop("node-3")
-        admit = f"cluster admit request.txt --fingerprint {gamma.ask_to_join(beta, gamma.host + ':7442:8442', '')}"
+        fingerprint = gamma.ask_to_join(beta, f"{gamma.host}:7442:8442", "--replace 3")
+        admit = f"cluster admit request.txt --fingerprint {fingerprint}"
         wait_for("gamma's vote", lambda: beta.json(admit + " --replace 3")["approvals"] == ["beta", "gamma"])
         self.start(gamma, 4, port=8442)
         gamma.wait_for_voters({1: "beta", 2: "alpha", 4: "gamma"})
+
+    def restore_without_a_ca(self, alpha, beta, gamma):
+        """Beta becomes the only operator, and shares the cluster again while its policy still requires approvals."""
+        before = {entry["name"]: entry["administrators"] for entry in beta.json("company list")}
+        shutil.copy(alpha.folder / alpha.json("cluster backup")["file"], beta.folder / "second.e164")
+        for company in (alpha, beta, gamma):
+            for label in list(company.processes):
+                company.stop(label)
+        shutil.rmtree(beta.folder / "cluster")
+        restored = beta.run(f"cluster restore second.e164 cluster --node {beta.host}")
+        self.assertIn("has one operator", restored.stderr)
+        before["beta"].append("key:" + restored.stdout.split("_")[1])
+        beta.start(1)
+        beta.log_in(beta.url)
+        beta.wait_for_voters({1: None})
+        self.assertEqual(beta.json("company list"), [])
+        # Like a backup from 0.5.0, this one has companies' credentials and no charter.
+        checked = beta.run(f"cluster restore {beta.json('cluster backup')['file']} --check")
+        self.assertIn("doesn't list them", checked.stderr)
+
+        wait_for("node 1's key", lambda: beta.attempt("company add beta --ocn 073H --yes").returncode == 0)
+        fingerprint = alpha.ask_to_join(beta, alpha.host, "--ocn 9104")
+        self.assertIn("needs both", beta.run(f"cluster admit request.txt --fingerprint {fingerprint}").stdout)
+        self.start(alpha, 2)
+        alpha.wait_for_voters({1: "beta", 2: "alpha"})
+        for entry in beta.json("company list"):
+            self.assertCountEqual(entry["administrators"], before[entry["name"]])
+
+        # Gamma passes the directory of an unrelated cluster, which must stay as it is.
+        (gamma.folder / "cluster").rename(gamma.folder / "old")
+        gamma.run(f"cluster create cluster --node {gamma.host}")
+        ca = (gamma.folder / "cluster/ca.pem").read_text()
+        admission = beta.json(f"cluster admit request.txt --fingerprint {gamma.ask_to_join(beta, gamma.host, '')}")
+        self.assertEqual(admission["state"], "open")
+        alpha.run(f"proposal approve --yes {admission['id']}")
+        self.assertNotEqual(gamma.processes.pop("join").wait(60), 0)
+        self.assertIn("belongs to another cluster", gamma.log("join"))
+        self.assertEqual((gamma.folder / "cluster/ca.pem").read_text(), ca)
+        self.assertTrue((gamma.folder / "cluster/node-1/node.yaml").exists())
+
+        # Gamma's CA from before the restore no longer speaks for it.
+        shutil.rmtree(gamma.folder / "cluster")
+        (gamma.folder / "old").rename(gamma.folder / "cluster")
+        fingerprint = gamma.ask_to_join(beta, f"{gamma.host}:7442:8442", "")
+        self.assertEqual(beta.json(f"cluster admit request.txt --fingerprint {fingerprint}")["approvals"], ["beta"])
 
     def found(self, alpha, beta, gamma):
         created = alpha.run(f"cluster create cluster --node {alpha.host} --administrator ops@alpha.example")

@@ -57,6 +57,7 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
 ///     y17                 claim on blocks: its place among all such claims
 ///     yr3                 claims on routes: one of 16 slots
 ///     z7K4M2XQD           restore: the ID of the cluster that it created
+///     z-7K4M2XQD          source of a restore: the ID of the shared cluster that made the backup
 ///
 /// Each record has exactly one register key. A register key that `key(_:)` could not have produced does not identify
 /// any record.
@@ -234,6 +235,7 @@ public enum RegisterKeys {
     public static let portReversalPrefix = "qv"
     public static let displacedPrefix = "x"
     public static let restorePrefix = "z"
+    package static let restoreSourcePrefix: String = "z-"
     package static let routeClaimPrefix = "yr"
 
     /// The key prefix of all records of a kind.

@@ -31,18 +31,27 @@ package struct Restore: Hashable, Sendable {
 /// The restores that this cluster's data went through. They don't change while the cluster exists.
 package final class Restores: Sendable {
     private let all = Mutex<[Restore]>([])
+    private let knownSources: Mutex<[String]> = Mutex([])
 
-    package func load(from registers: any Registers) async {
-        var found: [Restore] = []
-        for await page in registers.pages(prefix: RegisterKeys.restorePrefix) { found += page.compactMap(Restore.init) }
-        all.withLock { [found] in $0 = found }
+    /// The IDs of the shared clusters that the data comes from.
+    package var sources: [String] { knownSources.withLock { $0 } }
+
+    /// The register that names one of `sources`. Its content is no time, so no release takes it for a `Restore`.
+    package static func register(ofSource cluster: String) -> (key: RegisterKey, content: [UInt8])? {
+        RegisterKey(checking: RegisterKeys.restoreSourcePrefix + cluster).map { ($0, Array("source".utf8)) }
+    }
+
+    func load(from registers: any Registers) async {
+        var found: [ScannedRegister] = []
+        for await page in registers.pages(prefix: RegisterKeys.restorePrefix) { found += page }
+        let prefix = RegisterKeys.restoreSourcePrefix
+        let sources = found.map(\.key.text).filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
+        all.withLock { [found] in $0 = found.compactMap(Restore.init) }
+        knownSources.withLock { $0 = sources }
     }
 
     /// Returns the restore that created a cluster, if one did.
     package func creating(_ cluster: String) -> Restore? { all.withLock { $0.first { $0.cluster == cluster } } }
-
-    /// Whether the data comes from a backup that was begun after this time.
-    func hasBackup(after time: Timestamp) -> Bool { all.withLock { $0.contains { $0.backupTime > time } } }
 
     /// Returns a message's cause in a form that differs from every cause that a restore has lost. Receivers drop a
     /// message whose ID they have seen. A change from before the backup keeps its IDs, so that it isn't sent again.

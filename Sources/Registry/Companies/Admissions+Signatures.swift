@@ -25,7 +25,7 @@ extension Admissions {
     }
 
     /// Returns `nil` for a company that is new, or that can vote at a node of its own.
-    func weight(of join: JoinRequest, replacing replaced: NodeID?, under charter: Charter)
+    func weight(of join: JoinRequest, replacing replaced: NodeID?, in clusterID: String?, under charter: Charter)
         async throws(RequestFailure) -> Weight?
     {
         let (name, status) = (join.company.name, records.status)
@@ -34,11 +34,14 @@ extension Admissions {
         guard let company = charter[name], !nodes.contains(where: { $0.isVoter && working.contains($0.node) }) else {
             return nil
         }
-        if let flaw = try await flaw(inSignatureOf: join) { return .nothing(reason: flaw) }
+        if let flaw = try await flaw(inSignatureOf: join, in: clusterID) { return .nothing(reason: flaw) }
         guard join.administrator == nil, join.company.carriers.allSatisfy(company.carriers.contains) else {
             return .nothing(reason: "the request adds an administrator or a carrier")
         }
-        // The member that admits the node chooses which one it replaces, so the signature doesn't cover that.
+        // The member that admits the node chooses which one it replaces, and can make a working one look down.
+        if let number = replaced?.rawValue, join.signature?.terms.replaced != Int(number) {
+            return .nothing(reason: "the company didn't join with --replace \(number)")
+        }
         guard replaced == nil || nodes.contains(where: { $0.node == replaced }) else {
             return .nothing(reason: "another company's node is removed")
         }
@@ -46,19 +49,20 @@ extension Admissions {
         return try await wasAdmitted(name, through: status.latest.epoch) ? .vote : .admission
     }
 
-    private func flaw(inSignatureOf join: JoinRequest) async throws(RequestFailure) -> String? {
-        guard let signature = join.signature else { return "the request was made without the company's ca.key" }
+    private func flaw(inSignatureOf join: JoinRequest, in clusterID: String?) async throws(RequestFailure) -> String? {
+        guard let signature = join.signature else { return "the request is not signed with the company's ca.key" }
         let key = RegisterKeys.key(authoritiesOf: join.company.name)
         guard case .unchanged(let found) = await records.registers.read(key, timeout: records.limits.commandTimeout)
         else { throw .unavailable(.noQuorum) }
         let authorities = CompanyAuthorities(content: found?.version.content)
-        guard authorities.haveSigned(join.statement(at: signature.time), signature: signature.bytes) else {
+        guard authorities.haveSigned(join.statement(signature.terms), signature: signature.bytes) else {
             return "it is not from a CA that the company's nodes have published"
         }
-        // Members keep the requests that they once admitted, and a restored cluster doesn't remember those.
-        guard records.now < signature.time.adding(days: Proposal.lifetimeDays),
-            !records.restores.hasBackup(after: signature.time)
-        else { return "it is too old. The company must delete request.txt and join again" }
+        // Members keep the requests of drills, and those from before a restore.
+        guard signature.terms.cluster == clusterID else { return "it was made for another cluster" }
+        guard records.now < signature.terms.time.adding(days: Proposal.lifetimeDays) else {
+            return "it is too old. The company must run `e164 cluster join` again"
+        }
         return nil
     }
 

@@ -40,7 +40,7 @@ package struct Admissions: Sendable {
         if let replaced, latest.member(replaced) == nil { throw .rejected(Refusal(.notAMember(replaced))) }
         let charter = try await records.charter()
         let name = join.company.name
-        // The name is probably mistyped, unless the company's administrators came with a backup from 0.5.0.
+        // The name is probably mistyped, unless the company's administrators came with a restored backup.
         if charter?[name] == nil, join.administrator == nil,
             !records.tables.apiKeys.contains(where: { $0.record.company == name && $0.record.revokedAt == nil })
         {
@@ -59,6 +59,10 @@ package struct Admissions: Sendable {
         }
         if !join.company.carriers.isEmpty {
             preview += [.init("carriers", new: join.company.carriers.listed)] + records.inheritance(of: join.company)
+        }
+        // After a restore, the policy may require approvals before there is a second company.
+        if charter?.companies.count == 1, charter?[name] == nil, records.tables.policy.requiresApproval {
+            preview.append(.init("warning", new: Charter.warningForTwo))
         }
         guard let administrator = join.administrator else { return preview }
         let trial = await records.dryRun([accountCommand(administrator.account, join, request)])[0]

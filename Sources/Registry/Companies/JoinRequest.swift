@@ -19,8 +19,26 @@ package struct JoinRequest: Hashable, Sendable {
     private(set) var signature: Signature?
 
     struct Signature: Hashable, Sendable {
-        let time: Timestamp
+        let terms: Terms
         let bytes: [UInt8]
+    }
+
+    /// What a company agrees to by signing, besides the node.
+    package struct Terms: Hashable, Sendable {
+        let cluster: String
+        /// The node that the new one may replace.
+        let replaced: Int?
+        let time: Timestamp
+
+        package init(cluster: String, replacing replaced: Int?, at time: Timestamp) {
+            self.cluster = cluster
+            self.replaced = replaced
+            self.time = time
+        }
+
+        fileprivate var text: String {
+            "cluster: \(cluster)\n" + (replaced.map { "replaces: \($0)\n" } ?? "") + "signedAt: \(time)\n"
+        }
     }
 
     package struct Administrator: Hashable, Sendable {
@@ -44,7 +62,7 @@ package struct JoinRequest: Hashable, Sendable {
     /// The request as a file, with one `name: value` on each line.
     package var text: String {
         guard let signature else { return unsignedText }
-        return unsignedText + "signedAt: \(signature.time)\nsignature: \(Hexadecimal.encode(signature.bytes))\n"
+        return unsignedText + signature.terms.text + "signature: \(Hexadecimal.encode(signature.bytes))\n"
     }
 
     private var unsignedText: String {
@@ -52,10 +70,10 @@ package struct JoinRequest: Hashable, Sendable {
     }
 
     /// The bytes that are signed. They begin with the title, so the signature can't pass for any other of the CA's.
-    func statement(at time: Timestamp) -> [UInt8] { Array("\(unsignedText)\(time.millisecondsSinceEpoch)\n".utf8) }
+    func statement(_ terms: Terms) -> [UInt8] { Array((unsignedText + terms.text).utf8) }
 
-    package mutating func sign(at time: Timestamp, with sign: ([UInt8]) throws -> [UInt8]) rethrows {
-        signature = Signature(time: time, bytes: try sign(statement(at: time)))
+    package mutating func sign(_ terms: Terms, with sign: ([UInt8]) throws -> [UInt8]) rethrows {
+        signature = Signature(terms: terms, bytes: try sign(statement(terms)))
     }
 
     /// 120 bits of the request's hash, in groups that two people can compare on the phone.
@@ -108,10 +126,12 @@ package struct JoinRequest: Hashable, Sendable {
         api = try read("api") { isAddress($0) && ($0.hasPrefix("https://") || $0.hasPrefix("http://")) ? $0 : nil }
         nodeKey = try read("nodeKey") { Hexadecimal.decode($0)?.count == 32 ? $0.lowercased() : nil }
         if fields["signedAt"] != nil {
-            signature = Signature(
-                time: try read("signedAt") { Timestamp($0) },
-                bytes: try read("signature") { Hexadecimal.decode($0) }
+            let terms = Terms(
+                cluster: try read("cluster") { $0 },
+                replacing: fields["replaces"].flatMap { Int($0) },
+                at: try read("signedAt") { Timestamp($0) }
             )
+            signature = Signature(terms: terms, bytes: try read("signature") { Hexadecimal.decode($0) })
         }
         guard fields["mail"] ?? fields["passwordHash"] ?? fields["apiKeyHash"] != nil else { return }
         let mail = try read("mail") { MailAddress($0) }

@@ -28,11 +28,13 @@ package struct Proposals: Sendable {
         return await records.existing(key)
     }
 
-    /// Proposes to admit a node. If the same request is being decided already, returns that proposal.
+    /// Proposes to admit a node. If the same request is being decided already, returns that proposal. Its signature counts
+    /// only if it names `clusterID`.
     package func admit(
         _ join: JoinRequest,
         fingerprint: String,
         replacing replaced: NodeID?,
+        in clusterID: String? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<Proposal>> {
         await .of {
@@ -44,13 +46,16 @@ package struct Proposals: Sendable {
             guard let charter = try await records.charter() else { return .rejected(Refusal(.notShared)) }
             let change = ProposedChange.admit(join, replacing: replaced)
             let asked = change.stored(with: [])
-            let earlier = records.tables.companies.proposals.first {
+            let same = records.tables.companies.proposals.filter {
                 $0.record.request.arguments == asked.arguments
                     && [.open, .approved, .done].contains($0.record.state(at: records.now))
             }
             let needsMajority = try await records.requiresApproval() && charter.majority > 1
             let weight =
-                needsMajority ? try await admissions.weight(of: join, replacing: replaced, under: charter) : nil
+                needsMajority
+                ? try await admissions.weight(of: join, replacing: replaced, in: clusterID, under: charter) : nil
+            // An open proposal waits for a majority, which a request that has been signed since may not need.
+            let earlier = same.first { $0.record.state != .open } ?? (weight == .admission ? nil : same.first)
             if let earlier { return .done(try await counting(weight, of: join, in: earlier), isReplay: true) }
             let preview = try await admissions.preview(join, replacing: replaced, request)
             let proposal = try await records.propose(

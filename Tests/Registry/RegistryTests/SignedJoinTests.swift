@@ -43,6 +43,7 @@ struct SignedJoinTests {
             sent,
             fingerprint: join.fingerprint,
             replacing: node,
+            in: "production",
             alpha.request
         )
         let proposal = try answer.done().record
@@ -67,7 +68,10 @@ struct SignedJoinTests {
     func workingNode() async throws {
         let betaCA = CompanyCA()
         await betaCA.publish(for: "beta", in: cluster)
-        #expect(try await admit(betaCA.signing(node(of: "beta"), at: now), replacing: NodeID(2)) == "open alpha")
+        #expect(
+            try await admit(betaCA.signing(node(of: "beta"), at: now, replacing: 2), replacing: NodeID(2))
+                == "open alpha"
+        )
     }
 
     @Test("A signature counts only from the company's present CA, and only for the node")
@@ -80,19 +84,39 @@ struct SignedJoinTests {
             deltaCA.signing(node(of: "delta", carriers: [RegistryFixture.defunct]), at: now),
         ]
         for join in requests { #expect(try await admit(join) == "open alpha") }
-        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now), replacing: NodeID(2)) == "open alpha")
+        #expect(
+            try await admit(deltaCA.signing(node(of: "delta"), at: now, replacing: 2), replacing: NodeID(2))
+                == "open alpha"
+        )
         await CompanyCA().publish(for: "delta", from: StoreID(8), in: cluster)
         #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now)) == "open alpha")
     }
 
-    @Test("A signature ends after seven days, and with the restore of a later backup")
+    @Test("A signature ends after seven days, and counts only in the cluster that it names")
     func old() async throws {
         #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now.adding(days: -7))) == "open alpha")
-        let restore = try #require(Restore(cluster: "new", backupTime: now.adding(days: -1)).register)
-        await write(restore.key, restore.content)
-        await alpha.registry.records.restores.load(from: alpha.registers)
-        #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now.adding(days: -2))) == "open alpha")
+        let drill = try deltaCA.signing(node(of: "delta"), at: now, for: "drill")
+        #expect(try await admit(drill) == "open alpha")
+        #expect(try await admit(JoinRequest(text: drill.text + "cluster: production\n")) == "open alpha")
+    }
+
+    @Test("A signature approves only the replacement that it names")
+    func replacement() async throws {
         #expect(try await admit(deltaCA.signing(node(of: "delta"), at: now)) == "approved alpha")
+        let join = try deltaCA.signing(node(of: "delta"), at: now)
+        let forged = try JoinRequest(text: join.text + "replaces: 4\n")
+        for request in [join, forged, try deltaCA.signing(join, at: now, replacing: 5)] {
+            #expect(try await admit(request, replacing: NodeID(4)) == "open alpha")
+        }
+        let meant = try deltaCA.signing(join, at: now, replacing: 4)
+        #expect(try await admit(meant, replacing: NodeID(4)) == "open alpha delta")
+    }
+
+    @Test("A request that is signed after it was proposed needs no majority either")
+    func signedLater() async throws {
+        let join = node(of: "delta")
+        #expect(try await admit(join) == "open alpha")
+        for _ in 1...2 { #expect(try await admit(deltaCA.signing(join, at: now)) == "approved alpha") }
     }
 
     @Test("The fingerprint leaves out the signature, which a node of 0.5.0 ignores")

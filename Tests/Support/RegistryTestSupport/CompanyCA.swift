@@ -24,9 +24,16 @@ package struct CompanyCA {
         )
     }
 
-    package func signing(_ request: JoinRequest, at time: Timestamp) throws -> JoinRequest {
+    package func signing(
+        _ request: JoinRequest,
+        at time: Timestamp,
+        for cluster: String = "production",
+        replacing node: Int? = nil
+    ) throws -> JoinRequest {
         var request = request
-        try request.sign(at: time) { Array(try key.signature(for: $0).derRepresentation) }
+        try request.sign(.init(cluster: cluster, replacing: node, at: time)) {
+            Array(try key.signature(for: $0).derRepresentation)
+        }
         return request
     }
 }

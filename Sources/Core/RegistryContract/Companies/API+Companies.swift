@@ -42,5 +42,8 @@ extension API {
         public let membership = Membership()
         public let restoredTo = Member(
             "restoredTo", optional: .time, "If a restore created the cluster, the time of that backup.")
+        public let restoredFrom = Member(
+            "restoredFrom", optional: .list(.text),
+            "After a restore, the IDs of the shared clusters that the data comes from.")
     }
 }

@@ -1,3 +1,4 @@
+import Formats
 import HTTPTypes
 import Numbering
 import Paxos
@@ -58,17 +59,28 @@ struct CompanyController: Controller {
             join,
             fingerprint: body.fingerprint,
             replacing: body.replacing.map { NodeID(UInt16($0)) },
+            in: configuration.clusterID,
             try call.command()
         )
         return Reply(Model(try answer.get(call.requestID), records), isReplay: answer.isReplay)
     }
 
     private func admission(_ call: APIRequest) throws(Problem) -> Reply<API.Admission> {
-        let membership = try registry.admissions.membership(awaiting: try call.parameter("key")).get()
+        let membership: Membership
+        do throws(Problem) {
+            membership = try registry.admissions.membership(awaiting: try call.parameter("key")).get()
+        } catch {
+            var problem = error
+            // The joining company signs the cluster's ID, and has no credential to ask for it elsewhere.
+            if records.nodeCompany != nil { problem.members.append(.init("cluster", .string(configuration.cluster))) }
+            throw problem
+        }
         return Reply {
             $0.cluster = configuration.cluster
             $0.membership = Model(membership)
-            if let restore = records.restores.creating(configuration.cluster) { $0.restoredTo = restore.backupTime }
+            if let restore = records.restores.creating(configuration.cluster) {
+                ($0.restoredTo, $0.restoredFrom) = (restore.backupTime, records.restores.sources)
+            }
         }
     }
 

@@ -15,7 +15,7 @@ package struct ClusterAdmit: AsyncParsableCommand {
             requires approvals, the other companies must approve first. The node becomes a voter once it has caught up.
 
             If a member company has no working node, a request that its CA has signed counts as its approval. Its first \
-            node after a restore needs no other company's.
+            node after a restore needs no other company's. To approve a replacement, it must join with the same --replace.
 
             Examples:
               e164 cluster admit request.txt --fingerprint 7Q4M-K2XD-9F3T-0BNW-5HCA-R8JE

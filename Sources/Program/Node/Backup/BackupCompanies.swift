@@ -9,10 +9,11 @@ import Wire
 package struct BackupCompanies: Sendable {
     /// Empty if the backup has no charter.
     package private(set) var names: [String] = []
+    private(set) var founder: String?
     private var authorities: [RegisterKey: CompanyAuthorities] = [:]
     private var hasCompanyKeys: Bool = false
 
-    /// Whether the cluster was shared, but the backup is from 0.5.0, which left out the charter.
+    /// Whether the cluster was once shared, but the backup has no charter. 0.5.0 left it out.
     package var areLost: Bool { names.isEmpty && hasCompanyKeys }
 
     /// Whether a company's signature on a join request can be checked.
@@ -21,29 +22,31 @@ package struct BackupCompanies: Sendable {
     /// Takes in a register's chosen version.
     mutating func note(_ key: RegisterKey, _ version: Version) throws {
         switch RegisterKeys.kind(of: key) {
-        case .charter: names = try RecordCodec.decodeCharter(version.content).companies.map(\.name)
+        case .charter:
+            let charter = try RecordCodec.decodeCharter(version.content)
+            (names, founder) = (charter.companies.map(\.name), charter.founder)
         case .apiKey where (try? RecordCodec.decodeAPIKey(version.content))?.company != nil: hasCompanyKeys = true
         case nil where RegisterKeys.isAuthorities(key): authorities[key] = CompanyAuthorities(content: version.content)
         default: break
         }
     }
 
-    /// Returns the company that restores: the one whose CA is kept, or else the one whose node made the backup.
+    /// Returns the company whose CA is kept, or `nil` if the new cluster has one operator.
     ///
-    /// There is no way to name another, because its nodes would get that company's reset codes and a key that votes for it.
-    func restorer(of head: BackupHead, keeping directory: String?) throws -> String? {
-        guard names.count > 1 else { return names.first }
-        var holders: [String] = []
-        if let directory {
-            let key = try ClusterCertificates(in: directory).keptAuthority().publicKey
-            holders = names.filter { authorities[RegisterKeys.key(authoritiesOf: $0)]?.contains(key) == true }
-        }
-        if holders.count == 1 { return holders[0] }
-        guard let company = head.company, names.contains(company) else {
+    /// Nothing else can name a company, because the nodes get its reset codes and a key that votes for it.
+    func restorer(keeping directory: String?) throws -> String? {
+        guard let directory, !names.isEmpty else { return nil }
+        let key = try ClusterCertificates(in: directory).keptAuthority().publicKey
+        let holders = names.filter { authorities[RegisterKeys.key(authoritiesOf: $0)]?.contains(key) == true }
+        guard holders.count == 1 else {
             throw BackupError(
-                "the backup's node belongs to no member company. Pass your company's directory with --keep-ca"
+                """
+                the backup doesn't know the CA in \(directory) as one company's. Pass the CA that your nodes had at \
+                the time of the backup, or let another company restore. Without --keep-ca, you get a cluster with \
+                one operator.
+                """
             )
         }
-        return company
+        return holders[0]
     }
 }

@@ -81,20 +81,14 @@ public struct BackupHead: Hashable, Sendable {
     public let epoch: UInt32
     /// A timestamp such as `2026-01-31T12:00:00.000Z`.
     public let began: String
-    /// The company that ran the node, if the cluster was shared.
-    let company: String?
 
-    var lines: [UInt8] {
-        let owner = company.map { "company \($0)\n" } ?? ""
-        return Array("cluster \(cluster)\nnode \(node)\nepoch \(epoch)\nbegan \(began)\n\(owner)".utf8)
-    }
+    var lines: [UInt8] { Array("cluster \(cluster)\nnode \(node)\nepoch \(epoch)\nbegan \(began)\n".utf8) }
 
-    init(cluster: String, node: UInt16, epoch: UInt32, began: String, company: String?) {
+    init(cluster: String, node: UInt16, epoch: UInt32, began: String) {
         self.cluster = cluster
         self.node = node
         self.epoch = epoch
         self.began = began
-        self.company = company
     }
 
     /// Parses the output of `lines`, allowing extra lines from later versions. Returns `nil` for anything else.
@@ -108,6 +102,6 @@ public struct BackupHead: Hashable, Sendable {
         guard let cluster = values["cluster"], let began = values["began"],
             let node = values["node"].flatMap({ UInt16($0) }), let epoch = values["epoch"].flatMap({ UInt32($0) })
         else { return nil }
-        self.init(cluster: cluster, node: node, epoch: epoch, began: began, company: values["company"])
+        self.init(cluster: cluster, node: node, epoch: epoch, began: began)
     }
 }

@@ -72,7 +72,12 @@ public enum BackupRestore {
     ) throws -> (summary: Summary, created: ClusterFiles.Created) {
         let summary = try check(path) { progress("checking the backup", $0) }
         var plan = plan
-        plan.company = try summary.companies.restorer(of: summary.head, keeping: plan.keptAuthority)
+        let companies = summary.companies
+        plan.company = try companies.restorer(keeping: plan.keptAuthority)
+        let unsharing =
+            plan.company == nil ? companies.founder.map { Unsharing(founder: $0, time: WallClock.now) } : nil
+        let wasShared = companies.founder != nil || companies.areLost
+        let source = wasShared ? Restores.register(ofSource: summary.head.cluster) : nil
         let leftover = RestoredFiles(directory: directory)
         try checkRoom(for: path, in: directory, nodes: plan.nodes.count)
         let failure: @Sendable (String) -> BackupError = { cause in
@@ -83,9 +88,9 @@ public enum BackupRestore {
                 guard let first = identities.first else { return }
                 let others = identities.map(\.store).filter { $0 != store.identity.store }
                 let restore = Timestamp(summary.head.began).map { Restore(cluster: first.clusterID, backupTime: $0) }
-                let own = identities.map(nodeRegister) + [restore?.register].compactMap(\.self)
+                let own = identities.map(nodeRegister) + [restore?.register, source].compactMap(\.self)
                 let added = [firstKey] + own.map { (key: $0.key, version: firstVersion($0.content)) }
-                try fill(store, from: path, adding: added, proposer: first.node, others: others) {
+                try fill(store, from: path, unsharing, adding: added, proposer: first.node, others: others) {
                     progress("writing node \(store.identity.node.rawValue)", $0)
                 }
             } onFatal: { error in
@@ -138,6 +143,7 @@ public enum BackupRestore {
     private static func fill(
         _ store: Store,
         from path: String,
+        _ unsharing: Unsharing?,
         adding registers: [(key: RegisterKey, version: Version)],
         proposer: NodeID,
         others: [StoreID],
@@ -147,7 +153,7 @@ public enum BackupRestore {
         var reader = try BackupReader(path: path)
         let size = Double(max(reader.size, 1))
         try reader.forEach(progress: { progress(Double($0) / size) }) { key, versions, isLast in
-            filler.add(key, versions, isLast: isLast)
+            filler.add(key, unsharing?.versions(of: key, versions, isLast: isLast) ?? versions, isLast: isLast)
             if filler.count >= batchSize { filler.handOver() }
         }
         for (key, version) in registers { filler.add(key, [version]) }

@@ -111,13 +111,7 @@ package final class NodeBackup: ClusterBackup {
         guard try await driver.decided(Membership.key(status.epoch + 1)) == nil else {
             throw BackupError("the membership is changing; try again when the change is complete")
         }
-        let head = BackupHead(
-            cluster: cluster,
-            node: driver.node.rawValue,
-            epoch: status.epoch,
-            began: began,
-            company: status.membership.member(driver.node)?.owner?.company
-        )
+        let head = BackupHead(cluster: cluster, node: driver.node.rawValue, epoch: status.epoch, began: began)
         let file = try await BackupFile.create { [folder, names, scheduled, store = driver.store] in
             try NodeBackup.make(folder)
             for end in [names.end, scheduled.end] {

@@ -55,8 +55,7 @@ package struct SurvivorBackup {
             cluster: store.identity.clusterID,
             node: store.identity.node.rawValue,
             epoch: membership?.epoch ?? 1,
-            began: lastChange,
-            company: membership?.everybody.first { $0.node == store.identity.node }?.owner?.company
+            began: lastChange
         )
         try write(store, to: BackupWriter(path: file, head, leaving: 0), progress)
     }

@@ -64,7 +64,6 @@ package struct JoiningDirectory {
             request.administrator = JoinRequest.Administrator(account: account, apiKey: apiKey)
             credentials = Credentials(password: password, apiKey: token.text)
         }
-        if let authority = try ownAuthority() { try request.sign(at: WallClock.now, with: authority.sign) }
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
         removeRequest()
         if let credentials { try SecretFile.create(credentials.password + " " + credentials.apiKey, at: secretFile) }
@@ -73,10 +72,26 @@ package struct JoiningDirectory {
         return (request.fingerprint, request.nodeKey, credentials)
     }
 
+    /// Whether the directory has a CA with its key.
+    package var canSign: Bool {
+        ["/ca.pem", "/ca.key"].allSatisfy { FileManager.default.isReadableFile(atPath: directory + $0) }
+    }
+
+    /// Signs the request, in place of any earlier signature. Its fingerprint stays the same.
+    package func sign(for cluster: String, replacing replaced: Int?) throws {
+        // Another company's node named the cluster, and must not add a line to what is signed.
+        guard PeerIdentity.isValidClusterID(cluster) else {
+            throw ConfigurationError("the member's node named no valid cluster")
+        }
+        guard var request = try earlierRequest(), let authority = try ownAuthority() else { return }
+        try request.sign(.init(cluster: cluster, replacing: replaced, at: WallClock.now), with: authority.sign)
+        try SecretFile.replace(requestFile, by: request.text)
+    }
+
     /// Carries the company's CA over to a restored cluster, so that its clients keep their `ca.pem`. That cluster numbers its
-    /// nodes from 1 again, so the old nodes' folders move. Returns where to, or `nil` if there was nothing to carry over.
-    package func carryOver(to cluster: String) throws -> String? {
-        guard let old = try ownAuthority(), old.clusterID != cluster else { return nil }
+    /// nodes from 1 again, so the old nodes' folders move. Returns where to, or `nil` unless the directory is of one of `sources`.
+    package func carryOver(from sources: [String], to cluster: String) throws -> String? {
+        guard let old = try ownAuthority(), sources.contains(old.clusterID) else { return nil }
         let continued = try ClusterCertificates(in: directory).authority(continuedAs: cluster, now: Date())
         let aside = "\(directory)/before-restore-\(cluster.prefix(8))"
         try FileManager.default.createDirectory(atPath: aside, withIntermediateDirectories: true)
@@ -135,10 +150,8 @@ package struct JoiningDirectory {
         }
     }
 
-    /// Returns `nil` unless the directory has a CA with its key.
     private func ownAuthority() throws -> ClusterAuthority? {
-        let isThere = ["/ca.pem", "/ca.key"].allSatisfy { FileManager.default.isReadableFile(atPath: directory + $0) }
-        return isThere ? try ClusterCertificates(in: directory).authority() : nil
+        canSign ? try ClusterCertificates(in: directory).authority() : nil
     }
 
     private func authority(of cluster: String) throws -> ClusterAuthority {
@@ -150,7 +163,9 @@ package struct JoiningDirectory {
         }
         let authority = try ClusterCertificates(in: directory).authority()
         guard authority.clusterID == cluster else {
-            throw ConfigurationError("\(directory)/ca.pem belongs to another cluster. Move it and ca.key aside")
+            throw ConfigurationError(
+                "\(directory)/ca.pem belongs to another cluster. Move the files request.* to a new directory, and join with that"
+            )
         }
         return authority
     }

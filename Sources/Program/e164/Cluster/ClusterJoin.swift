@@ -1,5 +1,6 @@
 import ArgumentParser
 import Commands
+import Formats
 import Node
 import Numbering
 import RegistryClient
@@ -21,7 +22,8 @@ struct ClusterJoin: AsyncParsableCommand {
 
             To add or replace a node, or to return after a restore, use your company's existing directory and leave out \
             --administrator. Its ca.key then signs the request, which speaks for your company while you have no working \
-            node. After a restore, your CA, API keys and passwords stay the same.
+            node. It counts only in the cluster of --node, and for a replacement only with --replace. After a restore, \
+            your CA, API keys and passwords stay the same.
 
             Example:
               e164 cluster join beta b.example.net --company beta --ocn 073H --administrator ops@b.example \\
@@ -52,6 +54,15 @@ struct ClusterJoin: AsyncParsableCommand {
         )
     )
     var administrator: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Agree that the new node replaces this one, if you have no working node to vote at.",
+            valueName: "node"
+        ),
+        transform: NodeNumber.parse
+    )
+    var replace: Int?
 
     @OptionGroup var place: PlaceOptions
 
@@ -85,11 +96,14 @@ struct ClusterJoin: AsyncParsableCommand {
                 Terminal.say("  \(administrator ?? "")   password \(credentials.password)")
                 StandardOutput.write(line: credentials.apiKey)
             }
+            if administrator == nil { try await sign(files, request.nodeKey, client) }
             Terminal.say("Send \(files.requestFile) to a member, and tell them its fingerprint another way:")
             Terminal.say("  \(request.fingerprint)")
             guard !noWait else { return }
             let admission = try await admission(of: request.nodeKey, client)
-            if let time = admission.restoredTo, let aside = try files.carryOver(to: admission.cluster) {
+            if administrator == nil, let time = admission.restoredTo,
+                let aside = try files.carryOver(from: admission.restoredFrom ?? [], to: admission.cluster)
+            {
                 Terminal.say("The cluster was restored from a backup of \(time). Your clients can keep their ca.pem.")
                 Terminal.say(
                     "Your old nodes' directories are now in \(aside). Copy your settings from their node.yaml."
@@ -110,6 +124,24 @@ struct ClusterJoin: AsyncParsableCommand {
             NodeArrival.sayHowToStart(configuration)
             Terminal.say("Log in only at your own nodes, and give your clients \(directory)/ca.pem.")
         }
+    }
+
+    /// Signs for the cluster that the member's node names. The directory may be that of an earlier cluster.
+    private func sign(_ files: JoiningDirectory, _ key: String, _ client: RegistryClient) async throws {
+        let unsigned = "A signature matters only while your company has no working node."
+        guard files.canSign else { return Terminal.say("\(directory) has no ca.key to sign the request. \(unsigned)") }
+        let cluster: String?
+        do throws(ClientError) {
+            _ = try await client.v1.companies.admission(key)
+            return
+        } catch {
+            cluster = error.problem?.members["cluster"]?.string
+        }
+        guard let cluster else {
+            return Terminal.say("The request can't be signed, because --node didn't name its cluster. \(unsigned)")
+        }
+        try files.sign(for: cluster, replacing: replace)
+        Terminal.say("Signed the request for cluster \(cluster)\(replace.map { ", to replace node \($0)" } ?? "").")
     }
 
     /// An admission can take days, so only a first request that fails ends the wait.

@@ -26,9 +26,9 @@ struct ClusterRestore: ParsableCommand {
             Prints a new system administrator API key, which is shown only once. The accounts and API keys in the \
             backup also work in the new cluster.
 
-            A shared cluster keeps its companies and its approvals. The new nodes and the new API key belong to the company \
-            whose CA you keep, or else to the company whose node made the backup. List only your own nodes. The other \
-            companies return with `e164 cluster join`.
+            A shared cluster keeps its companies and its approvals only with --keep-ca and your company's directory. The new \
+            nodes and the new API key are then your company's, so list only your own nodes. The other companies return \
+            with `e164 cluster join`. Without --keep-ca, the new cluster has one operator.
 
             Examples:
               e164 cluster restore old.e164 --check
@@ -145,22 +145,18 @@ struct ClusterRestore: ParsableCommand {
     }
 
     private static func say(_ companies: BackupCompanies, restoredBy company: String?) {
-        if companies.areLost {
-            Terminal.say(
+        guard !companies.names.isEmpty else { return }
+        guard let company else {
+            return Terminal.say(
                 """
-                Warning: companies shared this cluster, but the backup doesn't list them, so it has one operator again. \
-                The founder's administrators will belong to the company that runs `e164 company add`, so the founder \
-                should be the one to restore this backup.
+                Warning: the new cluster has one operator. It has no member companies and no approvals, so the \
+                administrators of \(companies.names.joined(separator: ", ")) can each change everything. Revoke those \
+                that shouldn't. To keep the companies instead, delete the new directory, and restore again with \
+                --keep-ca and your company's directory.
                 """
             )
         }
-        guard let company else { return }
-        Terminal.say(
-            """
-            The new nodes and the new API key belong to \(company). If that is not your company, delete the new \
-            directory, and restore again with --keep-ca and your company's directory.
-            """
-        )
+        Terminal.say("The new nodes and the new API key belong to \(company).")
         for other in companies.names where other != company {
             Terminal.say("Ask \(other) to run `e164 cluster join` with its own directory and without --administrator.")
             guard !companies.hasAuthority(of: other) else { continue }
@@ -174,6 +170,14 @@ struct ClusterRestore: ParsableCommand {
             The backup is intact: \(ProgressText.grouped(Int(summary.registers))) records with \
             \(ProgressText.grouped(Int(summary.versions))) versions, made by node \(summary.head.node) of \
             cluster \(summary.head.cluster) at \(summary.head.began); digest \(summary.digest).
+            """
+        )
+        guard summary.companies.areLost else { return }
+        Terminal.say(
+            """
+            Warning: companies have shared this cluster, but the backup doesn't list them, so it restores to one operator. \
+            If 0.5.0 made it, the founder should be the one to restore it, because the founder's administrators will \
+            belong to the company that runs `e164 company add`.
             """
         )
     }
