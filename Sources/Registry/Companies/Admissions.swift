@@ -48,7 +48,7 @@ package struct Admissions: Sendable {
         }
         try await records.checkCarriers(of: join.company)
         let command = charterCommand(join, request)
-        try await records.dryRun([command])[0].value()
+        try await records.dryRun([command.cleared])[0].value()
         var preview: [Proposal.Difference] = [
             .init("fingerprint", new: join.fingerprint),
             .init("company", new: join.company.name + (charter?[join.company.name] == nil ? " (new)" : " (a member)")),

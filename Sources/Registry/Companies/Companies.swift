@@ -57,7 +57,7 @@ package struct Companies: Sendable {
         await .of {
             let remove = ChangeCharter(context: records.context(request), change: .remove(name))
             let command = Command(key: RegisterKeys.charter, decide: remove.decide)
-            let trial = await records.dryRun([command])[0]
+            let trial = await records.dryRun([command.cleared])[0]
             guard case .done(_, false) = trial, let charter = try await records.charter() else {
                 return trial.map { _ in }
             }
