@@ -48,7 +48,7 @@ struct AdministrationPages: Sendable {
             "entries": Array(entries.prefix(unfolded)), "folded": Array(entries.dropFirst(unfolded)),
             "foldedCount": entries.count > unfolded ? "\(entries.count - unfolded)" : "",
             "total": act.hasMore
-                ? "At least \(count). The rest of that hour's were not read."
+                ? "At least \(count). Only the first ones are listed."
                 : act.count > unfolded ? "\(count) in all" : "",
         ]
         if let provenance = act.provenance { row["time"] = request.site.timeModel(provenance.time) }

@@ -50,6 +50,7 @@ struct DashboardPages: Sendable {
         if let requests = await openBlockRequests(caller, request) { model["blockRequests"] = requests }
         if let votes = companies.votes(caller, request, limit: Self.rowLimit) { model["votes"] = votes }
         model["interventions"] = try await companies.interventions(caller, request)
+        model["isBounded"] = caller.enforcedBoundary != nil
         model["mergerNews"] = await MergerNews.recent(request)
         return request.page("dashboard", title: "Home", model)
     }
