@@ -30,7 +30,7 @@ struct Unsharing {
             return RecordCodec.encode(record, over: content)
         case .account:
             guard var record = try? RecordCodec.decodeAccount(content), record.role.isForAllCarriers,
-                record.company == nil, record.mail != .erased
+                record.company == nil, !record.isErased
             else { return nil }
             (record.company, record.provenance) = (founder, provenance(.manageAccounts, after: record.provenance))
             return RecordCodec.encode(record, over: content)
