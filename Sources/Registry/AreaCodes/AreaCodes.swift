@@ -44,7 +44,7 @@ public final class AreaCodes: Sendable {
             return Command(key: key, decide: put.decide)
         }
         return await records.refereed(request) {
-            await deactivations.closed(records.run(heedingWiderCode(command($0), of: areaCode, $0.caller)), key)
+            await deactivations.closed(records.run(keepingRules(command($0), of: areaCode, $0.caller)), key)
         } orPropose: { request in
             guard let (old, new) = try await records.effect(of: command(request)) else { return nil }
             var proposed = draft
@@ -55,17 +55,18 @@ public final class AreaCodes: Sendable {
         }
     }
 
-    /// Outside +1, the longest area code applies, so a new one could undo what the companies have decided for a wider one.
-    private func heedingWiderCode(_ command: Command<AreaCodeRecord>, of areaCode: AreaCode, _ caller: Caller)
-        -> Command<AreaCodeRecord>
-    {
-        guard caller.enforcedBoundary != nil,
-            let wider = records.tables.areaCodes.map(\.record).filter({ areaCode.prefix.hasPrefix($0.areaCode.prefix) })
-                .max(by: { $0.areaCode.prefix.count < $1.areaCode.prefix.count })
-        else { return command }
-        return command.refusing {
-            $0 == nil && ($1.status, $1.agingPolicy) != (wider.status, wider.agingPolicy) ? .denied(.needsVote) : nil
+    /// Puts a new area code to a vote if it overrides the rules that its numbers have from a wider one, or from their plan.
+    private func keepingRules(_ command: Command<AreaCodeRecord>, of areaCode: AreaCode, _ caller: Caller) -> Command<
+        AreaCodeRecord
+    > {
+        guard caller.enforcedBoundary != nil else { return command }
+        let wider = records.tables.areaCodes.map(\.record).filter { areaCode.prefix.hasPrefix($0.areaCode.prefix) }.max
+        { $0.areaCode.prefix.count < $1.areaCode.prefix.count }
+        guard wider != nil || policy.plan(code: areaCode.countryCode)?.has(.listedAreaCodes) == false else {
+            return command
         }
+        let rules = (wider?.status ?? .open, wider?.agingPolicy ?? policy.aging)
+        return command.refusing { $0 == nil && ($1.status, $1.agingPolicy) != rules ? .denied(.needsVote) : nil }
     }
 
     /// Returns the history of an area code. Only system administrators can read the history.

@@ -143,10 +143,10 @@ extension CompanyBoundary {
 }
 
 extension AreaCodeRecord {
-    /// Whether this version changes who can allocate, or a deadline. Adding an area code takes nothing from anybody,
-    /// unless its numbers could be allocated without it.
+    /// Whether this version changes who can allocate, or a deadline. `AreaCodes` judges a new one, by the rules
+    /// that applied without it.
     fileprivate func changesRules(of former: AreaCodeRecord?) -> Bool {
-        guard let former else { return status == .closed && areaCode.countryCode != 1 }
+        guard let former else { return false }
         return (status, kind, agingPolicy, timeZone) != (
             former.status, former.kind, former.agingPolicy, former.timeZone
         )
