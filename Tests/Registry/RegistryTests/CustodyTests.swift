@@ -59,7 +59,7 @@ struct CustodyTests {
         try await cluster.requireApprovals()
         cluster.fixture.clock.advance(seconds: 61)
         let foreign = try await cluster.gamma.registry.accounts.invite(cluster.beta.mail, cluster.gamma.request)
-        #expect("\(foreign)".contains("another member company"))
+        #expect("\(foreign)".contains("notFound"))
     }
 
     @Test("A subscriber's reset and a sign-up are refused at another company's node")
