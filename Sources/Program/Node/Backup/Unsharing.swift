@@ -5,7 +5,7 @@ import Wire
 
 /// Turns the registers of a shared cluster's backup into those of a cluster with one operator.
 ///
-/// The founder's administrators and auditors name no company. They get its name here, or they would belong to whoever
+/// The founder's administrators and auditors name no company. They get its name here, or they would belong to the company that
 /// shares the cluster next.
 struct Unsharing {
     let founder: String

@@ -45,7 +45,7 @@ struct RecordWatch {
                     found.insert("changed \(key.text)")
                 }
             }
-            // A number's earlier versions can be another company's, whoever has it now.
+            // A number's earlier versions can be another company's, wherever it is now.
             for (old, new) in zip(known, versions) where RegisterKeys.kind(of: key) == .number && old != new {
                 if isTheirs(try RecordCodec.decodeNumber(old.content).ocn) {
                     found.insert("erased the past of \(key.text)")
