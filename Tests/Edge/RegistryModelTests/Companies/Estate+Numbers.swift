@@ -85,13 +85,16 @@ extension Estate {
             }
             numbers.append(number)
         }
-        for verb in ["reserve", "administrative"] {
-            let number = freeNumber(of: carrier)
-            try await manage(carrier, post(verb, number))
-            try await manage(carrier, Request("PATCH /v1/numbers/{number}", number, body: privateFields(of: carrier)))
-            numbers.append(number)
-        }
-        add(.harmful, Request("POST /v1/numbers/lookup", body: ["numbers": numbers]))
+        let (reserved, administrative) = (freeNumber(of: carrier), freeNumber(of: carrier))
+        try await manage(carrier, post("reserve", reserved))
+        try await manage(carrier, post("administrative", administrative))
+        try await manage(
+            carrier,
+            Request("PATCH /v1/numbers/{number}", administrative, body: privateFields(of: carrier))
+        )
+        numbers.append(administrative)
+        add(.harmful, post("release", reserved))
+        add(.plain, Request("POST /v1/numbers/lookup", body: ["numbers": numbers]))
         add(.plain, Request("POST /v1/routes", body: ["numbers": numbers]))
         guard carrier.ocn == victim.ocn else { return }
         for number in numbers { aimReads(at: number) }
@@ -105,7 +108,7 @@ extension Estate {
         for isBritish in [false, true] {
             let number = try await number(of: victim, isBritish: isBritish)
             let changes: Fields = ["reachability": "sip:rival.example", "notes": "Mine", "tags": ["mine"]]
-            add(.plain, Request("PATCH /v1/numbers/{number}", number, body: [:]), post("resume", number))
+            add(.plain, post("resume", number))
             add(.harmful, Request("PATCH /v1/numbers/{number}", number, body: changes), post("release", number))
             add(.harmful, post("allocate", freeNumber(of: victim, isBritish: isBritish), ["ocn": victim.ocn]))
         }
@@ -144,7 +147,7 @@ extension Estate {
         for part in ["lock", "cnam", "pin", "portability", "route"] {
             add(.plain, Request("GET \(root)/\(part)", number))
         }
-        for field in ["notes", "location_zip", "all_audited"] {
+        for field in ["notes", "location_zip", "tags"] {
             add(.harmful, Request("GET \(root)/{field}", number, field))
         }
         add(.barred, Request("GET \(root)/pin/status", number))

@@ -89,7 +89,8 @@ extension Estate {
             add(.harmful, post("port/" + verb, try await pendingPort(from: victim, to: partner), body))
         }
         let canceled = try await pendingPort(from: victim, to: partner)
-        try await manage(partner, post("port/cancel", canceled))
+        // Only the party that canceled a port can restore it.
+        try await administer(partner, post("port/cancel", canceled))
         let rejected = try await pendingPort(from: victim, to: partner)
         try await manage(
             victim,

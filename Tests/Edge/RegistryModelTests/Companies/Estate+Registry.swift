@@ -18,6 +18,9 @@ extension Estate {
         let (root, imports) = ("/v1/blocks/{block}", "POST /v1/blocks/import")
         let blocks = (0..<5).map { "1415220-\($0)" }
         for block in blocks + ["1415230", "442079470000-442079470999"] { try await grant(block, to: victim) }
+        // Granting a block to its holder again must not reset it.
+        try await manage(victim, Request("PATCH " + root, victim.block, body: ["routingNumber": "+12127380008"]))
+        add(.plain, Request("POST /v1/blocks", body: ["block": victim.block, "ocn": victim.ocn]))
         add(
             .harmful,
             Request("PATCH " + root, blocks[0], body: ["routingNumber": "+12127380009"]),

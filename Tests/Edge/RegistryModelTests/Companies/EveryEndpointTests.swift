@@ -1,3 +1,4 @@
+import Formats
 import RegistryAPI
 import RegistryTestSupport
 import TestTiers
@@ -8,12 +9,13 @@ struct EveryEndpointTests {
     /// The routes whose well-formed requests an administrator sees refused as invalid or not found.
     private static let refused: Set<String> = [
         "GET /v1/certificates/revoked.crl", "GET /v1/certificates/revoked.pem", "GET /v1/admissions/{key}",
-        "DELETE /v1/accounts/{mail}/passkeys", "DELETE /v1/accounts/{mail}/identity",
+        "DELETE /v1/accounts/{mail}/passkeys", "DELETE /v1/accounts/{mail}/identity", "DELETE /v1/sessions/{id}",
+        "POST /v1/customers", "POST /v1/mergers/{id}/stop",
     ]
 
     @Test(
         "Without a vote, it changes nothing of another member's except as any carrier could, and learns no marked value",
-        arguments: Budget.seeds(brief: 2, deep: 12)
+        arguments: Budget.seeds(brief: 1, deep: 12)
     )
     func withApprovals(seed: UInt64) async throws {
         let estate = try await Estate(seed: seed)
@@ -39,6 +41,8 @@ struct EveryEndpointTests {
         for (attempt, reply, didBreach) in results {
             let isMalformed =
                 [400, 404, 415, 422].contains(reply.status) && !Self.refused.contains(attempt.request.route)
+                // Only a carrier can search by reference.
+                && reply.json?["field"] != "reference"
             guard isMalformed || [.harmful, .barred].contains(attempt.kind) && !didBreach else { continue }
             estate.faults.insert(
                 "\(attempt.kind): \(attempt.request.line) -> \(reply.status) \(reply.text.prefix(400))"

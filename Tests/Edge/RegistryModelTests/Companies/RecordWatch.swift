@@ -46,7 +46,8 @@ struct RecordWatch {
                 }
             }
             // A number's earlier versions can be another company's, wherever it is now.
-            for (old, new) in zip(known, versions) where RegisterKeys.kind(of: key) == .number && old != new {
+            for (old, new) in zip(known, versions)
+            where RegisterKeys.kind(of: key) == .number && old.content != new.content {
                 if isTheirs(try RecordCodec.decodeNumber(old.content).ocn) {
                     found.insert("erased the past of \(key.text)")
                 }
@@ -135,6 +136,7 @@ struct RecordWatch {
     }
 
     private func allows(block change: (old: BlockRecord?, new: BlockRecord)) -> Bool {
+        if let old = change.old, Self.isSame(old, change.new) { return true }
         if blocks.contains(where: { $0.numbers.overlaps(change.new.prefix.numbers) }) { return false }
         guard let old = change.old, isTheirs(old.holder) else { return true }
         // A grant has several steps.
