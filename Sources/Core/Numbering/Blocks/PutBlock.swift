@@ -163,7 +163,7 @@ public struct PutBlock: Sendable {
         }
         let reroutes =
             routingNumber != nil && routingNumber != (current?.holder == holder ? current?.routingNumber : inheritedLRN)
-        return alters || reroutes ? .denied(.otherOCN) : nil
+        return replaced.contains { $0.holder == holder } || alters || reroutes ? .denied(.otherOCN) : nil
     }
 
     private func refusalOfHolder(after current: BlockRecord?) -> Refusal? {
