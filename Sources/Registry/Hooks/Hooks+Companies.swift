@@ -22,7 +22,7 @@ extension Records {
         guard hook.state == .active, let owner = company(of: hook) else { return false }
         let change = hook.provenance
         guard change.operation == .manageHooks, let author = company(ofAuthor: change) else {
-            return hook.ocn == nil && creatingCompany(of: hook) == nil
+            return change.source == HookRecord.unadoptedMark || hook.ocn == nil && creatingCompany(of: hook) == nil
         }
         return change.role == .systemAdministrator && author != owner
     }
@@ -84,6 +84,9 @@ extension Hooks {
 }
 
 extension HookRecord {
+    /// The source of an erasure of a webhook that needed adoption. The erasure hides who saved it last.
+    static let unadoptedMark: String = "unadopted"
+
     /// Why the registry itself has paused the webhook, if it has.
     package var pauseReason: String? {
         guard state == .paused, provenance.isByNode, provenance.operation == .manageHooks else { return nil }

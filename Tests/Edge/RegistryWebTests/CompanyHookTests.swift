@@ -82,4 +82,18 @@ struct CompanyHookTests {
         #expect((registry.hooks.active(id) != nil) == adopts)
         #expect(try await page("/home").contains("The registry paused a webhook") != adopts)
     }
+
+    @Test("Erasing the administrator who planted a webhook doesn't make it trusted")
+    func erasedPlanter() async throws {
+        let beta = cluster.beta
+        let planter = Caller(role: .systemAdministrator, actor: beta.mail.text)
+        let id = try await add(for: RegistryFixture.verizon, RegistryFixture.request("plant", planter))
+        var draft = AccountDraft()
+        draft.isDisabled = true
+        _ = try await beta.registry.accounts.change(beta.mail, draft, beta.request).done()
+        _ = try await beta.registry.erasures.erase(account: beta.mail, beta.request).done()
+        #expect(registry.hooks.active(id)?.madeBy == MailAddress.erased.text)
+        try await cluster.requireApprovals()
+        #expect(registry.hooks.active.isEmpty)
+    }
 }
