@@ -62,11 +62,14 @@ public final class AreaCodes: Sendable {
         guard caller.enforcedBoundary != nil else { return command }
         let wider = records.tables.areaCodes.map(\.record).filter { areaCode.prefix.hasPrefix($0.areaCode.prefix) }.max
         { $0.areaCode.prefix.count < $1.areaCode.prefix.count }
-        guard wider != nil || policy.plan(code: areaCode.countryCode)?.has(.listedAreaCodes) == false else {
-            return command
+        let plan = policy.plan(code: areaCode.countryCode)
+        guard wider != nil || plan?.has(.listedAreaCodes) == false else { return command }
+        let zone = plan?.onlyTimeZone
+        let rules = (wider?.status ?? .open, wider?.agingPolicy ?? policy.aging, wider?.timeZone ?? zone)
+        return command.refusing { old, new in
+            let keepsRules = (new.status, new.agingPolicy, new.timeZone ?? zone) == rules
+            return old != nil || keepsRules && (wider ?? new).kind == new.kind ? nil : .denied(.needsVote)
         }
-        let rules = (wider?.status ?? .open, wider?.agingPolicy ?? policy.aging)
-        return command.refusing { $0 == nil && ($1.status, $1.agingPolicy) != rules ? .denied(.needsVote) : nil }
     }
 
     /// Returns the history of an area code. Only system administrators can read the history.

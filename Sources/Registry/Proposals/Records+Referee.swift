@@ -67,13 +67,17 @@ extension Records {
     /// Returns `PutBlock.contested`, as far as this node knows. Otherwise, a company could grant itself such a block or its parts.
     func blocks(contestedWith holder: OCN?) -> [BlockPrefix] {
         guard let company = knownCharter?.company(of: holder) else { return [] }
-        return tables.companies.proposals.map(\.record).compactMap { proposal in
-            guard proposal.request.arguments["company"] == company,
-                [.open, .approved, .done].contains(proposal.state(at: now)),
-                case .block(let block, _, _)? = try? RefereedAct(proposal.request)
-            else { return nil }
-            return block
+        var contested: [BlockPrefix] = []
+        for proposal in tables.companies.proposals.map(\.record).sorted(by: { $0.updatedAt < $1.updatedAt }) {
+            guard [.open, .approved, .done].contains(proposal.state(at: now)),
+                case .block(let block, let change, let loser)? = try? RefereedAct(proposal.request)
+            else { continue }
+            if loser == company { contested.append(block) }
+            if proposal.state == .done, knownCharter?.company(of: change.holder) == company {
+                contested.removeAll(where: block.encloses)
+            }
         }
+        return contested
     }
 
     /// Names a carrier for voters: `Acme Telecom (9104, acme)`.

@@ -162,8 +162,10 @@ struct RefereeTests {
         var shell = OCNDraft()
         shell.isActive = true
         _ = try await scene.registry.ocns.put(RegistryFixture.defunct, shell, scene.beta).done()
-        let escape = MergerScope(source: telnyx, target: RegistryFixture.defunct, blocks: [])
-        #expect(reason(try await scene.registry.mergers.start(escape, scene.beta))?.code == "approval-needed")
+        for (source, target) in [(telnyx, RegistryFixture.defunct), (RegistryFixture.defunct, telnyx)] {
+            let scope = MergerScope(source: source, target: target, blocks: [])
+            #expect(reason(try await scene.registry.mergers.start(scope, scene.beta))?.code == "approval-needed")
+        }
         for end in [numbers.resume, numbers.release] {
             try await scene.approve(numbers.quarantine(number, scene.alpha))
             try await scene.approve(end(number, scene.beta))
@@ -243,7 +245,11 @@ struct RefereeTests {
         #expect(blocks.show(scene.part)?.record.holder == verizon)
         try await scene.approve(blocks.change(scene.part, .reclaim, scene.beta))
         #expect(blocks.show(scene.part)?.record.holder == nil)
-        #expect(reason(try await blocks.change(scene.part, .grant(verizon), scene.alpha))?.code == "approval-needed")
+        scene.cluster.fixture.clock.advance(seconds: 1)
+        try await scene.approve(blocks.change(scene.part, .grant(verizon), scene.alpha))
+        // That vote has ended the dispute.
+        _ = try await blocks.change(scene.part, .donate, scene.alpha).done()
+        _ = try await blocks.change(scene.part, .grant(verizon), scene.alpha).done()
     }
 
     @Test("Area codes, plans and shared fields bind everyone")
@@ -262,6 +268,11 @@ struct RefereeTests {
 
         if home == .gb {
             try await scene.approve(registry.areaCodes.put(#require(AreaCode("44-4152")), AreaCodeDraft(), scene.alpha))
+            var zoned = AreaCodeDraft()
+            zoned.timeZone = "Europe/London"
+            _ = try await registry.areaCodes.put(#require(AreaCode("44-161")), zoned, scene.alpha).done()
+            zoned.timeZone = "Pacific/Auckland"
+            try await scene.approve(registry.areaCodes.put(#require(AreaCode("44-151")), zoned, scene.alpha))
         }
 
         let (plan, request) = (TestCountry.britishPlan.setting("timeZone", "Europe/Dublin"), try scene.alpha)

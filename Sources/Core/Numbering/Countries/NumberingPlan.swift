@@ -117,6 +117,9 @@ public final class NumberingPlan: Sendable {
         otherTimeZones.first(for: digits(of: number)).value ?? mainTimeZone
     }
 
+    /// The time zone of all numbers, or `nil` if the plan has several.
+    package var onlyTimeZone: String? { otherTimeZones.values.isEmpty ? mainTimeZone : nil }
+
     package func porting(of kind: Kind?) -> PortingRules { kind.flatMap { portingByKind[$0] } ?? porting }
 
     /// What the country calls the porting PIN of a number.

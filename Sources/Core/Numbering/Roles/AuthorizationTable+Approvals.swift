@@ -43,8 +43,8 @@ extension AuthorizationTable {
             return current == nil
                 ? .vote : boundary.isOwn(next.scope.source) || boundary.isOwn(next.scope.target) ? .alone : .refused
         case let next as MergerRecord
-        where current == nil && boundary.isOwn(next.scope.source) && !boundary.isOwn(next.scope.target):
-            // Outside the company, its numbers would escape a quarantine or a lock.
+        where current == nil && boundary.isOwn(next.scope.source) != boundary.isOwn(next.scope.target):
+            // Its numbers would escape a quarantine or a lock, or it would regain a block that a vote took.
             return .vote
         case let next as OCNRecord
         where boundary.isMembers(next.ocn) && next.isActive != (current as? OCNRecord)?.isActive:
