@@ -75,6 +75,7 @@ class Competitors(CompanyTest):
         self.no_secret_was_handed_over(companies)
         self.restore(alpha, beta, gamma, delta)
         self.restore_without_a_ca(alpha, beta, gamma)
+        self.restore_again(alpha, beta)
 
     def restore(self, alpha, beta, gamma, delta):
         """Beta restores the founder's backup. Alpha and gamma return, and delta never does."""
@@ -190,6 +191,19 @@ class Competitors(CompanyTest):
         (gamma.folder / "old").rename(gamma.folder / "cluster")
         fingerprint = gamma.ask_to_join(beta, f"{gamma.host}:7442:8442", "")
         self.assertEqual(beta.json(f"cluster admit request.txt --fingerprint {fingerprint}")["approvals"], ["beta"])
+
+    def restore_again(self, alpha, beta):
+        """The first backup knows nothing of the cluster that alpha's directory now belongs to."""
+        alpha.stop("node-2")
+        beta.stop("node-1")
+        shutil.rmtree(beta.folder / "cluster")
+        beta.run(f"cluster restore alpha.e164 cluster --keep-ca old --node {beta.host}")
+        beta.start(1)
+        beta.log_in(beta.url)
+        beta.wait_for_voters({1: "beta"})
+        beta.run(f"cluster admit request.txt --fingerprint {alpha.ask_to_join(beta, alpha.host, '')}")
+        self.start(alpha, 2)
+        alpha.run(f"login --node {alpha.url} --ca clients-ca.pem", alpha.key)
 
     def found(self, alpha, beta, gamma):
         created = alpha.run(f"cluster create cluster --node {alpha.host} --administrator ops@alpha.example")

@@ -24,9 +24,11 @@ struct Unsharing {
         switch RegisterKeys.kind(of: key) {
         case .apiKey:
             guard var record = try? RecordCodec.decodeAPIKey(content), record.role.isForAllCarriers,
-                record.company == nil, record.revokedAt == nil
+                record.company == nil
             else { return nil }
-            (record.company, record.provenance) = (founder, provenance(.manageAPIKeys, after: record.provenance))
+            record.company = founder
+            // A revoked key's provenance says who revoked it.
+            if record.revokedAt == nil { record.provenance = provenance(.manageAPIKeys, after: record.provenance) }
             return RecordCodec.encode(record, over: content)
         case .account:
             guard var record = try? RecordCodec.decodeAccount(content), record.role.isForAllCarriers,

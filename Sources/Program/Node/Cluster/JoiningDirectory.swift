@@ -89,9 +89,11 @@ package struct JoiningDirectory {
     }
 
     /// Carries the company's CA over to a restored cluster, so that its clients keep their `ca.pem`. That cluster numbers its
-    /// nodes from 1 again, so the old nodes' folders move. Returns where to, or `nil` unless the directory is of one of `sources`.
+    /// nodes from 1 again, so the old nodes' folders move. Returns where to, or `nil` unless the directory has been of one of `sources`.
     package func carryOver(from sources: [String], to cluster: String) throws -> String? {
-        guard let old = try ownAuthority(), sources.contains(old.clusterID) else { return nil }
+        guard let old = try ownAuthority(), old.clusterID != cluster,
+            try ([old.clusterID] + formerClusters(of: old)).contains(where: sources.contains)
+        else { return nil }
         let continued = try ClusterCertificates(in: directory).authority(continuedAs: cluster, now: Date())
         let aside = "\(directory)/before-restore-\(cluster.prefix(8))"
         try FileManager.default.createDirectory(atPath: aside, withIntermediateDirectories: true)
@@ -148,6 +150,17 @@ package struct JoiningDirectory {
         do { return try JoinRequest(text: String(decoding: bytes, as: UTF8.self)) } catch {
             throw ConfigurationError("\(requestFile) is damaged. Delete it to start over")
         }
+    }
+
+    /// The clusters that a CA was carried over from. The same backup may be restored more than once.
+    private func formerClusters(of authority: ClusterAuthority) throws -> [String] {
+        try FileManager.default.contentsOfDirectory(atPath: directory).filter { $0.hasPrefix("before-restore-") }
+            .compactMap {
+                try? ClusterAuthority(
+                    certificatePEM: String(contentsOfFile: "\(directory)/\($0)/ca.pem", encoding: .utf8),
+                    privateKeyPEM: authority.privateKeyPEM
+                ).clusterID
+            }
     }
 
     private func ownAuthority() throws -> ClusterAuthority? {
