@@ -14,6 +14,8 @@ package final class ActBackfill: Sendable {
 
     private let records: Records
     private let isWorking: Atomic<Bool> = Atomic(false)
+    /// The position of the stored mark. A scan for it would have to step over all the deleted ones.
+    private let marked: Atomic<UInt64> = Atomic(0)
 
     init(records: Records) {
         self.records = records
@@ -32,7 +34,7 @@ package final class ActBackfill: Sendable {
         var nextPruning = records.now
         while (try? await Task.sleep(for: .seconds(10))) != nil {
             // The store itself has indexed everything since.
-            let position = await records.registers.changes(after: await marks().position, limit: 1).head
+            let position = await records.registers.changes(after: marked.load(ordering: .relaxed), limit: 1).head
             if hasRoom { await save([], through: position) }
             if records.now >= nextPruning {
                 await prune()
@@ -60,7 +62,7 @@ package final class ActBackfill: Sendable {
 
     /// Returns `false` if `pause` threw.
     package func catchUp(pausing pause: () async throws -> Void) async -> Bool {
-        var position = await marks().position
+        var position = await loadMark()
         // A record that changes moves to the end of the log, so the end is fixed only once it is in sight.
         var end: UInt64?
         repeat {
@@ -99,18 +101,23 @@ package final class ActBackfill: Sendable {
     }
 
     /// A crash can leave an older mark beside the newest one.
-    private func marks() async -> (rows: [[UInt8]], position: UInt64) {
+    private func loadMark() async -> UInt64 {
         let prefix = IndexPrefix.indexedActs.bytes
         let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: 16)
-        return (
-            rows, rows.compactMap { UInt64(String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) }.max() ?? 0
-        )
+        let position =
+            rows.compactMap { UInt64(String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) }.max() ?? 0
+        if rows.count > 1, hasRoom {
+            await records.registers.forgetIndex(rows.filter { $0 != Self.mark(through: position) })
+        }
+        marked.store(position, ordering: .relaxed)
+        return position
     }
 
     private func save(_ rows: [[UInt8]], through position: UInt64) async {
-        let old = await marks()
-        guard position > old.position else { return }
+        let old = marked.load(ordering: .relaxed)
+        guard position > old else { return }
         await records.registers.addIndex(rows + [Self.mark(through: position)])
-        await records.registers.forgetIndex(old.rows)
+        await records.registers.forgetIndex([Self.mark(through: old)])
+        marked.store(position, ordering: .relaxed)
     }
 }

@@ -148,4 +148,19 @@ struct AdministrationPageTests {
         let log = try await page("/administration")
         #expect(log.contains("planted-alpha") && !log.contains("planted-beta"))
     }
+
+    @Test("The download has every act once, even if the page stops early")
+    func download() async throws {
+        try await meddle(with: web.core.verizonCaller, "2122200772", "alpha")
+        let number = RegistryFixture.number("\(home)2122200772")
+        for step in 0..<64 {
+            if step.isMultiple(of: 16) { web.core.clock.advance(seconds: 3_600) }
+            let changes = try NumberChanges(["reachability": "sip:\(step)@alpha.example"])
+            _ = try await registry.numbers.update(number, changes: changes, cluster.gamma.request).done()
+        }
+        #expect(try await page("/administration").contains("stopped early"))
+        let lines = try await page("/administration?format=csv").split(whereSeparator: \.isNewline)
+        #expect(lines.count { $0.contains("Number rerouted") } == 5)
+        #expect(lines.count { $0.contains("Webhook added") } == 1)
+    }
 }

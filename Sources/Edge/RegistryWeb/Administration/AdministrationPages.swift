@@ -20,7 +20,7 @@ struct AdministrationPages: Sendable {
         let until = request.query["until"].flatMap { Timestamp($0) }.map { max($0, start) }
         let found = try await log.acts(in: start...(until ?? .latest), for: request.person()).value(site)
         let table = Self.table(request)
-        if table.isDownload(request) { return table.download(found.acts, request) }
+        if table.isDownload(request) { return try download(found, since: start, request) }
         let (shown, list) = table.page(of: found.acts, request)
         var model: Model = [
             "periods": Choices.model(Self.periods.map { ("\($0)", "Last \($0) days") }, chosen: "\(days)"),
@@ -34,6 +34,20 @@ struct AdministrationPages: Sendable {
             model["earlier"] = "/administration?days=\(days)&until=" + time.description.percentEncoded
         }
         return request.page("administration", title: "Administration log", model)
+    }
+
+    /// A file has no link to earlier changes, so it goes on where a search stopped.
+    private func download(_ first: AdministrationLog.Findings, since start: Timestamp, _ request: PageRequest) throws
+        -> Response
+    {
+        let (table, caller) = (Self.table(request), try request.person())
+        guard first.stoppedAt != nil else { return table.download(first.acts, request) }
+        return table.file(request).response(from: first) { found in
+            try Task.checkCancellation()
+            guard let end = found.stoppedAt else { return (found.acts.map(table.cells), nil) }
+            let later = found.acts.filter { $0.provenance?.time ?? .epoch > end }
+            return (later.map(table.cells), try await log.acts(in: start...end, for: caller).value(request.site))
+        }
     }
 
     private static func row(_ act: AdministrativeAct, _ request: PageRequest) -> Model {
