@@ -42,7 +42,11 @@ struct ThreatModelTests {
         "Read a password, PIN or API key": [
             "RegistryAPITests/PrototypeDefectTests.swift secrets", "ProcessTests/SecretsTests.swift everywhere",
         ],
-        "Change the members, add an administrator or turn approvals off": [
+        "Move, lock, reroute or release another member's numbers alone": [
+            "RegistryModelTests/Companies/EveryEndpointTests.swift withApprovals",
+            "RefereeTests.swift refused transfer imposed",
+        ],
+        "change the members, add an administrator or turn approvals off": [
             "RegistryModelTests/Companies/CompanyModelTests.swift oneCompany"
         ],
         "get or end another member company's credentials": [
@@ -51,7 +55,7 @@ struct ThreatModelTests {
         "get another member company's codes or single sign-on through its own node": [
             "RegistryTests/CustodyTests.swift administratorReset invitation subscriber singleSignOn"
         ],
-        "block the others by vanishing": [
+        "block two or more others by vanishing": [
             "RegistryTests/CompanyTests.swift vanished", "Companies/test_companies.py test_found_admit_and_replace",
         ],
         "Recover a generated PIN, API key or session token from its hash": [
