@@ -4316,6 +4316,16 @@ nonisolated struct WireHook: @unchecked Sendable {
     set {_uniqueStorage()._madeBy = newValue}
   }
 
+  /// The member company of a webhook without an OCN. If absent, it is that of made_by.
+  var company: String {
+    get {_storage._company ?? String()}
+    set {_uniqueStorage()._company = newValue}
+  }
+  /// Returns true if `company` has been explicitly set.
+  var hasCompany: Bool {_storage._company != nil}
+  /// Clears the value of `company`. Subsequent reads from it will return its default value.
+  mutating func clearCompany() {_uniqueStorage()._company = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -9396,7 +9406,7 @@ nonisolated extension WireSession.Method: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension WireHook: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Hook"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}ocn\0\u{1}url\0\u{1}subscriptions\0\u{1}state\0\u{1}secret\0\u{3}former_secret\0\u{3}former_secret_until\0\u{3}created_at\0\u{3}made_by\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}ocn\0\u{1}url\0\u{1}subscriptions\0\u{1}state\0\u{1}secret\0\u{3}former_secret\0\u{3}former_secret_until\0\u{3}created_at\0\u{3}made_by\0\u{1}company\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -9411,6 +9421,7 @@ nonisolated extension WireHook: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     var _formerSecretUntil: UInt64 = 0
     var _createdAt: UInt64 = 0
     var _madeBy: String = String()
+    var _company: String? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -9433,6 +9444,7 @@ nonisolated extension WireHook: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       _formerSecretUntil = source._formerSecretUntil
       _createdAt = source._createdAt
       _madeBy = source._madeBy
+      _company = source._company
     }
   }
 
@@ -9463,6 +9475,7 @@ nonisolated extension WireHook: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         case 10: try { try decoder.decodeSingularUInt64Field(value: &_storage._formerSecretUntil) }()
         case 11: try { try decoder.decodeSingularUInt64Field(value: &_storage._createdAt) }()
         case 12: try { try decoder.decodeSingularStringField(value: &_storage._madeBy) }()
+        case 13: try { try decoder.decodeSingularStringField(value: &_storage._company) }()
         default: break
         }
       }
@@ -9511,6 +9524,9 @@ nonisolated extension WireHook: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       if !_storage._madeBy.isEmpty {
         try visitor.visitSingularStringField(value: _storage._madeBy, fieldNumber: 12)
       }
+      try { if let v = _storage._company {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 13)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -9532,6 +9548,7 @@ nonisolated extension WireHook: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         if _storage._formerSecretUntil != rhs_storage._formerSecretUntil {return false}
         if _storage._createdAt != rhs_storage._createdAt {return false}
         if _storage._madeBy != rhs_storage._madeBy {return false}
+        if _storage._company != rhs_storage._company {return false}
         return true
       }
       if !storagesAreEqual {return false}
