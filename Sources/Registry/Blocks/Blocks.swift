@@ -88,7 +88,7 @@ public final class Blocks: Sendable {
         _ request: RegistryRequest
     ) async -> Answer<BlockGrant> {
         await records.refereed(request) {
-            await make(change, to: prefix, mustExist: mustExist, rateCenter: rateCenter, $0)
+            await completing(decide(change, of: prefix, mustExist: mustExist, rateCenter: rateCenter, $0), prefix)
         } orPropose: { _ in
             if let rateCenter {
                 throw FieldError(
@@ -98,9 +98,15 @@ public final class Blocks: Sendable {
                 )
             }
             let holder = try await standing(of: prefix).holder
+            let trial = Blocks(records: Records(forDryRunsOf: records), routes: routes, deactivations: deactivations)
+            let (answer, impact) = await RouteWatch.trial {
+                await trial.decide(change, of: prefix, mustExist: mustExist, rateCenter: nil, request.approved)
+            }
+            try answer.value()
             return Motion(
                 act: .block(prefix, change, company: records.knownCharter?.company(of: holder)),
                 preview: [.init("carrier", old: records.title(of: holder), new: records.title(of: change.holder))]
+                    + impact.preview
             )
         }
     }
@@ -120,13 +126,14 @@ public final class Blocks: Sendable {
         return try await records.latest(blocks: Set(blocks.map(\.wholeCode)).sorted()).compactMapValues(\.record.holder)
     }
 
-    private func make(
+    /// The first phase of a change.
+    private func decide(
         _ change: BlockChange,
-        to prefix: BlockPrefix,
+        of prefix: BlockPrefix,
         mustExist: Bool,
         rateCenter: RateCenter?,
         _ request: RegistryRequest
-    ) async -> Answer<BlockGrant> {
+    ) async -> Answer<Versioned<BlockRecord>> {
         let context = records.context(request)
         if let denial = records.denial(of: .manageBlocks, caller: request.caller, resource: .common) {
             return .rejected(denial)
@@ -152,7 +159,7 @@ public final class Blocks: Sendable {
             }
             return put
         }
-        let decided: Answer<Versioned<BlockRecord>> = await records.deciding(about: prefix.numbers.lowerBound) {
+        return await records.deciding(about: prefix.numbers.lowerBound) {
             guard prefix.isRange else {
                 let whole = records.block(key) == nil ? records.block(RegisterKeys.key(prefix.wholeCode))?.record : nil
                 var put = put(within: whole)
@@ -174,7 +181,12 @@ public final class Blocks: Sendable {
             if isRetry == true { await RouteGuard(records).reportAgain([prefix]) }
             return ranges.answers[prefix] ?? .unknown
         }
-        let answer = await deactivations.closed(decided, key)
+    }
+
+    private func completing(_ decided: Answer<Versioned<BlockRecord>>, _ prefix: BlockPrefix) async -> Answer<
+        BlockGrant
+    > {
+        let answer = await deactivations.closed(decided, RegisterKeys.key(prefix))
         guard case .done(let entry, _) = answer else {
             return answer.map { .init(block: $0, contaminated: [], isTruncated: false) }
         }

@@ -93,7 +93,7 @@ package struct Companies: Sendable {
         let command = Command(key: RegisterKeys.charter, decide: change.decide)
         let notes: [Proposal.Difference] =
             if case .updateCompany(let company)? = proposed { records.inheritance(of: company) } else { [] }
-        return try await records.run(records.approved(command, or: proposed, noting: notes, request)).value().record
+        return try await records.run(command, orPropose: proposed, noting: notes, request).value().record
     }
 
     private func owners(of company: String) throws(RequestFailure) -> [NodeID: Membership.Owner] {

@@ -32,12 +32,12 @@ public final class Countries: Sendable {
         return await records.refereed(request) {
             await records.run(command($0)).map(Self.entry)
         } orPropose: { request in
-            try await records.votable(command(request)).map {
-                Motion(
-                    act: .plan(CountryRecord(plan: plan, provenance: $1.provenance)),
-                    preview: Records.preview(from: $0, to: $1)
-                )
-            }
+            guard let (old, new) = try await records.votable(command(request)) else { return nil }
+            let impact = try await records.routeImpact(of: command(request))
+            return Motion(
+                act: .plan(CountryRecord(plan: plan, provenance: new.provenance)),
+                preview: Records.preview(from: old, to: new) + impact.preview
+            )
         }
     }
 

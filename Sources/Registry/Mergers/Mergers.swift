@@ -85,11 +85,10 @@ public final class Mergers: Sendable {
                     $0.kind.isBlocking ? $0.shown(to: request.caller, in: scope) : $0
                 }
                 if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
-                let started = await records.run(
-                    Command(key: key, decide: start.decide),
-                    orPropose: .merge(scope),
-                    request
+                let (command, notes) = (
+                    Command(key: key, decide: start.decide), RouteImpact(lost: survey.stranded.count).preview
                 )
+                let started = await records.run(command, orPropose: .merge(scope), noting: notes, request)
                 guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
                 // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
                 // the run repeats it.

@@ -36,7 +36,14 @@ public final class OCNs: Sendable {
             }
             return Motion(
                 act: .carrier(ocn, isActive: new.isActive),
-                preview: [.init("carrier", new: records.title(of: ocn))]
+                preview: [
+                    .init("carrier", old: records.title(of: ocn), new: records.title(of: ocn)),
+                    .init(
+                        "status",
+                        old: new.isActive ? "inactive" : "active",
+                        new: new.isActive ? "active" : "inactive"
+                    ),
+                ]
             )
         }
     }

@@ -61,17 +61,20 @@ extension PortReversals {
     /// Tries the return if the policy requires routes, so that a request stays open until the losing carrier has one.
     func routeRefusal(ofReturning numbers: [TelephoneNumber], _ port: CompletedPort) async -> Refusal? {
         guard RouteGuard(records).isRouteRequired else { return nil }
-        let trial = PortReversals(records: Records(forDryRunsOf: records), ports: ports)
-        var receivers: Set<OCN> = []
-        // The trial is no part of the request's own effects.
-        let refusals = try? await RouteWatch.$current.withValue(nil) {
-            try await ChangePreview.$current.withValue(nil) {
-                try await trial.giveBack(numbers, port, approvedAt: records.now, to: &receivers)
-            }
-        }
-        guard let refusals else { return RouteGuard.unlisted }
+        guard let refusals = await trial(ofReturning: numbers, port).refusals else { return RouteGuard.unlisted }
         let stranded = numbers.filter { refusals[$0] == RouteGuard.refusal(stranding: [$0]) }
         return RouteGuard.refusal(stranding: stranded, advice: "Carrier \(port.losing) must set a default LRN first")
+    }
+
+    /// Says what a return would do. There are no `refusals` if that can't be found out now.
+    func trial(ofReturning numbers: [TelephoneNumber], _ port: CompletedPort) async -> (
+        refusals: [TelephoneNumber: Refusal]?, impact: RouteImpact
+    ) {
+        let trial = PortReversals(records: Records(forDryRunsOf: records), ports: ports)
+        var receivers: Set<OCN> = []
+        return await RouteWatch.trial {
+            try? await trial.giveBack(numbers, port, approvedAt: records.now, to: &receivers)
+        }
     }
 
     /// Returns the refusals of the numbers that stay, or throws if the work must be tried again later. `receivers` gains

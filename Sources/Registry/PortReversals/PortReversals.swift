@@ -185,13 +185,15 @@ public final class PortReversals: Sendable {
         let (port, numbers) = try await completedPort(subject, caller: request.caller)
         let end = port.reversibleUntil(ports.policy)
         guard records.now < end else { throw .rejected(.portTooLate(since: end)) }
-        let count = try await sorted(numbers, of: port).value().returnable.count
+        let returnable = try await sorted(numbers, of: port).value().returnable
+        let (refusals, impact) = await trial(ofReturning: returnable, port)
+        guard refusals != nil else { throw .unavailable(.noQuorum) }
         return Motion(
             act: .reverse(subject, cause, portedAt: port.portedAt),
             preview: [
                 .init("carrier", old: records.title(of: port.gaining), new: records.title(of: port.losing)),
-                .init("numbers", new: "\(count)"), .init("reason", new: cause.sentence),
-            ]
+                .init("numbers", new: "\(returnable.count)"), .init("reason", new: cause.sentence),
+            ] + impact.preview
         )
     }
 

@@ -89,9 +89,10 @@ extension Records {
     func run<Record>(
         _ command: Command<Record>,
         orPropose change: ProposedChange?,
+        noting notes: [Proposal.Difference] = [],
         _ request: RegistryRequest
     ) async -> Answer<Versioned<Record>> {
-        await .of { await run(try await approved(command, or: change, request)) }
+        await .of { await run(try await approved(command, or: change, noting: notes, request)) }
     }
 
     /// Reads the policy from a quorum, because an operator can make its own node lag.

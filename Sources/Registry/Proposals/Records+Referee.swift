@@ -6,6 +6,13 @@ struct Motion {
     var preview: [Proposal.Difference] = []
 }
 
+extension RouteImpact {
+    /// A proposal's warning. The change itself may run where nobody would see one.
+    var preview: [Proposal.Difference] {
+        sentences.isEmpty ? [] : [.init("calls", new: sentences.joined(separator: " "))]
+    }
+}
+
 /// Proposes the acts that need a referee. They are tried first, so that routine work takes no longer.
 extension Records {
     /// Runs a request. If the caller's boundary stops it and `motion` finds something to vote on, proposes that. A dry run
@@ -47,6 +54,13 @@ extension Records {
         return AuthorizationTable.clearance(from: old, to: new, within: boundary) == .vote ? (old, new) : nil
     }
 
+    /// Returns what an approved command would do to calls. Throws if the policy forbids that.
+    func routeImpact<Record>(of command: Command<Record>) async throws(RequestFailure) -> RouteImpact {
+        let (answers, impact) = await RouteWatch.trial { await dryRun([command.cleared]) }
+        try answers[0].value()
+        return impact
+    }
+
     /// Returns the motion for a step on a number. It shows only what every carrier can see.
     func motion(to step: RefereedAct.NumberStep, _ command: Command<NumberRecord>) async throws(RequestFailure)
         -> Motion?
@@ -57,10 +71,17 @@ extension Records {
         if old?.state != new.state {
             preview.append(.init("status", old: (old?.state ?? .available).rawValue, new: new.state.rawValue))
         }
-        if case .transfer = step, old?.locks.contains(.carrierPort) == true {
-            preview.append(.init("lock", old: "carrier_port", new: nil))
+        switch step {
+        case .transfer(_, let lrn):
+            if old?.locks.contains(.carrierPort) == true {
+                preview.append(.init("lock", old: "carrier_port", new: nil))
+            }
+            if let lrn { preview.append(.init("LRN", new: lrn.description)) }
+        case .lock(let locks): preview.append(.init("lock", new: locks.names.listed))
+        case .unlock(let locks): preview.append(.init("lock", old: locks.names.listed, new: nil))
+        case .quarantine, .resume, .release: break
         }
-        if case .transfer(_, let lrn?) = step { preview.append(.init("LRN", new: lrn.description)) }
+        preview += try await routeImpact(of: command).preview
         return Motion(act: .number(new.number, step, company: knownCharter?.company(of: old?.ocn)), preview: preview)
     }
 

@@ -34,6 +34,11 @@ package final class RouteWatch: Sendable {
         return (try await watch.observing(body), watch.impact)
     }
 
+    /// Counts for a dry run that is no part of the request's own effects.
+    static func trial<Value>(_ body: () async -> Value) async -> (Value, RouteImpact) {
+        await $current.withValue(nil) { await ChangePreview.$current.withValue(nil) { await counting(body) } }
+    }
+
     /// Whether the node has read a majority's logs since the watched code started.
     var hasReadMajority: Bool {
         isOpen.load(ordering: .relaxed) && (isMajorityRead.load(ordering: .relaxed) || outer?.hasReadMajority == true)

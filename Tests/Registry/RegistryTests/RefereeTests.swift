@@ -27,11 +27,11 @@ private struct Scene {
         }
     }
 
-    init() async throws {
+    init(hasLRNs: Bool = true) async throws {
         var limits = RegistryFixture.limits
         limits.deactivationTimeout = .zero
         cluster = try await SharedCluster(RegistryFixture(limits: limits))
-        await cluster.fixture.setDefaultLRNs()
+        if hasLRNs { await cluster.fixture.setDefaultLRNs() }
         _ = try await registry.numbers.allocate(number, to: telnyx, changes: .none, beta).done()
         _ = try await registry.blocks.change(code, .grant(telnyx), beta).done()
         try await cluster.requireApprovals()
@@ -137,6 +137,26 @@ struct RefereeTests {
         #expect(try await scene.approve(answer).request.preview.first?.old == "Telnyx LLC (073H, beta)")
         #expect(try scene.record.routingNumber == routing.routingNumber)
         #expect(await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request).isReplay)
+    }
+
+    @Test("Voters are told that calls would fail", arguments: ["transfer", "block", "reversal"])
+    func lostRoute(act: String) async throws {
+        let scene = try await Scene(hasLRNs: false)
+        let (registry, number) = (scene.registry, scene.number)
+        let proposal: Proposal
+        switch act {
+        case "transfer": proposal = try await scene.approve(registry.ports.handOver(number, to: verizon, scene.alpha))
+        case "block":
+            proposal = try await scene.approve(registry.blocks.change(scene.code, .transfer(verizon), scene.alpha))
+        default:
+            let routing = try PortRouting.Changes(routingNumber: "\(home)2129990000")
+            _ = try await registry.ports.handOver(number, to: verizon, routing: routing, scene.beta).done()
+            _ = try await registry.blocks.change(scene.code, .transfer(verizon), scene.beta).done()
+            proposal = try await scene.approve(
+                registry.portReversals.request(.number(number), cause: .other, scene.gamma)
+            )
+        }
+        #expect(proposal.request.preview.last?.new == "1 number in service will have no route, so its calls will fail.")
     }
 
     @Test("A vote against one company doesn't hit the number's next one")
