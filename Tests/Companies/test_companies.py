@@ -34,6 +34,7 @@ class Competitors(CompanyTest):
         self.ca_key_cannot_pose_as_a_member(alpha, beta, gamma)
 
         alpha.run("policy update requireApproval=true")
+        self.assertIn("belongs to no member", beta.run("ocn add 555K --company Fourth").stderr)
         alone = alpha.attempt("cluster remove 2")
         self.assertEqual(alone.returncode, 1)
         removal = re.search(r"proposal (\w+)", alone.stderr)[1]

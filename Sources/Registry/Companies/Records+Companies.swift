@@ -57,7 +57,9 @@ extension Records {
     /// Returns what the companies must know before a policy turns approvals on.
     package func warning(aboutApprovalsIn policy: ClusterPolicy) -> String? {
         guard policy.requiresApproval, !tables.policy.requiresApproval else { return nil }
-        let warnings = [knownCharter?.companies.count == 2 ? Charter.warningForTwo : nil, adoptionWarning].compactMap(
+        let warnings = [
+            knownCharter?.companies.count == 2 ? Charter.warningForTwo : nil, adoptionWarning, foreignKeyWarning,
+        ].compactMap(
             \.self
         )
         return warnings.isEmpty ? nil : warnings.joined(separator: " ")

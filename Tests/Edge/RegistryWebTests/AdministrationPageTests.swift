@@ -143,6 +143,7 @@ struct AdministrationPageTests {
             }
         }
         #expect(try await page("/home").contains(warning))
+        #expect(try await page("/home").contains("Another company created API keys") == isKey)
         #expect(try await !web.ask(.get, "/administration", as: .carrier).text.contains("planted-beta"))
         try await cluster.requireApprovals()
         let log = try await page("/administration")
@@ -162,5 +163,11 @@ struct AdministrationPageTests {
         let lines = try await page("/administration?format=csv").split(whereSeparator: \.isNewline)
         #expect(lines.count { $0.contains("Number rerouted") } == 5)
         #expect(lines.count { $0.contains("Webhook added") } == 1)
+    }
+
+    @Test("A carrier's page says if every company administers it")
+    func noMember() async throws {
+        #expect(try await page("/ocns/\(RegistryFixture.defunct)").contains("belongs to no member"))
+        #expect(try await !page("/ocns/\(RegistryFixture.verizon)").contains("belongs to no member"))
     }
 }

@@ -69,6 +69,7 @@ struct CompanyHookTests {
 
     @Test("The owner is warned before approvals pause a webhook, and can adopt it", arguments: [true, false])
     func adoption(adopts: Bool) async throws {
+        try await cluster.revokeFoundersKey()
         let id = try await add(for: RegistryFixture.verizon, cluster.beta.request)
         var policy = ClusterPolicy()
         policy.requiresApproval = true

@@ -276,6 +276,11 @@ struct CompanyTests {
     func twoCompanies() async throws {
         var policy = ClusterPolicy()
         policy.requiresApproval = true
+        #expect(
+            alpha.registry.records.warning(aboutApprovalsIn: policy)?.contains("API keys for the carriers of beta")
+                == true
+        )
+        try await cluster.revokeFoundersKey()
         #expect(alpha.registry.records.warning(aboutApprovalsIn: policy) == nil)
         _ = try await alpha.registry.cluster.changeMembership(.remove(NodeID(3)), alpha.request).get()
         try await alpha.registry.companies.remove("gamma", alpha.request).done()

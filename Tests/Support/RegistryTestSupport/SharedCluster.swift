@@ -78,6 +78,12 @@ package struct SharedCluster: Sendable {
         _ = try await alpha.registry.policies.set(["requireApproval": "true"], alpha.request).done()
     }
 
+    /// Revokes the API key that the founder created for beta's carrier.
+    package func revokeFoundersKey() async throws {
+        _ = try await beta.registry.apiKeys.revoke(String(fixture.telnyxToken.split(separator: "_")[1]), beta.request)
+            .done()
+    }
+
     package func applicant(_ name: String, carriers: [OCN] = [], mail: String? = nil) -> Applicant {
         let identifiers = fixture.registry.records.identifiers
         let (token, key) = BootstrapKey.make(identifiers: identifiers)

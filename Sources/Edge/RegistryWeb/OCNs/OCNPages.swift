@@ -160,6 +160,9 @@ struct OCNPages: Sendable {
             "hasBlocks": !blocks.items.isEmpty, "hasMoreBlocks": blocks.next != nil,
         ]
         model["canEdit"] = request.may(.manageOCNs, .init(ocn: ocn))
+        model["isOfNoMember"] =
+            request.may(.setRouting, .init(ocn: ocn))
+            && request.records.knownCharter.map { $0.company(of: ocn) == nil } == true
         model["mergerNews"] = await MergerNews.all(of: ocn, request)
         let signing = certificates.list(of: ocn)
         model["hasCertificates"] = !signing.isEmpty

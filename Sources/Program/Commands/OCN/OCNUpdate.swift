@@ -106,7 +106,22 @@ struct OCNAdd: AsyncParsableCommand {
                 try await client.v1.carriers.show(ocn)
             }
             RecordPrinter("ocn", columns: OCNCommand.columns, output).show(record)
+            // An older node has no companies, and an API key may lack the scope to list them.
+            try? await warnIfUnclaimed(record.ocn, client)
         }
+    }
+
+    private func warnIfUnclaimed(_ ocn: OCN, _ client: RegistryClient) async throws {
+        var isShared = false
+        for try await member in client.v1.companies.list.items() {
+            if member.carriers.contains(ocn) { return }
+            isShared = true
+        }
+        guard isShared else { return }
+        Terminal.say(
+            "Carrier \(ocn) belongs to no member company, so every company's administrators can see and change its records."
+        )
+        Terminal.say("If it is your company's, claim it with 'e164 company update' before you add data.")
     }
 }
 
