@@ -56,6 +56,13 @@ package struct Admissions: Sendable {
         ]
         if let member = replaced.flatMap(latest.member) {
             preview.append(.init("node that is removed", new: member.name))
+        } else if let number = join.signature?.terms.replaced {
+            preview.append(
+                .init(
+                    "warning",
+                    new: "\(name) asked to replace node \(number), which stays unless you add --replace \(number)."
+                )
+            )
         }
         if !join.company.carriers.isEmpty {
             preview += [.init("carriers", new: join.company.carriers.listed)] + records.inheritance(of: join.company)

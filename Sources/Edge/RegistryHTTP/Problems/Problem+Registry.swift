@@ -278,6 +278,8 @@ extension Problem {
 
     private static func sentence(_ error: AuthorizationError) -> String {
         switch error {
+        case .roleNotPermitted(.systemAdministrator, .manageCustomers):
+            "Only a carrier can manage its customers. Use an API key from `e164 key add --name NAME --ocn OCN`."
         case .roleNotPermitted(let role, let operation):
             "The role \(role.rawValue) does not allow \(operation.rawValue)."
         case .otherNode: "Another member company runs this node. Use one of your own."

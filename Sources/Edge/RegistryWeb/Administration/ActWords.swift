@@ -18,6 +18,8 @@ extension AdministrativeAct {
         case (.fields, _): "Custom fields changed"
         case (.reversal, _): effect == .added ? "Port reversal started" : "Port reversal answered"
         case (.number, .rerouted): "Number rerouted"
+        case (.number, _) where provenance?.operation == .handOverNumber: "Number transferred"
+        case (.number, _) where provenance?.operation == .requestPort && carriers.count == 2: "Number ported"
         case (.number, _), (.portOrder, _): provenance?.operation.eventName ?? ""
         case (.block, .transferred):
             carriers.count == 2 ? "Block transferred" : carriers.isEmpty ? "Block granted" : "Block taken back"

@@ -48,6 +48,8 @@ struct NumberPages: Sendable {
         case .done(.held(let entry), _):
             model.merge(NumberModel(request: request, entry: entry, problem: problem).model) { _, new in new }
             model["openReversal"] = await PortReversalModel.openRequest(for: entry.record, request)
+            let boundary = request.caller?.role == .systemAdministrator ? request.caller?.enforcedBoundary : nil
+            model["otherMember"] = boundary?.otherCompany(of: entry.record.ocn) ?? ""
             if request.may(.readHistory, entry.record.resource), let caller = request.caller,
                 case .done(let history, _) = await numbers.history(of: number, caller: caller)
             {

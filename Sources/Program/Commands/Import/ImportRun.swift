@@ -186,7 +186,8 @@ struct ImportRun: Sendable {
                 throw ExitCode(Interruption.status)
             }
             Terminal.complain("\(error.cause)")
-            Terminal.say("The import stopped. Run the same command again to resume.")
+            let condition = ExitStatus(error) == .notAllowed ? ", with a login or API key that allows it" : ""
+            Terminal.say("The import stopped. Run the same command again to resume\(condition).")
             throw ExitStatus(error).code
         }
     }
