@@ -186,6 +186,7 @@ public final class PortReversals: Sendable {
         let end = port.reversibleUntil(ports.policy)
         guard records.now < end else { throw .rejected(.portTooLate(since: end)) }
         let returnable = try await sorted(numbers, of: port).value().returnable
+        if let refusal = await routeRefusal(ofReturning: returnable, port) { throw .rejected(refusal) }
         let (refusals, impact) = await trial(ofReturning: returnable, port)
         guard refusals != nil else { throw .unavailable(.noQuorum) }
         return Motion(

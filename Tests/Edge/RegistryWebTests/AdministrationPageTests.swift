@@ -155,7 +155,9 @@ struct AdministrationPageTests {
         try await meddle(with: web.core.verizonCaller, "2122200772", "alpha")
         let number = RegistryFixture.number("\(home)2122200772")
         for step in 0..<64 {
-            if step.isMultiple(of: 16) { web.core.clock.advance(seconds: 3_600) }
+            // Four hours pass, in which the session must stay in use.
+            web.core.clock.advance(seconds: 225)
+            _ = try await page("/hooks")
             let changes = try NumberChanges(["reachability": "sip:\(step)@alpha.example"])
             _ = try await registry.numbers.update(number, changes: changes, cluster.gamma.request).done()
         }

@@ -149,8 +149,12 @@ struct RefereeTests {
         case "block":
             proposal = try await scene.approve(registry.blocks.change(scene.code, .transfer(verizon), scene.alpha))
         default:
-            let routing = try PortRouting.Changes(routingNumber: "\(home)2129990000")
-            _ = try await registry.ports.handOver(number, to: verizon, routing: routing, scene.beta).done()
+            _ = try await registry.ports.handOver(number, to: verizon, scene.beta).done()
+            _ = try await registry.numbers.update(
+                number,
+                changes: NumberChanges(["reachability": "sip:a@alpha.example"]),
+                scene.alpha
+            ).done()
             _ = try await registry.blocks.change(scene.code, .transfer(verizon), scene.beta).done()
             proposal = try await scene.approve(
                 registry.portReversals.request(.number(number), cause: .other, scene.gamma)

@@ -19,6 +19,7 @@ extension API {
         public let createdAt = Member("createdAt", .time)
         public let expiresAt = Member("expiresAt", .time, "When the proposal ends if it is still open.")
         public let version = Member("version", .version)
+        public let warnings = Member.warnings
     }
 
     public struct ProposalQuery: RequestQuery {

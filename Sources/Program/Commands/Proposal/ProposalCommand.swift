@@ -15,6 +15,7 @@ struct ProposalCommand: AsyncParsableCommand {
             return RecordPrinter("id", columns: [], output).show(proposal)
         }
         for line in proposal.previewLines + proposal.stateLines { StandardOutput.write(line: line) }
+        RecordPrinter.warn(proposal.json)
     }
 
     static func answer(
