@@ -55,11 +55,18 @@ public final class AreaCodes: Sendable {
         }
     }
 
-    /// Puts a new area code to a vote if it overrides the rules that its numbers have from a wider one, or from their plan.
+    /// Requires a vote for a change of rules that the record alone doesn't show, such as overriding a wider area code or the plan.
     private func keepingRules(_ command: Command<AreaCodeRecord>, of areaCode: AreaCode, _ caller: Caller) -> Command<
         AreaCodeRecord
     > {
         guard caller.enforcedBoundary != nil else { return command }
+        // Some places have their own rules within a NANPA zone.
+        let command = command.refusing { old, new in
+            let zones = [old ?? new, new].map {
+                TimeZones.civilZone($0.timeZone, place: $0.place, around: new.updatedAt).name
+            }
+            return zones[0] == zones[1] ? nil : .denied(.needsVote)
+        }
         let wider = records.tables.areaCodes.map(\.record).filter { areaCode.prefix.hasPrefix($0.areaCode.prefix) }.max
         { $0.areaCode.prefix.count < $1.areaCode.prefix.count }
         let plan = policy.plan(code: areaCode.countryCode)

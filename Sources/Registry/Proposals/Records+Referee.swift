@@ -88,17 +88,17 @@ extension Records {
     /// Returns `PutBlock.contested`, as far as this node knows. Otherwise, a company could grant itself such a block or its parts.
     func blocks(contestedWith holder: OCN?) -> [BlockPrefix] {
         guard let company = knownCharter?.company(of: holder) else { return [] }
-        var contested: [BlockPrefix] = []
-        for proposal in tables.companies.proposals.map(\.record).sorted(by: { $0.updatedAt < $1.updatedAt }) {
+        var contested: [(block: BlockPrefix, isDecided: Bool)] = []
+        for proposal in tables.companies.proposals.map(\.record).sorted(by: { $0.createdAt < $1.createdAt }) {
             guard [.open, .approved, .done].contains(proposal.state(at: now)),
                 case .block(let block, let change, let loser)? = try? RefereedAct(proposal.request)
             else { continue }
-            if loser == company { contested.append(block) }
+            if loser == company { contested.append((block, proposal.state == .done)) }
             if proposal.state == .done, knownCharter?.company(of: change.holder) == company {
-                contested.removeAll(where: block.encloses)
+                contested.removeAll { $0.isDecided && block.encloses($0.block) }
             }
         }
-        return contested
+        return contested.map(\.block)
     }
 
     /// Names a carrier for voters: `Acme Telecom (9104, acme)`.

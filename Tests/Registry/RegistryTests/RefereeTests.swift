@@ -290,6 +290,12 @@ struct RefereeTests {
                 && area.agingPolicy.residentialDays == 60
         )
 
+        var moved = AreaCodeDraft()
+        moved.timeZone = "M"
+        try await scene.approve(registry.areaCodes.put(code, moved, scene.alpha))
+        moved.place = "AZ"
+        try await scene.approve(registry.areaCodes.put(code, moved, scene.alpha))
+
         if home == .gb {
             try await scene.approve(registry.areaCodes.put(#require(AreaCode("44-4152")), AreaCodeDraft(), scene.alpha))
             var zoned = AreaCodeDraft()
