@@ -60,7 +60,7 @@ package struct Admissions: Sendable {
             preview.append(
                 .init(
                     "warning",
-                    new: "\(name) asked to replace node \(number), which stays unless you add --replace \(number)."
+                    new: "\(name) asked to replace node \(number), but this admission keeps it."
                 )
             )
         }

@@ -7,7 +7,9 @@ extension Records {
     package func foreignKeys(of company: String) -> [String] {
         guard let charter = knownCharter else { return [] }
         return tables.apiKeys.map(\.record).filter { key in
-            guard charter.company(of: key.ocn) == company, key.revokedAt == nil, now < key.expiresAt ?? .latest else {
+            guard charter.company(of: key.ocn) == company, let known = tables.knownAPIKey(key.id),
+                (try? tables.caller(of: known, at: now)) != nil
+            else {
                 return false
             }
             let creators =

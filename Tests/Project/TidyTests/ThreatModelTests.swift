@@ -42,7 +42,7 @@ struct ThreatModelTests {
         "Read a password, PIN or API key": [
             "RegistryAPITests/PrototypeDefectTests.swift secrets", "ProcessTests/SecretsTests.swift everywhere",
         ],
-        "Move, lock, reroute or release another member's numbers alone": [
+        "Without a majority: move, lock, reroute or release another member's numbers": [
             "RegistryModelTests/Companies/EveryEndpointTests.swift withApprovals",
             "RefereeTests.swift refused transfer imposed",
         ],

@@ -121,7 +121,7 @@ struct OCNAdd: AsyncParsableCommand {
         Terminal.say(
             "Carrier \(ocn) belongs to no member company, so every company's administrators can see and change its records."
         )
-        Terminal.say("If it is your company's, claim it with 'e164 company update' before you add data.")
+        Terminal.say("If it is your company's, run 'e164 company update' with all your carriers before you add data.")
     }
 }
 
