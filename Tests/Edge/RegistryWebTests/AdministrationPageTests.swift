@@ -155,14 +155,21 @@ struct AdministrationPageTests {
         try await meddle(with: web.core.verizonCaller, "2122200772", "alpha")
         let number = RegistryFixture.number("\(home)2122200772")
         for step in 0..<64 {
-            // Four hours pass, in which the session must stay in use.
-            web.core.clock.advance(seconds: 225)
-            _ = try await page("/hooks")
+            if step.isMultiple(of: 16) { web.core.clock.advance(seconds: 3_600) }
             let changes = try NumberChanges(["reachability": "sip:\(step)@alpha.example"])
             _ = try await registry.numbers.update(number, changes: changes, cluster.gamma.request).done()
         }
-        #expect(try await page("/administration").contains("stopped early"))
-        let lines = try await page("/administration?format=csv").split(whereSeparator: \.isNewline)
+        // The fixture's session has ended by now.
+        let login = await registry.sessions.logIn(
+            .account(cluster.alpha.mail),
+            password: cluster.alpha.password,
+            from: RequestOrigin()
+        )
+        let headers: HTTPFields = [.cookie: "e164_session=" + (try login.done()).token.text]
+        #expect(try await web.ask(.get, "/administration", headers: headers).text.contains("stopped early"))
+        let lines = try await web.ask(.get, "/administration?format=csv", headers: headers).text.split(
+            whereSeparator: \.isNewline
+        )
         #expect(lines.count { $0.contains("Number rerouted") } == 5)
         #expect(lines.count { $0.contains("Webhook added") } == 1)
     }
