@@ -88,17 +88,21 @@ extension Records {
     /// Returns `PutBlock.contested`, as far as this node knows. Otherwise, a company could grant itself such a block or its parts.
     func blocks(contestedWith holder: OCN?) -> [BlockPrefix] {
         guard let company = knownCharter?.company(of: holder) else { return [] }
-        var contested: [(block: BlockPrefix, isDecided: Bool)] = []
-        for proposal in tables.companies.proposals.map(\.record).sorted(by: { $0.createdAt < $1.createdAt }) {
+        var taken: [(block: BlockPrefix, proposal: Proposal)] = []
+        var given = taken
+        for proposal in tables.companies.proposals.map(\.record) {
             guard [.open, .approved, .done].contains(proposal.state(at: now)),
                 case .block(let block, let change, let loser)? = try? RefereedAct(proposal.request)
             else { continue }
-            if loser == company { contested.append((block, proposal.state == .done)) }
             if proposal.state == .done, knownCharter?.company(of: change.holder) == company {
-                contested.removeAll { $0.isDecided && block.encloses($0.block) }
+                given.append((block, proposal))
+            } else if loser == company {
+                taken.append((block, proposal))
             }
         }
-        return contested.map(\.block)
+        return taken.filter { block, taking in
+            taking.state != .done || !given.contains { $0.encloses(block) && $1.createdAt > taking.createdAt }
+        }.map(\.block)
     }
 
     /// Names a carrier for voters: `Acme Telecom (9104, acme)`.
