@@ -13,7 +13,7 @@ package final class ActBackfill: Sendable {
     private static let versionPage: UInt64 = 64
 
     private let records: Records
-    private let isWorking: Atomic<Bool> = Atomic(false)
+    private let isIncomplete: Atomic<Bool> = Atomic(false)
     /// The position of the stored mark. A scan for it would have to step over all the deleted ones.
     private let marked: Atomic<UInt64> = Atomic(0)
 
@@ -22,7 +22,7 @@ package final class ActBackfill: Sendable {
     }
 
     /// Whether older acts may still be missing from the index.
-    var isBehind: Bool { isWorking.load(ordering: .relaxed) }
+    var isBehind: Bool { isIncomplete.load(ordering: .relaxed) }
 
     /// Returns the row that says that a store's log is covered through a position.
     package static func mark(through position: UInt64) -> [UInt8] { IndexPrefix.indexedActs.row("\(position)") }
@@ -60,7 +60,7 @@ package final class ActBackfill: Sendable {
         }
     }
 
-    /// Returns `false` if `pause` threw.
+    /// Returns `false` if `pause` threw, or the store is damaged.
     package func catchUp(pausing pause: () async throws -> Void) async -> Bool {
         var position = await loadMark()
         // A record that changes moves to the end of the log, so the end is fixed only once it is in sight.
@@ -69,12 +69,18 @@ package final class ActBackfill: Sendable {
             let page = await records.registers.changes(after: position, limit: hasRoom ? Self.pageSize : 1)
             if hasRoom {
                 var rows: Set<[UInt8]> = []
-                for entry in page.entries { rows.formUnion(await self.rows(of: entry.register)) }
+                for entry in page.entries {
+                    guard let found = await self.rows(of: entry.register) else {
+                        isIncomplete.store(true, ordering: .relaxed)
+                        return false
+                    }
+                    rows.formUnion(found)
+                }
                 await save(Array(rows), through: page.next)
                 position = page.next
             }
             if !page.hasMore { end = end ?? page.head }
-            isWorking.store(position < end ?? .max, ordering: .relaxed)
+            isIncomplete.store(position < end ?? .max, ordering: .relaxed)
             guard isBehind else { return true }
         } while (try? await pause()) != nil
         return false
@@ -85,7 +91,8 @@ package final class ActBackfill: Sendable {
 
     private var start: Timestamp { records.now.adding(days: -AdministrationLog.longestDays) }
 
-    private func rows(of register: ScannedRegister) async -> [[UInt8]] {
+    /// Returns `nil` if the store is damaged.
+    private func rows(of register: ScannedRegister) async -> [[UInt8]]? {
         let key = register.key
         guard ActRow.Kind(key) != nil, let type = Redaction.recordType(of: key) else { return [] }
         var rows: [[UInt8]] = []
@@ -95,7 +102,9 @@ package final class ActBackfill: Sendable {
             // A version is never older than the one before it, so the walk can stop at the first old one.
             guard oldest.number > 1, type.init(content: oldest.content)?.updatedAt ?? start >= start else { break }
             let last = oldest.number - 1
-            versions = await records.registers.history(key, (oldest.number - min(last, Self.versionPage))...last)
+            let numbers = (oldest.number - min(last, Self.versionPage))...last
+            guard await records.registers.canReadHistory(key, numbers) else { return nil }
+            versions = await records.registers.history(key, numbers)
         }
         return rows
     }

@@ -52,6 +52,9 @@ public protocol Registers: Sendable {
     /// Runs a large search against this node's records and index in one step, on a thread that does not serve requests.
     func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result
 
+    /// Whether the local store is intact there. Work that can wait asks first, because reading damage stops the node.
+    func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool
+
     /// Adds index rows on this node, for versions that it stored before such rows existed.
     func addIndex(_ rows: [[UInt8]]) async
 

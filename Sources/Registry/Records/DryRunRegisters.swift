@@ -56,6 +56,7 @@ struct DryRunRegisters: Registers {
 
     /// A dry run does no background work.
     func displaced(limit: Int) async -> [DisplacedValue] { [] }
+    func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool { false }
 
     func forget(_ displaced: DisplacedValue) async {}
 

@@ -13,6 +13,8 @@ extension MemoryRegisters {
     /// How many index rows `scanIndex` has returned.
     package var indexRowCount: Int { state.withLock { $0.indexRows } }
 
+    public func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool { true }
+
     public func addIndex(_ rows: [[UInt8]]) async {
         state.withLock { state in
             for row in rows {

@@ -63,6 +63,10 @@ extension ReplicaDriver {
         }
     }
 
+    package func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool {
+        await onReaderQueue { $0.canReadHistory(key, numbers) }
+    }
+
     func onReaderQueue<Result: Sendable>(_ read: @escaping @Sendable (Store) -> Result) async -> Result {
         await withCheckedContinuation { continuation in
             readerQueue.async { [store] in continuation.resume(returning: read(store)) }
