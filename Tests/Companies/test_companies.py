@@ -144,7 +144,7 @@ class Competitors(CompanyTest):
         gamma.stop("node-3")
         fingerprint = gamma.ask_to_join(beta, f"{gamma.host}:7442:8442", "--replace 3")
         admit = f"cluster admit request.txt --fingerprint {fingerprint}"
-        self.assertIn("asked to replace node 3", beta.run(admit + " --dry-run").stdout)
+        self.assertIn("asked to replace node 3", beta.run(admit + " --dry-run").stderr)
         wait_for("gamma's vote", lambda: beta.json(admit + " --replace 3")["approvals"] == ["beta", "gamma"])
         self.start(gamma, 4, port=8442)
         gamma.wait_for_voters({1: "beta", 2: "alpha", 4: "gamma"})
