@@ -98,4 +98,16 @@ struct MajorityTests {
             throw Unexpected()
         }
     }
+
+    @Test("No recent read stands in for an administrator's boundary")
+    func boundary() async throws {
+        var limits = RegistryFixture.limits
+        limits.quorumReadLifetime = Hang.limit
+        let cluster = try await SharedCluster(RegistryFixture(limits: limits))
+        let (records, caller) = (cluster.gamma.registry.records, try cluster.gamma.caller)
+        #expect(await records.confirmingBoundary(of: caller).enforcedBoundary == nil)
+        cluster.gamma.registers.fallBehind()
+        try await cluster.requireApprovals()
+        #expect(await records.confirmingBoundary(of: caller).enforcedBoundary != nil)
+    }
 }
