@@ -45,7 +45,9 @@ extension Records {
     func withConfirmedBoundary(_ caller: Caller) async -> Caller? {
         guard caller.role.isForAllCarriers, isShared else { return caller }
         guard status.isQuorumReachable else { return nil }
-        if case .impossible = await ask(for: [RegisterKeys.charter, RegisterKeys.policy]) { return nil }
+        if case .impossible = await ask(for: [RegisterKeys.charter, RegisterKeys.policy], isUrgent: true) {
+            return nil
+        }
         return bounded(caller)
     }
 
