@@ -90,7 +90,8 @@ extension Records {
         guard let company = knownCharter?.company(of: holder) else { return [] }
         var taken: [(block: BlockPrefix, proposal: Proposal)] = []
         var given = taken
-        for proposal in tables.companies.proposals.map(\.record) {
+        // An import asks this many times, and other proposals can hold a whole numbering plan.
+        for proposal in tables.companies.proposals.map(\.record) where proposal.request.arguments["block"] != nil {
             guard [.open, .approved, .done].contains(proposal.state(at: now)),
                 case .block(let block, let change, let loser)? = try? RefereedAct(proposal.request)
             else { continue }

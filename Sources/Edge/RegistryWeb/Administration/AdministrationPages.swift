@@ -45,7 +45,7 @@ struct AdministrationPages: Sendable {
         return table.file(request).response(from: first) { found in
             try Task.checkCancellation()
             guard let end = found.stoppedAt else { return (found.acts.map(table.cells), nil) }
-            let later = found.acts.filter { $0.provenance?.time ?? .epoch > end }
+            let later = found.acts.filter { $0.time > end }
             return (later.map(table.cells), try await log.acts(in: start...end, for: caller).value(request.site))
         }
     }
