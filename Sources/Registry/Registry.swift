@@ -59,9 +59,11 @@ public final class Registry: Sendable {
     /// checks and `backup` writes backups. `certificates` checks proofs of authority over a number, and `revocation`
     /// signs revocation lists. `identityProviders` contacts carriers' identity providers, `places` locates postal
     /// codes, and `messenger` delivers codes and notices. `clock` is the node's wall clock, and `programs` tells
-    /// which program each node runs. `logger` receives the failures of background work.
-    public convenience init(
+    /// which program each node runs. `logger` receives the failures of background work. `keyring` has the keys to
+    /// the private data of the node's company.
+    package convenience init(
         registers: any Registers,
+        keyring: Keyring = .empty,
         programs: any NodePrograms = SameProgram(),
         audit: any ClusterAudit = NoAudit(),
         backup: any ClusterBackup = NoBackup(),
@@ -80,6 +82,7 @@ public final class Registry: Sendable {
         self.init(
             records: Records(
                 registers: registers,
+                keyring: keyring,
                 programs: programs,
                 tables: ReferenceData(policy: policy),
                 limits: limits,

@@ -39,6 +39,13 @@ public struct FeaturesInUse: Hashable, Sendable {
         if has(RegisterKeys.prefix(.charter)) { found.append(("member companies", .fifth)) }
         found.append(
             (
+                "sealed private data",
+                Self.level(under: RegisterKeys.prefix(.charter), in: view) { (charter: Charter) in !charter.keys.isEmpty
+                }
+            )
+        )
+        found.append(
+            (
                 "carriers that decline ports",
                 Self.level(under: RegisterKeys.prefix(.ocn), in: view) { (carrier: OCNRecord) in
                     carrier.declinesSubscriberPorts

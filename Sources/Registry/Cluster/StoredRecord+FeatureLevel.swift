@@ -26,6 +26,7 @@ extension StoredRecord {
             record.policy.porting.requiresRoute || record.policy.requiresApproval ? .fifth : .third
         case let reversal as PortReversalRecord: reversal.port.gaining == reversal.port.firstGaining ? .third : .fifth
         case is MergerRecord: .third
+        case let charter as Charter where !charter.keys.isEmpty: .sixth
         case is FieldCatalog, is Charter, is Proposal: .fifth
         default: .current
         }

@@ -5,6 +5,7 @@ import Wire
 /// The newest charter and proposals that this node has seen.
 final class CompanyTables: Sendable {
     private let knownCharter = Mutex<(entry: Versioned<Charter>, owners: [OCN: String])?>(nil)
+    private let knownKeys: Mutex<KeyDirectory?> = Mutex(nil)
     private let hasCharter: Atomic<Bool> = Atomic(false)
     private let knownProposals = Mutex<[String: Versioned<Proposal>]>([:])
 
@@ -12,6 +13,9 @@ final class CompanyTables: Sendable {
     var isShared: Bool { hasCharter.load(ordering: .acquiring) }
 
     var charter: Versioned<Charter>? { knownCharter.withLock { $0?.entry } }
+
+    /// The companies' keys, or `nil` if nothing is sealed. Quick enough for every command.
+    var keys: KeyDirectory? { isShared ? knownKeys.withLock { $0 } : nil }
 
     /// Returns `nil` unless several companies share the cluster.
     func boundary(of company: String?, isEnforced: @autoclosure () -> Bool) -> CompanyBoundary? {
@@ -33,7 +37,9 @@ final class CompanyTables: Sendable {
         guard let record else { return }
         hasCharter.store(true, ordering: .releasing)
         knownCharter.withLock {
-            if $0?.entry.version ?? 0 < version { $0 = (Versioned(record, version: version), record.owners) }
+            guard $0?.entry.version ?? 0 < version else { return }
+            $0 = (Versioned(record, version: version), record.owners)
+            knownKeys.withLock { $0 = KeyDirectory(record) }
         }
     }
 

@@ -130,6 +130,11 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case administrativeAct = "A"
     /// `position`: how much of this store's replication log is known to have those rows.
     case indexedActs = "eA"
+
+    // MARK: Sealed values
+
+    /// `name`: a company key whose values were left out of the index, because this node didn't have it.
+    case unindexedKey = "eK"
 }
 
 extension IndexPrefix {

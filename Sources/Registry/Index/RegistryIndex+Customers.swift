@@ -13,7 +13,7 @@ extension RegistryIndex {
     /// Returns the index rows for a customer.
     static func customerRows(_ record: CustomerRecord) -> [[UInt8]] {
         if record.isRestorable { return [removedCustomers(since: record.updatedAt) + "\(record.id)".utf8] }
-        guard !record.isRemoved else { return [] }
+        guard !record.isRemoved, !record.name.isSealed else { return [] }
         let reference = record.reference.map { customers(of: record.id.ocn, by: $0) + record.id.code.utf8 }
         return [customerByName(record)] + (reference.map { [$0] } ?? [])
     }

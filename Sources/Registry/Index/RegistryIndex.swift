@@ -97,7 +97,9 @@ public enum RegistryIndex {
             row.append(letter(record.state))
             row.append(letter(record.type))
             rows.append(row)
-            if let reference = record.reference { rows.append(numbers(of: ocn, by: reference, digits: digits)) }
+            if let reference = record.reference?.unlessSealed {
+                rows.append(numbers(of: ocn, by: reference, digits: digits))
+            }
             if let customer = record.customer { rows.append(numbers(of: customer, digits: digits)) }
             if record.state != .assigned { rows.append(holdings(of: ocn, in: record.state, digits: digits)) }
         }
@@ -121,7 +123,7 @@ public enum RegistryIndex {
     @Sendable
     public static func lastingRows(of rows: [[UInt8]]) -> [[UInt8]] {
         rows.compactMap { row in
-            if isNotice(row) || row.starts(with: ActRow.prefix) { return row }
+            if isNotice(row) || row.starts(with: ActRow.prefix) || IndexPrefix(of: row) == .unindexedKey { return row }
             if let certificate = pastCertificate(row) { return certificate }
             guard IndexPrefix(of: row) == .holding, let end = row.firstIndex(of: stop) else { return nil }
             return IndexPrefix.pastHolding.bytes + row[1..<end]

@@ -1,3 +1,4 @@
+import Numbering
 import Wire
 
 /// Extracts the words that a number can be searched by, from its caller name, location and tags.
@@ -18,7 +19,7 @@ enum SearchWords {
         }
         if let cnam = record.cnam { forEachWord(in: cnam, add) }
         if let location = record.location { forEachWord(in: location, add) }
-        for tag in record.tags { forEachWord(in: tag, add) }
+        for tag in record.tags where !tag.isSealed { forEachWord(in: tag, add) }
         words.sort { $0.lexicographicallyPrecedes($1) }
         return words
     }

@@ -5,7 +5,7 @@ import Wire
 
 /// A range of a record's versions, with the data needed to verify it.
 struct HistoryPart<Record: StoredRecord> {
-    /// A version and its decoded record, which is `nil` if this node cannot decode it.
+    /// A stored version and its opened record, which is `nil` if this node cannot decode it.
     typealias Entry = (version: Version, record: Record?)
 
     /// The entries in ascending order, omitting versions that no node has.
@@ -52,8 +52,8 @@ extension Records {
         let numbers = window.after + 1...min(last, window.after + limit)
         // The preceding version is needed to verify the first version in the range and to work out what that version
         // changed.
-        let found = await registers.history(key, max(1, window.after)...numbers.upperBound)
-        let entries = found.map { (version: $0, record: Record(content: $0.content)) }
+        let found = await stored.history(key, max(1, window.after)...numbers.upperBound)
+        let entries = found.map { (version: $0, record: Record(content: keyring.opened(key, $0).content)) }
         return HistoryPart(
             entries: entries.filter { $0.version.number > window.after },
             base: entries.first { $0.version.number == window.after },

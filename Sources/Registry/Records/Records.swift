@@ -13,6 +13,9 @@ public final class Records: Sendable {
     public let identifiers: IdentifierSource
 
     let registers: any Registers
+    /// The registers below `SealedRegisters`, for work that needs the stored bytes or no private value.
+    let stored: any Registers
+    package let keyring: Keyring
     let roster: Roster
     let newerData: NewerData
     let forks: ForkTable
@@ -27,13 +30,17 @@ public final class Records: Sendable {
     /// Creates the record layer. `clock` supplies the time that the node uses for decisions.
     init(
         registers: any Registers,
+        keyring: Keyring,
         programs: any NodePrograms,
         tables: ReferenceData,
         limits: RegistryLimits,
         identifiers: IdentifierSource,
         clock: @escaping @Sendable () -> Timestamp
     ) {
-        self.registers = registers
+        self.registers =
+            keyring.keys.isEmpty ? registers : SealedRegisters(registers, keyring: keyring, companies: tables.companies)
+        stored = registers
+        self.keyring = keyring
         roster = Roster(registers: registers, programs: programs)
         newerData = NewerData()
         forks = ForkTable()
@@ -48,6 +55,8 @@ public final class Records: Sendable {
     /// Creates a dry-run instance that shares the tables and writes nothing.
     init(forDryRunsOf records: Records) {
         registers = DryRunRegisters(records.registers)
+        stored = DryRunRegisters(records.stored)
+        keyring = records.keyring
         roster = records.roster
         newerData = records.newerData
         forks = records.forks

@@ -31,6 +31,9 @@ protocol StoredRecord: RegistryRecord {
         Command<Self>.Variant
     >]
 
+    /// Who has the record's private values, or `nil` for a kind that has none.
+    var parties: Parties? { get }
+
     /// Whether routes depend on this kind of record, so that its writes must pass `RouteGuard`.
     static var affectsRoutes: Bool { get }
 
@@ -47,6 +50,8 @@ extension StoredRecord {
     static func dependencies(of refusals: [Refusal], in records: Records) async -> [Refusal: Answer<
         Command<Self>.Variant
     >] { [:] }
+    var parties: Parties? { nil }
+
     static var affectsRoutes: Bool { false }
     func routeWrite(replacing old: Self?) -> RouteWrite? { nil }
 }

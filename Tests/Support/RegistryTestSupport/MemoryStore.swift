@@ -7,6 +7,8 @@ public struct MemoryStore: Sendable {
     public internal(set) var registers: [RegisterKey: [Version]] = [:]
     var index = SortedRows()
     var keys = SortedRows()
+    /// The keys of all nodes that share this store, and so its index.
+    var keyring = Keyring.empty
     /// Each register's place in the feed.
     var positions: [RegisterKey: UInt64] = [:]
     /// Grows with every write.
@@ -18,17 +20,24 @@ public struct MemoryStore: Sendable {
         lastPosition += 1
         positions[key] = lastPosition
         if base == nil { keys.insert(Array(key.text.utf8)) }
-        let (old, rows) = (Self.rows(of: key, base), Self.rows(of: key, history.last))
+        let (old, rows) = (self.rows(of: key, base), self.rows(of: key, history.last))
         let obsolete = old.filter { !rows.contains($0) }
         for row in obsolete { index.remove(row) }
         for row in rows + RegistryIndex.lastingRows(of: obsolete) { index.insert(row) }
     }
 
-    private static func rows(of key: RegisterKey, _ version: Version?) -> [[UInt8]] {
+    private func rows(of key: RegisterKey, _ version: Version?) -> [[UInt8]] {
         guard let version else { return [] }
-        var rows = RegistryIndex.rows(of: key, version)
-        WordIndex.forEachRow(of: key, version) { rows.append($0) }
+        var rows = keyring.indexRows(of: key, version)
+        keyring.forEachWordRow(of: key, version) { rows.append($0) }
         return rows
+    }
+}
+
+extension MemoryRegisters {
+    /// Indexes the values that a node's keys open, from now on.
+    package func index(with keyring: Keyring) {
+        state.withLock { $0.store.keyring = Keyring($0.store.keyring.keys + keyring.keys) }
     }
 }
 

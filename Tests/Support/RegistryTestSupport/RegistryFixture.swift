@@ -43,7 +43,8 @@ public struct RegistryFixture: Sendable {
         porting: PortingPolicy = PortingPolicy(),
         sessions: SessionPolicy = SessionPolicy(),
         revocation: any RevocationListSigning = NoRevocationList(),
-        identityProviders: any IdentityProviderAccess = NoIdentityProviders()
+        identityProviders: any IdentityProviderAccess = NoIdentityProviders(),
+        hasCompanyKey: Bool = false
     ) async throws {
         let registers = MemoryRegisters()
         let clock = TestClock()
@@ -53,8 +54,11 @@ public struct RegistryFixture: Sendable {
         let cost = ScryptCost(logRounds: 4, blockSize: 8, parallelism: 1)
         let hasher = PasswordHasher(cost: cost, identifiers: identifiers)
         let outbox = DevelopmentOutbox { clock.now }
+        let keyring = Keyring(hasCompanyKey ? [.make(identifiers: identifiers)] : [])
+        registers.index(with: keyring)
         let registry = Registry(
             registers: registers,
+            keyring: keyring,
             certificates: TestCertificates(),
             revocation: revocation,
             identityProviders: identityProviders,

@@ -39,7 +39,8 @@ package struct SharedCluster: Sendable {
     package var beta: Company { companies[1] }
     package var gamma: Company { companies[2] }
 
-    /// Shares a fixture's cluster. The policy doesn't require approvals yet.
+    /// Shares a fixture's cluster. The policy doesn't require approvals yet. If the fixture has a company key,
+    /// every company seals its private data.
     package init(
         _ fixture: RegistryFixture,
         identityProviders: any IdentityProviderAccess = NoIdentityProviders()
@@ -68,6 +69,7 @@ package struct SharedCluster: Sendable {
         _ = try await registry.companies.found(founder, alpha.request).done()
         try await admit("beta", carriers: [RegistryFixture.telnyx])
         try await admit("gamma", carriers: [])
+        for company in companies { await company.registry.records.adoptCompanyKeys() }
     }
 
     package func requireApprovals() async throws {
@@ -113,13 +115,17 @@ package struct SharedCluster: Sendable {
         await alpha.registry.runDueWork()
     }
 
-    /// Starts the node that was added last.
-    package mutating func start(_ applicant: Applicant) async throws {
+    /// Starts the node that was added last. It gets a new company key if the founder's node has one.
+    package mutating func start(_ applicant: Applicant, keyring: Keyring? = nil) async throws {
         let registers = MemoryRegisters(beside: fixture.registers, node: fixture.registers.status.latest.largestNode)
         let clock = fixture.clock
         let outbox = DevelopmentOutbox { clock.now }
+        let own = fixture.registry.records
+        let keyring = keyring ?? Keyring(own.keyring.keys.isEmpty ? [] : [.make(identifiers: own.identifiers)])
+        registers.index(with: keyring)
         let registry = Registry(
             registers: registers,
+            keyring: keyring,
             identityProviders: identityProviders,
             limits: fixture.registry.records.limits,
             clock: { clock.now },

@@ -97,15 +97,7 @@ extension ProtobufReader {
             }
         }
         do throws(FieldError) {
-            var details = try PortDetails(
-                name: texts[0],
-                accountNumber: texts[1],
-                postalCode: texts[2],
-                authorizedOn: texts[3],
-                documentsURL: texts[4]
-            )
-            details.answer = try PortDetails.text(texts[5], "answer", atMost: PortDetails.remarksLength)
-            return details
+            return try PortDetails(stored: texts)
         } catch {
             throw .invalid("port_details." + error.field)
         }

@@ -12,7 +12,13 @@ extension RecordCodec {
                 for ocn in company.carriers { $0.ocn(2, ocn) }
             }
         }
-        return finish(&writer, base, lastKnownField: 4)
+        for (company, keys) in record.keys.sorted(by: { $0.key < $1.key }) {
+            writer.message(5) {
+                $0.string(1, company)
+                for key in keys { $0.bytes(2, key.bytes) }
+            }
+        }
+        return finish(&writer, base, lastKnownField: 5)
     }
 
     package static func decodeCharter(_ bytes: [UInt8]) throws(WireError) -> Charter {
@@ -33,20 +39,42 @@ extension RecordCodec {
 extension ProtobufReader {
     fileprivate mutating func charter() throws(WireError) -> Charter {
         var (head, founder, companies) = (RecordHead(), "", [MemberCompany]())
+        var keys: [String: [CompanyPublicKey]] = [:]
         while let tag = try tag() {
             if try head.read(tag, &self) { continue }
             switch tag {
             case .bytes(3): founder = try string()
             case .bytes(4): companies.append(try company())
+            case .bytes(5): try companyKeys(into: &keys)
             default: try skip(tag)
             }
         }
-        return Charter(
+        var charter = Charter(
             founder: founder,
             companies: companies,
             provenance: try head.resolvedProvenance(),
             requests: try head.resolvedRequests()
         )
+        charter.keys = keys
+        return charter
+    }
+
+    private mutating func companyKeys(into all: inout [String: [CompanyPublicKey]]) throws(WireError) {
+        var reader = try message()
+        var (name, keys) = ("", [CompanyPublicKey]())
+        while let tag = try reader.tag() {
+            switch tag {
+            case .bytes(1): name = try reader.string()
+            case .bytes(2): keys.append(try reader.companyKey())
+            default: try reader.skip(tag)
+            }
+        }
+        all[name] = keys
+    }
+
+    mutating func companyKey() throws(WireError) -> CompanyPublicKey {
+        guard let key = CompanyPublicKey(try bytes()) else { throw .invalid("keys") }
+        return key
     }
 
     private mutating func company() throws(WireError) -> MemberCompany {

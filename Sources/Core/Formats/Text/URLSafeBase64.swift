@@ -1,7 +1,13 @@
 /// The base64url encoding, which uses `-` and `_`, without padding. Source: RFC 4648, section 5.
 package enum URLSafeBase64 {
     package static func encode(_ bytes: some Sequence<UInt8>) -> String {
+        String(decoding: utf8(encoding: Array(bytes)), as: UTF8.self)
+    }
+
+    package static func utf8(encoding bytes: [UInt8]) -> [UInt8] {
+        let letters = letters
         var text: [UInt8] = []
+        text.reserveCapacity(bytes.count * 4 / 3 + 1)
         // The low `count` bits of `bits` have not been encoded yet.
         var bits: UInt32 = 0
         var count: UInt32 = 0
@@ -14,15 +20,19 @@ package enum URLSafeBase64 {
             }
         }
         if count > 0 { text.append(letters[Int(bits << (6 - count) & 63)]) }
-        return String(decoding: text, as: UTF8.self)
+        return text
     }
 
     /// Decodes base64url text. Returns `nil` if it is invalid or padded.
-    package static func decode(_ text: some StringProtocol) -> [UInt8]? {
+    package static func decode(_ text: some StringProtocol) -> [UInt8]? { decode(utf8: ArraySlice(text.utf8)) }
+
+    package static func decode(utf8 text: ArraySlice<UInt8>) -> [UInt8]? {
+        let values = values
         var bytes: [UInt8] = []
+        bytes.reserveCapacity(text.count * 3 / 4)
         var bits: UInt32 = 0
         var count: UInt32 = 0
-        for letter in text.utf8 {
+        for letter in text {
             guard let value = values[Int(letter)] else { return nil }
             bits = bits << 6 | UInt32(value)
             count += 6

@@ -23,7 +23,8 @@ public struct FeatureLevel: Hashable, Comparable, Sendable {
     /// reversals in which a buyer answers for the gaining carrier, resolved forks, node IDs above 63, custom fields,
     /// jobs that select a range, carriers that decline subscribers' ports, and member companies.
     package static let fifth = FeatureLevel(5)
-    /// Adds cheap hashes of generated PINs. An older node can verify one, but its quick refusal reveals that there is a PIN.
+    /// Adds sealed private data, and cheap hashes of generated PINs. An older node can verify such a hash, but its quick
+    /// refusal reveals that there is a PIN.
     package static let sixth: FeatureLevel = FeatureLevel(6)
     /// This program's level.
     public static let current = sixth

@@ -8,6 +8,8 @@ package struct ChangeCharter: Sendable {
         /// Replaces a company's carriers.
         case update(MemberCompany)
         case remove(String)
+        /// Replaces a company's keys.
+        case keys(of: String, [CompanyPublicKey])
     }
 
     private let context: CommandContext
@@ -29,13 +31,16 @@ package struct ChangeCharter: Sendable {
         do throws(Refusal) { companies = try changed(current).sorted { $0.name < $1.name } } catch {
             return .refuse(error)
         }
-        if let current, current.companies == companies { return .repeated(current) }
+        var keys = (current?.keys ?? [:]).filter { entry in companies.contains { $0.name == entry.key } }
+        if case .keys(let name, let new) = change { keys[name] = new.isEmpty ? nil : new }
+        if let current, current.companies == companies, current.keys == keys { return .repeated(current) }
         var record = Charter(
             founder: current?.founder ?? companies[0].name,
             companies: companies,
             provenance: context.provenance(of: .changeMembership, after: current?.provenance),
             requests: current?.requests ?? RequestRing()
         )
+        record.keys = keys
         context.sign(
             &record,
             operation: .changeMembership,
@@ -51,6 +56,7 @@ package struct ChangeCharter: Sendable {
         case .found(let company), .admit(let company): ["add", company.name] + company.carriers.map(\.description)
         case .update(let company): ["update", company.name] + company.carriers.map(\.description)
         case .remove(let name): ["remove", name]
+        case .keys(let name, let keys): ["keys", name] + keys.map(\.name.description)
         }
     }
 
@@ -72,6 +78,9 @@ package struct ChangeCharter: Sendable {
             guard let charter, charter[name] != nil else { throw Self.unknown(name) }
             guard charter.companies.count > 1 else { throw .membership("\(name) is the last company") }
             return charter.companies.filter { $0.name != name }
+        case .keys(let name, _):
+            guard let charter, charter[name] != nil else { throw Self.unknown(name) }
+            return charter.companies
         }
     }
 

@@ -33,6 +33,8 @@ package struct Charter: RegistryRecord {
     package var founder: String
     /// Sorted by name.
     package var companies: [MemberCompany]
+    /// The keys of each company that seals its private data. New values use the last one, and its nodes need them all.
+    package var keys: [String: [CompanyPublicKey]] = [:]
     package var provenance: Provenance
     package var requests: RequestRing
 
@@ -67,7 +69,7 @@ package struct Charter: RegistryRecord {
 extension Charter: ErasableRecord {}
 
 extension Charter: ClassifiedRecord {
-    package static let open = PropertyClass(.semiRestricted, ["founder", "companies"])
+    package static let open = PropertyClass(.semiRestricted, ["founder", "companies", "keys"])
 
     package func stake(of caller: Caller) -> Stake { Stake() }
 }

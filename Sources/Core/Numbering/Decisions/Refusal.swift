@@ -107,6 +107,8 @@ public enum Refusal: Error, Hashable, Sendable {
     case codeUndeliverable
     /// Only the nodes of this member company send the user a code. HTTP 403.
     case otherCompany(String)
+    /// The request needs private data that only the nodes of this member company can read or seal.
+    case sealed(company: String)
     /// The change needs a majority of the member companies, and was stored as a proposal. HTTP 409.
     case approvalNeeded(proposal: String)
     /// The membership can't change, for the given reason. HTTP 409.
@@ -165,7 +167,7 @@ public enum Refusal: Error, Hashable, Sendable {
         case .keyExpires: "key-expires"
         case .addressInUse: "address-in-use"
         case .codeUndeliverable: "code-undeliverable"
-        case .otherCompany: "other-company"
+        case .otherCompany, .sealed: "other-company"
         case .approvalNeeded: "approval-needed"
         case .membership: "membership"
         case .proposalClosed: "proposal-closed"

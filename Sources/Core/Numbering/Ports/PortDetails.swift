@@ -49,6 +49,22 @@ public struct PortDetails: Hashable, Sendable {
         self.documentsURL = link
     }
 
+    /// Validates stored details, in the order of their fields. Sealed texts were validated before they were sealed.
+    package init(stored texts: [String?]) throws(FieldError) {
+        let plain = texts.map { $0?.unlessSealed }
+        try self.init(
+            name: plain[0],
+            accountNumber: plain[1],
+            postalCode: plain[2],
+            authorizedOn: plain[3],
+            documentsURL: plain[4]
+        )
+        answer = try Self.text(plain[5], "answer", atMost: Self.remarksLength)
+        guard plain != texts else { return }
+        (name, accountNumber, postalCode) = (texts[0], texts[1], texts[2])
+        (authorizedOn, documentsURL, answer) = (texts[3], texts[4], texts[5])
+    }
+
     /// Returns these details with every missing one taken from `earlier`.
     public func completed(from earlier: PortDetails) -> PortDetails {
         var details = self

@@ -187,6 +187,12 @@ extension Problem {
                 to a system administrator, and never to a limited API key.
                 """
             )
+        case .sealed(let company):
+            self.init(
+                .forbidden,
+                "This node doesn't have the key to the private data of the member company \(company). Use one of that company's nodes.",
+                [.init("company", .string(company))]
+            )
         case .otherCompany(let company):
             self.init(
                 .forbidden,

@@ -47,6 +47,8 @@ extension Explanation {
                 "We can't send you a code, because this node has no email or SMS service.",
                 "Ask your carrier or an administrator for an invitation."
             )
+        case .sealed(let company):
+            say("This node doesn't have the key to the private data of \(company).", "Use one of that company's nodes.")
         case .otherCompany(let company):
             let address = site.records.status.latest.members.first { $0.owner?.company == company }?.api
             say("Only the nodes of \(company) can send this code.", address.map { "Continue at \($0)." } ?? "")

@@ -1,0 +1,128 @@
+import Numbering
+import Replication
+
+/// Where the private values are in a kind of record. The field numbers are those of `proto/records.proto`.
+package struct PrivateLayout: Sendable {
+    /// Adjacent fields that are sealed as one value, which is stored in the first. They must have the same fate under
+    /// every rule, because a node without the key can't tell them apart.
+    package struct Slot: Hashable, Sendable {
+        /// The fields of the enclosing messages, as digits to the base 1,000.
+        fileprivate var path: UInt32 = 0
+        fileprivate let fields: ClosedRange<UInt32>
+        /// Whether the value is for both carriers of a port, instead of the record's own.
+        package var isPorts: Bool = false
+        package var index: IndexPart?
+    }
+
+    /// Which of the index's two passes reads a value.
+    package enum IndexPart: Sendable {
+        case rows, words
+    }
+
+    private var slots: [Slot] = []
+    private var messages: [(field: UInt32, layout: PrivateLayout)] = []
+    private var isCustomValue: Bool = false
+
+    private static let portDetails: Self = Self(slots: (1...6).map { Slot(fields: $0...$0, isPorts: true) })
+    /// Notes, tags, the reference, the port's details, and custom values.
+    private static let number: Self = Self(
+        slots: [Slot(fields: 28...28), Slot(fields: 29...29, index: .words), Slot(fields: 63...63, index: .rows)],
+        messages: [
+            (62, Self(messages: [(81, portDetails)])), (70, Self(slots: [Slot(fields: 4...4)], isCustomValue: true)),
+        ]
+    )
+    /// The reference, the remarks, the answer and the details.
+    private static let portOrder: Self = Self(
+        slots: [10, 12, 13].map { Slot(fields: $0...$0, isPorts: true) },
+        messages: [(11, portDetails)]
+    )
+    /// The name, the reference and the contact.
+    private static let customer: Self = Self(slots: [Slot(fields: 4...6, index: .rows)])
+    /// The URL and both secrets.
+    private static let hook: Self = Self(slots: [5, 8, 9].map { Slot(fields: $0...$0) })
+    /// The client secret.
+    private static let identityProvider: Self = Self(slots: [Slot(fields: 6...6)])
+
+    /// Returns `nil` for a kind of record that has no sealed values.
+    package static func of(_ key: RegisterKey) -> Self? {
+        switch RegisterKeys.kind(of: key) {
+        case .number: number
+        case .customer: customer
+        case .hook: key == RegisterKeys.secretSeal ? nil : hook
+        case .identityProvider: identityProvider
+        case nil: RegisterKeys.portOrder(key) == nil ? nil : portOrder
+        default: nil
+        }
+    }
+
+    package func values(in content: [UInt8]) -> [PrivateValue] {
+        var values: [PrivateValue] = []
+        _ = rewriting(content) {
+            values.append($0)
+            return nil
+        }
+        return values
+    }
+
+    /// Replaces the values for which `replacement` returns one. Returns `nil` if it returns none, or if the content is damaged.
+    package func rewriting(_ content: [UInt8], _ replacement: (PrivateValue) -> PrivateValue?) -> [UInt8]? {
+        content.withUnsafeBytes { try? rewriting($0, path: 0, replacement) }
+    }
+
+    private func rewriting(
+        _ source: UnsafeRawBufferPointer,
+        path: UInt32,
+        _ replacement: (PrivateValue) -> PrivateValue?
+    ) throws(WireError) -> [UInt8]? {
+        var (reader, result, start, copied) = (ProtobufReader(source), [UInt8](), 0, 0)
+        while let tag = try reader.tag() {
+            defer { start = reader.position }
+            guard let fields = try rewriting(tag, at: start, &reader, path: path, replacement) else { continue }
+            result.reserveCapacity(source.count + 256)
+            result.append(contentsOf: UnsafeRawBufferPointer(rebasing: source[copied..<start]))
+            result.append(contentsOf: fields)
+            copied = reader.position
+        }
+        guard copied > 0 else { return nil }
+        result.append(contentsOf: UnsafeRawBufferPointer(rebasing: source[copied...]))
+        return result
+    }
+
+    /// Reads a field and any others of its value, and returns the fields that replace them.
+    private func rewriting(
+        _ tag: ProtobufTag,
+        at start: Int,
+        _ reader: inout ProtobufReader,
+        path: UInt32,
+        _ replacement: (PrivateValue) -> PrivateValue?
+    ) throws(WireError) -> [UInt8]? {
+        if let index = messages.firstIndex(where: { tag == .bytes($0.field) }) {
+            var custom = reader
+            let (layout, bytes) = (messages[index].layout, try reader.bytes())
+            if layout.isCustomValue, try !custom.customValue().handling.isSealable { return nil }
+            return try layout.rewriting(bytes, path: path * 1_000 + tag.field, replacement).map {
+                PrivateValue.field(tag.field, $0)
+            }
+        }
+        guard var slot = slots.first(where: { $0.has(tag) }) else {
+            try reader.skip(tag)
+            return nil
+        }
+        slot.path = path
+        let first = try reader.bytes()
+        let isSealed = PrivateValue.isSealed(first)
+        var ahead = reader
+        while !isSealed, let next = try ahead.tag(), slot.has(next), try !PrivateValue.isSealed(ahead.bytes()) {
+            reader = ahead
+        }
+        let textCount = isSealed ? first.count - PrivateValue.markCount : nil
+        return replacement(PrivateValue(slot: slot, fields: Array(reader.bytes(since: start)), textCount: textCount))?
+            .fields
+    }
+}
+
+extension PrivateLayout.Slot {
+    var firstField: UInt32 { fields.lowerBound }
+
+    func has(_ tag: ProtobufTag) -> Bool { fields.contains(tag.field) && tag == .bytes(tag.field) }
+}

@@ -1,0 +1,18 @@
+/// What a node has in place of a private value that it can't read. The rules keep, copy or drop it like any other text.
+///
+/// It starts with a control character, which no input may contain. So nobody can submit it to have it opened.
+package enum SealedText {
+    package static let mark: String = "\u{1}sl1"
+}
+
+extension String {
+    package var isSealed: Bool { utf8.starts(with: SealedText.mark.utf8) }
+
+    /// The text, or `nil` if this node can't read it.
+    package var unlessSealed: String? { isSealed ? nil : self }
+}
+
+extension FieldHandling {
+    /// Whether a custom value is sealed in a shared cluster. Any node must be able to hand on one that survives a port.
+    package var isSealable: Bool { !survivesPort && privacy != .public && privacy != .shared }
+}

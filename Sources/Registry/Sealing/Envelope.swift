@@ -1,0 +1,39 @@
+import Formats
+import Numbering
+import Wire
+
+/// A sealed value, which names the keys that open it. So a node needs no other record to read it.
+///
+///     0 | name of a company's key (4) | nonce (12) | ciphertext | tag (16)
+///     1 | two public keys (64)        | nonce (12) | ciphertext | tag (16)
+struct Envelope {
+    let bytes: [UInt8]
+
+    init?(bytes: [UInt8]) {
+        self.bytes = bytes
+        guard let kind = bytes.first, kind <= 1, bytes.count > headerCount else { return nil }
+    }
+
+    /// Returns `nil` for a plain value.
+    init?(_ value: PrivateValue) {
+        guard let bytes = value.sealedText.flatMap(URLSafeBase64.decode(utf8:)) else { return nil }
+        self.init(bytes: bytes)
+    }
+
+    static func header(_ one: CompanyPublicKey, _ other: CompanyPublicKey) -> [UInt8] {
+        if one == other { return [0] + one.bytes.prefix(CompanyKeyName.byteCount) }
+        return [1] + [one.bytes, other.bytes].sorted { $0.lexicographicallyPrecedes($1) }.joined()
+    }
+
+    private var headerCount: Int { 1 + (bytes[0] == 0 ? CompanyKeyName.byteCount : 2 * CompanyPublicKey.byteCount) }
+
+    var header: ArraySlice<UInt8> { bytes[..<headerCount] }
+    var box: ArraySlice<UInt8> { bytes[headerCount...] }
+
+    /// The keys of both companies. There are none in a value of one company.
+    var pair: [CompanyPublicKey] {
+        header.dropFirst().parts(of: CompanyPublicKey.byteCount).compactMap { CompanyPublicKey($0) }
+    }
+
+    var readers: [CompanyKeyName] { bytes[0] == 0 ? [CompanyKeyName(startOf: bytes[1...])] : pair.map(\.name) }
+}

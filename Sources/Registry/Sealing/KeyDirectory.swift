@@ -1,0 +1,48 @@
+import Numbering
+
+/// Says for which keys a value is sealed, under one version of the charter.
+final class KeyDirectory: Sendable {
+    struct Holder: Sendable {
+        let company: String
+        /// The key for new values.
+        let key: CompanyPublicKey
+        /// That key and the earlier ones.
+        let all: [CompanyPublicKey]
+
+        func reads(_ envelope: Envelope) -> Bool { all.contains { envelope.readers.contains($0.name) } }
+    }
+
+    private let holders: [Holder]
+    private let byCarrier: [OCN: Holder]
+
+    /// Returns `nil` if no company has a key.
+    init?(_ charter: Charter) {
+        let holders = charter.companies.compactMap { company in
+            charter.keys[company.name].flatMap { all in
+                all.last.map { Holder(company: company.name, key: $0, all: all) }
+            }
+        }
+        guard !holders.isEmpty else { return nil }
+        self.holders = holders
+        byCarrier = charter.owners.compactMapValues { name in holders.first { $0.company == name } }
+    }
+
+    func holder(named company: String?) -> Holder? { holders.first { $0.company == company } }
+
+    func holder(of carrier: OCN?) -> Holder? { carrier.flatMap { byCarrier[$0] } }
+
+    /// Returns `nil` if the envelope's key is lost, or its company has left.
+    func holder(reading envelope: Envelope) -> Holder? { holders.first { $0.reads(envelope) } }
+
+    /// Returns the two companies that must read a value, which may be the same. If one has no key, the value stays plain.
+    func readers(among parties: Parties, ofPort: Bool) -> (Holder, Holder)? {
+        guard ofPort else {
+            return (parties.carrier == nil ? holder(named: parties.company) : holder(of: parties.carrier)).map {
+                ($0, $0)
+            }
+        }
+        guard let gaining = holder(of: parties.gaining), let losing = holder(of: parties.losing ?? parties.gaining)
+        else { return nil }
+        return (gaining, losing)
+    }
+}

@@ -1,0 +1,166 @@
+import Numbering
+import Paxos
+import Replication
+import Synchronization
+import Wire
+
+/// The one place where private values are sealed and opened. Above it, the rules see plain text where this node has the
+/// key, and `SealedText` elsewhere. Below it, consensus, storage and backups see only what is stored.
+final class SealedRegisters: Registers {
+    private let stored: any Registers
+    private let keyring: Keyring
+    private let companies: CompanyTables
+
+    /// What the changes of one call have sealed, so that their outcomes need not be opened again.
+    private final class Written: Sendable {
+        let contents: Mutex<[Int: (plain: [UInt8], sealed: [UInt8])]> = Mutex([:])
+    }
+
+    init(_ stored: any Registers, keyring: Keyring, companies: CompanyTables) {
+        (self.stored, self.keyring, self.companies) = (stored, keyring, companies)
+        // Nothing may be written in plain text while the other tables load.
+        if let version = stored.local(RegisterKeys.charter)?.version {
+            companies.note(Charter(content: version.content), version.number)
+        }
+    }
+
+    func propose(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Outcome {
+        let written = Written()
+        let outcome = await stored.propose(key, sealing(key, change, at: 0, written), timeout: timeout)
+        return opened(key, outcome, written: written.contents.withLock { $0[0] })
+    }
+
+    func propose(_ changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [Outcome] {
+        let written = Written()
+        let sealed = changes.enumerated().map { (key: $1.key, change: sealing($1.key, $1.change, at: $0, written)) }
+        let outcomes = await stored.propose(sealed, timeout: timeout)
+        let contents = written.contents.withLock { $0 }
+        return outcomes.enumerated().map { opened(changes[$0].key, $1, written: contents[$0]) }
+    }
+
+    private func sealing(_ key: RegisterKey, _ change: Change, at position: Int, _ written: Written) -> Change {
+        Change(remembered: change.remembered) { [sealer = Sealer(keyring: keyring, directory: companies.keys)] base in
+            guard let (plain, sealed) = sealer.next(key, change, after: base) else { return nil }
+            if let sealed { written.contents.withLock { $0[position] = (plain, sealed) } }
+            return sealed ?? plain
+        }
+    }
+
+    private func opened(_ key: RegisterKey, _ outcome: Outcome, written: (plain: [UInt8], sealed: [UInt8])? = nil)
+        -> Outcome
+    {
+        switch outcome {
+        case .chosen(let accepted) where accepted.version.content == written?.sealed:
+            .chosen(Accepted(ballot: accepted.ballot, version: accepted.version.showing(written?.plain)))
+        case .chosen(let accepted): .chosen(keyring.opened(key, accepted))
+        case .unchanged(let accepted?): .unchanged(keyring.opened(key, accepted))
+        case .unchanged(nil), .refused, .unknown: outcome
+        }
+    }
+
+    func read(_ key: RegisterKey, timeout: Duration) async -> Outcome {
+        opened(key, await stored.read(key, timeout: timeout))
+    }
+
+    func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
+        zip(keys, await stored.read(keys, timeout: timeout)).map { opened($0, $1) }
+    }
+
+    func local(_ key: RegisterKey) -> Accepted? { stored.local(key).map { keyring.opened(key, $0) } }
+
+    func scan(prefix: String, after: RegisterKey?, limit: Int) async -> [ScannedRegister] {
+        await stored.scan(prefix: prefix, after: after, limit: limit).map(keyring.opened)
+    }
+
+    func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
+        await stored.history(key, numbers).map { keyring.opened(key, $0) }
+    }
+
+    func changes(after position: UInt64, limit: Int) async -> FeedPage {
+        var page = await stored.changes(after: position, limit: limit)
+        page.entries = page.entries.map { .init(position: $0.position, register: keyring.opened($0.register)) }
+        return page
+    }
+
+    func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result {
+        await stored.reading { [keyring] in search(OpenedView(stored: $0, keyring: keyring)) }
+    }
+
+    func observe(kinds: Set<Character>, _ handler: @escaping @Sendable (RegisterKey, Accepted) -> Void) {
+        stored.observe(kinds: kinds) { [keyring] in handler($0, keyring.opened($0, $1)) }
+    }
+
+    // MARK: - As they are stored
+
+    var node: NodeID { stored.node }
+    var status: ReplicaStatus { stored.status }
+    var isTimeCertain: Bool { stored.isTimeCertain }
+    var mayLackOwnChoice: Bool { stored.mayLackOwnChoice }
+
+    func fence(through round: UInt64, timeout: Duration) async -> Bool {
+        await stored.fence(through: round, timeout: timeout)
+    }
+    func catchUpWithMajority(timeout: Duration) async -> Bool { await stored.catchUpWithMajority(timeout: timeout) }
+    func addIndex(_ rows: [[UInt8]]) async { await stored.addIndex(rows) }
+    func forgetIndex(_ rows: [[UInt8]]) async { await stored.forgetIndex(rows) }
+    func displaced(limit: Int) async -> [DisplacedValue] { await stored.displaced(limit: limit) }
+    func forget(_ displaced: DisplacedValue) async { await stored.forget(displaced) }
+
+    func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
+        await stored.scanIndex(prefix: prefix, after: after, limit: limit)
+    }
+
+    func searchIndex(prefix: [UInt8], after: [UInt8]?, limit: Int, containing text: [UInt8]) async -> IndexPage {
+        await stored.searchIndex(prefix: prefix, after: after, limit: limit, containing: text)
+    }
+
+    func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool {
+        await stored.canReadHistory(key, numbers)
+    }
+
+    func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
+        await stored.keys(withContent: isWanted)
+    }
+}
+
+private struct OpenedView: LocalView {
+    let stored: any LocalView
+    let keyring: Keyring
+
+    var hasErasures: Bool { stored.hasErasures }
+
+    func registers(_ keys: [RegisterKey]) -> [Accepted?] {
+        zip(keys, stored.registers(keys)).map { key, accepted in accepted.map { keyring.opened(key, $0) } }
+    }
+
+    func scan(prefix: String, after: RegisterKey?, limit: Int) -> [ScannedRegister] {
+        stored.scan(prefix: prefix, after: after, limit: limit).map(keyring.opened)
+    }
+
+    /// Nothing is copied, so nothing is opened.
+    func skim(prefix: String, after: RegisterKey, limit: Int, _ body: (UInt64, UnsafeRawBufferPointer) -> Void)
+        -> RegisterKey?
+    {
+        stored.skim(prefix: prefix, after: after, limit: limit, body)
+    }
+
+    func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows { stored.index(prefix: prefix, from: first) }
+
+    func indexRows(prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
+        stored.indexRows(prefix: prefix, before: end, limit: limit)
+    }
+
+    func registerKeys(prefix: [UInt8], before end: [UInt8], limit: Int) -> [RegisterKey] {
+        stored.registerKeys(prefix: prefix, before: end, limit: limit)
+    }
+}
+
+extension Keyring {
+    fileprivate func opened(_ key: RegisterKey, _ accepted: Accepted) -> Accepted {
+        Accepted(ballot: accepted.ballot, version: opened(key, accepted.version))
+    }
+
+    fileprivate func opened(_ register: ScannedRegister) -> ScannedRegister {
+        ScannedRegister(key: register.key, accepted: opened(register.key, register.accepted))
+    }
+}
