@@ -255,6 +255,7 @@ public final class Registry: Sendable {
         }
         await records.restores.load(from: registers)
         await forks.start()
+        await records.indexWithNewKeys(logger: scheduler.logger)
         await loadTables()
         if let firstKey { await establish(firstKey, firstAccount) }
         tables.markLoaded()

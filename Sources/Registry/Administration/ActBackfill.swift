@@ -34,7 +34,7 @@ package final class ActBackfill: Sendable {
         var nextPruning = records.now
         while (try? await Task.sleep(for: .seconds(10))) != nil {
             // The store itself has indexed everything since.
-            let position = await records.registers.changes(after: marked.load(ordering: .relaxed), limit: 1).head
+            let position = await records.stored.changes(after: marked.load(ordering: .relaxed), limit: 1).head
             if hasRoom { await save([], through: position) }
             if records.now >= nextPruning {
                 await prune()
@@ -66,7 +66,7 @@ package final class ActBackfill: Sendable {
         // A record that changes moves to the end of the log, so the end is fixed only once it is in sight.
         var end: UInt64?
         repeat {
-            let page = await records.registers.changes(after: position, limit: hasRoom ? Self.pageSize : 1)
+            let page = await records.stored.changes(after: position, limit: hasRoom ? Self.pageSize : 1)
             if hasRoom {
                 var rows: Set<[UInt8]> = []
                 for entry in page.entries {
@@ -104,7 +104,7 @@ package final class ActBackfill: Sendable {
             let last = oldest.number - 1
             let numbers = (oldest.number - min(last, Self.versionPage))...last
             guard await records.registers.canReadHistory(key, numbers) else { return nil }
-            versions = await records.registers.history(key, numbers)
+            versions = await records.stored.history(key, numbers)
         }
         return rows
     }

@@ -174,7 +174,7 @@ struct AvailableSearch {
         else {
             costLeft -= candidates.count * Self.costPerLookUp
             let keys = candidates.map { RegisterKeys.key($0) }
-            let found = await records.registers.reading { $0.registers(keys) }
+            let found = await records.stored.reading { $0.registers(keys) }
             return zip(candidates, found).compactMap { number, entry in
                 entry.map { NumberStanding($0.version.content).isAvailable(at: now) } ?? true ? number : nil
             }
@@ -191,7 +191,7 @@ struct AvailableSearch {
         let prefix = RegisterKeys.numberPrefix((first...last).commonDigits)
         let pageSize = Int(min(500, last.value - first.value + 1))
         while true {
-            let page = await records.registers.scan(prefix: prefix, after: after, limit: pageSize)
+            let page = await records.stored.scan(prefix: prefix, after: after, limit: pageSize)
             costLeft -= page.count * Self.costPerScannedRecord
             for entry in page {
                 guard let number = TelephoneNumber(utf8: entry.key.text.utf8.dropFirst()),

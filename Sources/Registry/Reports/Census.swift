@@ -36,7 +36,7 @@ struct Census {
         includes: (TelephoneNumber) -> Bool = { _ in true }
     ) async -> Count {
         var count = Count()
-        for await page in records.registers.pages(
+        for await page in records.stored.pages(
             prefix: RegisterKeys.numberPrefix(digits),
             after: block?.keyBeforeNumbers,
             size: Self.pageSize
@@ -76,7 +76,7 @@ struct Census {
         let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: area.prefix))
         var (count, cursor) = (Count(), HoldingsCursor?.none)
         repeat {
-            let batch = await records.registers.reading { [cursor] view in
+            let batch = await records.stored.reading { [cursor] view in
                 search.next(in: view, after: cursor, limit: Self.pageSize, rows: Self.pageSize)
             }
             for record in batch.candidates.compactMap(\.record?.record) where query.admits(record, at: now) {

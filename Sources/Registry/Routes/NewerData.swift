@@ -44,6 +44,6 @@ final class NewerData: Sendable {
 extension Records {
     /// Returns a record that routes depend on from the local replica.
     func localForRouting<Record: StoredRecord>(_ key: RegisterKey, as type: Record.Type) -> Record? {
-        newerData.read(registers.local(key)?.version, as: type)
+        newerData.read(stored.local(key)?.version, as: type)
     }
 }

@@ -18,14 +18,14 @@ struct RouteFeedReader {
         let status = records.status
         if let start = cursor.log.pending, let snapshot = cursor.snapshot { return await scan(snapshot, from: start) }
         if let position = cursor.log[status.store] {
-            let feed = await records.registers.changes(after: position, limit: records.limits.routeChanges)
+            let feed = await records.stored.changes(after: position, limit: records.limits.routeChanges)
             // A store that is behind the cursor was restored from a copy, so its positions have new meanings.
             if position <= feed.head { return await follow(feed, after: position, of: status.store) }
             cursor = RouteCursor()
         }
         // The settled position can be ahead of this node's disk, where a scan would not see its changes yet.
         let start = status.settledThrough
-        let stored = start == 0 ? 0 : await records.registers.changes(after: start - 1, limit: 1).next
+        let stored = start == 0 ? 0 : await records.stored.changes(after: start - 1, limit: 1).next
         guard stored >= start else { return nil }
         return await scan(RouteSnapshot(), from: ChangeCursor.Pending(store: status.store, position: start))
     }
@@ -79,7 +79,7 @@ struct RouteFeedReader {
     private func build<Result: Sendable>(
         _ fill: @escaping @Sendable (inout RoutePageBuilder) -> Result
     ) async -> (RoutePage, Result) {
-        await records.registers.reading { [newerData = records.newerData, caller] view in
+        await records.stored.reading { [newerData = records.newerData, caller] view in
             var builder = RoutePageBuilder(view, newerData, reader: caller)
             let result = fill(&builder)
             return (builder.page, result)

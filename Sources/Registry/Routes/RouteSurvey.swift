@@ -48,7 +48,7 @@ struct RouteSurvey {
                 if isRisky || isCounting { await scan(ocn, isRisky: isRisky, cause) }
             case .plan(let new):
                 if !isAfterward { plan = new.plan }
-                for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix("\(new.plan.code)")) {
+                for await page in records.stored.pages(prefix: RegisterKeys.numberPrefix("\(new.plan.code)")) {
                     guard compare(inheriting: page.compactMap { RegisterKeys.number($0.key) }, cause) else { break }
                 }
             }
@@ -198,7 +198,7 @@ struct RouteSurvey {
 
     mutating func scan(_ changed: [(cause: Int, block: BlockPrefix)]) async {
         // Most blocks of a long list have no numbers, and one step on a reader thread finds that out for them all.
-        let occupied = await records.registers.reading { view in
+        let occupied = await records.stored.reading { view in
             changed.filter { _, block in
                 let prefix = RegisterKeys.numberPrefix(block.numbers.commonDigits)
                 return !block.ends(
@@ -208,7 +208,7 @@ struct RouteSurvey {
         }
         for (cause, block) in occupied {
             let prefix = RegisterKeys.numberPrefix(block.numbers.commonDigits)
-            for await page in records.registers.pages(prefix: prefix, after: block.keyBeforeNumbers) {
+            for await page in records.stored.pages(prefix: prefix, after: block.keyBeforeNumbers) {
                 guard !block.ends(before: page.first?.key),
                     compare(inheriting: page.compactMap { RegisterKeys.number($0.key) }.filter(block.contains), cause)
                 else { break }
