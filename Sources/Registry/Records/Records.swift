@@ -100,6 +100,7 @@ public final class Records: Sendable {
             expectedVersion: request.expectedVersion
         )
         context.hasOlderMembers = hasMembers(below: .fifth)
+        context.blinding = blinding(for: request.caller)
         return context
     }
 

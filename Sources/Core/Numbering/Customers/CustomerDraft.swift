@@ -44,12 +44,12 @@ public struct CustomerDraft: Hashable, Sendable {
 
     /// Adds the draft to a request digest. The digest covers what was requested, not the resulting record.
     func combine(into digest: inout RequestDigest) {
-        digest.combine(name)
-        digest.combine(reference.map { $0 ?? "" })
+        digest.combine(private: name)
+        digest.combine(private: reference.map { $0 ?? "" })
         if let contact {
-            digest.combine(contact?.name ?? "")
-            digest.combine(contact?.mail)
-            digest.combine(contact?.telephone?.digits)
+            digest.combine(private: contact?.name ?? "")
+            digest.combine(private: contact?.mail)
+            digest.combine(private: contact?.telephone?.digits)
         }
     }
 }

@@ -10,6 +10,7 @@ public struct CommandContext: Hashable, Sendable {
     public var expectedVersion: UInt64?
     /// Whether a member runs a release before 0.5.0, which drops anybody's request from a record's full list.
     package var hasOlderMembers = false
+    package var blinding: DigestBlinding?
 
     public init(
         requestID: RequestID,
@@ -26,8 +27,9 @@ public struct CommandContext: Hashable, Sendable {
     }
 
     /// Creates a request digest that initially covers the operation and the identity of the caller.
-    func digest(of operation: Operation) -> RequestDigest {
+    func digest(of operation: Operation, on number: TelephoneNumber? = nil) -> RequestDigest {
         var digest = RequestDigest()
+        digest.number = number
         digest.combine(operation.rawValue)
         digest.combine(caller.principal)
         return digest
@@ -64,7 +66,7 @@ public struct CommandContext: Hashable, Sendable {
         if let denial = denialOfReplay(of: right ?? operation) {
             return .refuse(denial)
         }
-        guard entry.operation == operation, entry.request.digest == digest.value else {
+        guard entry.operation == operation, matches(entry.request, digest) else {
             return .refuse(.requestIDReused(entry.operation))
         }
         return .repeated(current, firstVersion: entry.version)
@@ -138,7 +140,7 @@ public struct CommandContext: Hashable, Sendable {
         record.provenance = provenance(of: operation, after: previous, isAttempt: isAttempt)
         record.requests.append(
             RequestRing.Entry(
-                request: RequestMark(id: requestID, digest: digest.value, requester: requester),
+                request: RequestMark(id: requestID, digest: blinded(digest).value, requester: requester),
                 operation: operation,
                 version: version + 1,
                 time: now,

@@ -59,6 +59,15 @@ public struct FieldEdit: Hashable, Sendable {
         if case .someTags(let edit, _) = value { edit.rawValue } else { field.name }
     }
 
+    /// Whether `text` is of a kind that a shared cluster seals. A customer's reference is, but its ID is not.
+    var isPrivate: Bool {
+        switch field {
+        case .notes, .tags, .reference: true
+        case .customer: !text.isEmpty && CustomerID(text) == nil
+        default: false
+        }
+    }
+
     var isTagEdit: Bool {
         if case .someTags = value { true } else { false }
     }

@@ -244,16 +244,21 @@ public struct NumberChanges: Hashable, Sendable {
         for value in custom { record.set(value) }
     }
 
+    /// Whether the changes set, clear or name a value that a shared cluster seals.
+    package var touchesPrivateData: Bool {
+        edits.contains { $0.isPrivate } || custom.contains { $0.handling.isSealable }
+    }
+
     /// Adds the edits to a request's digest.
     func combine(into digest: inout RequestDigest) {
         if keepsReachability { digest.combine(Self.keepingName) }
         for edit in edits where !edit.isDerived {
             digest.combine(edit.name)
-            digest.combine(edit.text)
+            if edit.isPrivate { digest.combine(private: edit.text) } else { digest.combine(edit.text) }
         }
         for value in custom {
             digest.combine(value.key)
-            digest.combine(value.text)
+            if value.handling.isSealable { digest.combine(private: value.text) } else { digest.combine(value.text) }
         }
     }
 }

@@ -15,7 +15,7 @@ public struct UpdateNumber: Sendable {
 
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        var digest = context.digest(of: .updateNumber)
+        var digest = context.digest(of: .updateNumber, on: number)
         changes.combine(into: &digest)
         return context.decide(.updateNumber, digest: digest, current: current, version: version) {
             (current, _) throws(Refusal) in

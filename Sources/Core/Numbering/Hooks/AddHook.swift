@@ -31,7 +31,7 @@ public struct AddHook: Sendable {
         // The request digest omits the signing secret, because a new secret is generated each time a client retries.
         var digest = context.digest(of: .manageHooks)
         digest.combine(ocn?.description)
-        digest.combine(address.text)
+        digest.combine(private: address.text)
         for kind in HookRecord.sorted(kinds) { digest.combine(kind.rawValue) }
         if let answer = context.replay(of: .manageHooks, digest: digest, in: current) { return answer }
         if let refusal = context.denial(of: .manageHooks, resource: .init(ocn: ocn)) ?? HookRecord.refusal(of: kinds) {

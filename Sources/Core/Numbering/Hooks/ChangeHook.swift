@@ -71,7 +71,7 @@ public struct ChangeHook: Sendable {
     /// The request digest, which covers whether the request sets a new signing secret, but not the secret itself.
     private var digest: RequestDigest {
         var digest = context.digest(of: .manageHooks)
-        digest.combine(address?.text)
+        digest.combine(private: address?.text)
         digest.combine(kinds.map { HookRecord.sorted($0).map(\.rawValue).joined(separator: ",") })
         digest.combine(state?.rawValue)
         digest.combine(secret == nil ? nil : "secret")

@@ -71,7 +71,8 @@ public struct AllocateNumber: Sendable {
             requests: current?.requests ?? RequestRing()
         )
         record.originalOCN = facts.blockHolder ?? current?.originalOCN ?? ocn
-        record.allocatedBy = RequestMark(id: context.requestID, digest: digest.value, requester: context.requester)
+        let stored = context.blinded(digest)
+        record.allocatedBy = RequestMark(id: context.requestID, digest: stored.value, requester: context.requester)
         changes.apply(to: &record)
         if let contact {
             record.contacts.mail = SubscriberContact(address: .mail(contact), verifiedAt: provenance.time)
@@ -83,7 +84,7 @@ public struct AllocateNumber: Sendable {
         context.sign(
             &record,
             operation: .allocateNumber,
-            digest: digest,
+            digest: stored,
             version: version,
             previous: current?.provenance
         )
@@ -91,7 +92,7 @@ public struct AllocateNumber: Sendable {
     }
 
     private var digest: RequestDigest {
-        var digest = context.digest(of: .allocateNumber)
+        var digest = context.digest(of: .allocateNumber, on: number)
         digest.combine(ocn.description)
         changes.combine(into: &digest)
         if let contact { digest.combine(contact.text) }
@@ -110,7 +111,7 @@ public struct AllocateNumber: Sendable {
         if let denial = context.denialOfReplay(of: .allocateNumber) {
             return .refuse(denial)
         }
-        return mark.digest == digest.value ? .repeated(current) : .refuse(.requestIDReused(.allocateNumber))
+        return context.matches(mark, digest) ? .repeated(current) : .refuse(.requestIDReused(.allocateNumber))
     }
 
     // MARK: - Refusals

@@ -76,7 +76,7 @@ public struct MigrateNumber: Sendable {
     }
 
     private var digest: RequestDigest {
-        var digest = context.digest(of: .takeOverNumber)
+        var digest = context.digest(of: .takeOverNumber, on: claim.number)
         digest.combine(claim.ocn?.description)
         digest.combine(entry.state.rawValue)
         digest.combine(entry.stateUntil?.description)

@@ -100,7 +100,7 @@ public struct ChangePortOrder: Sendable {
         case .reject(let cause): digest.combine(cause.rawValue)
         case .move(let dueAt): digest.combine("to \(dueAt)")
         }
-        digest.combine(remarks)
+        digest.combine(private: remarks)
         for number in numbers ?? [] {
             digest.combine(number.digits)
         }

@@ -147,9 +147,8 @@ public struct PlacePortOrder: Sendable {
         var digest = context.digest(of: .requestPort)
         // Omit the losing carrier from the request digest. The losing carrier is derived from the numbers and may have
         // changed by the time of a retry.
-        for text in [gaining.description, isDueAtEarliest ? nil : dueAt.description, reference, remarks] {
-            digest.combine(text)
-        }
+        for text in [gaining.description, isDueAtEarliest ? nil : dueAt.description] { digest.combine(text) }
+        for text in [reference, remarks] { digest.combine(private: text) }
         details.combine(into: &digest)
         if let corrects { digest.combine(corrects.uuid) }
         routing.combine(into: &digest)

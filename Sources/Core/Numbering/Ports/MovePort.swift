@@ -78,7 +78,7 @@ public struct MovePort: Sendable {
         if case .approve(let dueAt) = step { digest.combine(dueAt?.description) }
         details?.combine(into: &digest)
         // A request without remarks has the same digest as in older releases.
-        if let remarks { digest.combine(remarks) }
+        if let remarks { digest.combine(private: remarks) }
         routing.combine(into: &digest)
         if let answer = context.replay(of: step.operation, digest: digest, in: current) {
             return answer

@@ -107,8 +107,8 @@ public struct PortDetails: Hashable, Sendable {
             return
         }
         for text in [name, accountNumber, postalCode, authorizedOn] {
-            digest.combine(text)
+            digest.combine(private: text)
         }
-        if let documentsURL { digest.combine(documentsURL) }
+        if let documentsURL { digest.combine(private: documentsURL) }
     }
 }

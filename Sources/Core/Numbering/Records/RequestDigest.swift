@@ -5,8 +5,14 @@
 /// Fowler, Noll, Vo, draft-eastlake-fnv.
 public struct RequestDigest: Sendable {
     public private(set) var value: UInt32 = 0x811C_9DC5
+    /// Whether the digest covers a private value. See `DigestBlinding`.
+    private(set) var isPrivate: Bool = false
+    /// The number that is changed, so that blinded digests don't show which rows of an import have equal values.
+    var number: TelephoneNumber?
 
     public init() {}
+
+    init(stored value: UInt32) { self.value = value }
 
     /// Adds a text and a terminator, so that adding "ab" and "c" gives a different digest from adding "a" and "bc".
     public mutating func combine(_ text: String) {
@@ -25,6 +31,12 @@ public struct RequestDigest: Sendable {
             return
         }
         combine(text)
+    }
+
+    /// Adds a text that a shared cluster may seal.
+    mutating func combine(private text: String?) {
+        combine(text)
+        if text?.isEmpty == false { isPrivate = true }
     }
 
     private mutating func add(_ byte: UInt8) {
