@@ -41,6 +41,8 @@ extension ProtobufReader {
             case .bytes(6): try setting(into: &file.policy)
             case .bytes(7): try setting(into: &file.settings)
             case .bytes(8): file.publicKey = try string()
+            case .bytes(9): file.companyKeys.append(try companyKey())
+            case .bytes(10): file.lostKeys.append(try string())
             default: try skip(tag)
             }
         }
@@ -64,6 +66,8 @@ extension RecordCodec {
         writer.settings(6, record.file?.policy ?? [:])
         writer.settings(7, record.file?.settings ?? [:])
         writer.optionalString(8, record.file?.publicKey)
+        for key in record.file?.companyKeys ?? [] { writer.bytes(9, key.bytes) }
+        for name in record.file?.lostKeys ?? [] { writer.string(10, name) }
         return writer.bytes
     }
 

@@ -39,6 +39,10 @@ public struct NodeFile: Hashable, Sendable {
     public var settings: [String: String]
     /// The fingerprint of the key in the node's certificate.
     package var publicKey: String?
+    /// The keys in the node's `company.key`, oldest first.
+    package var companyKeys: [CompanyPublicKey] = []
+    /// The names of the keys that this file declares lost.
+    package var lostKeys: [String] = []
 
     public init(policy: [String: String] = [:], settings: [String: String] = [:]) {
         self.policy = policy

@@ -31,7 +31,8 @@ package struct ChangeCharter: Sendable {
         do throws(Refusal) { companies = try changed(current).sorted { $0.name < $1.name } } catch {
             return .refuse(error)
         }
-        var keys = (current?.keys ?? [:]).filter { entry in companies.contains { $0.name == entry.key } }
+        // The keys of a company that has left stay listed, so that its buyer never seals new values under one of them.
+        var keys = current?.keys ?? [:]
         if case .keys(let name, let new) = change { keys[name] = new.isEmpty ? nil : new }
         if let current, current.companies == companies, current.keys == keys { return .repeated(current) }
         var record = Charter(

@@ -12,6 +12,10 @@ extension API {
             "administrators", optional: .list(.text),
             "The accounts and API keys that can act for the company. Only system administrators see them."
         )
+        public let isSealed = Member(
+            "isSealed", optional: .boolean, "Whether new private data is sealed under the company's key.")
+        public let privateData = Member(
+            "privateData", optional: .text, "The same in words, with anything that the company must do.")
     }
 
     public struct CompanyDraft: RequestBody {
@@ -45,5 +49,7 @@ extension API {
         public let restoredFrom = Member(
             "restoredFrom", optional: .list(.text),
             "After a restore, the IDs of the shared clusters that the data comes from.")
+        public let companyKeys = Member(
+            "companyKeys", optional: .list(.text), "The names of the keys that the node needs in its `company.key`.")
     }
 }
