@@ -5,7 +5,7 @@ import Wire
 
 /// Finds the customers that a request describes, adds those that the carrier lacks, and updates the others.
 ///
-/// A new customer's ID is derived from its reference or name with the cluster's secret key. So nodes that import parts of one
+/// A new customer's ID is derived from its reference or name with a secret key. So nodes that import parts of one
 /// file at the same time compete for the same record, and don't add a customer twice.
 struct CustomerIntake {
     private let customers: Customers
@@ -27,9 +27,7 @@ struct CustomerIntake {
         // A customer that was added by hand is found only in the local index.
         do { try await records.catchUp() } catch { throw .unavailable(.overloaded) }
         (self.customers, self.request, self.ocn) = (customers, request, ocn)
-        secret = SymmetricKey(
-            data: try await SecretSeal(records: records).bytes(for: "IDs of the customers of \(ocn)").value()
-        )
+        secret = SymmetricKey(data: try await records.secret(for: "IDs of the customers of \(ocn)", of: ocn).value())
     }
 
     /// Looks up together the customers that are listed by ID, each of which could need a quorum read.

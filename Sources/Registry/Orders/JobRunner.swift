@@ -14,12 +14,16 @@ struct JobRunner {
 
     func run() async throws {
         // The local replica may have missed the heartbeats of another node.
-        guard var job = try await load(), let due = job.due, Turns(records).turn(for: due) != nil else { return }
+        guard var job = try await load(), let due = orders.due(job), Turns(records).turn(for: due) != nil else {
+            return
+        }
         while !job.step.isEnd {
             try Task.checkCancellation()
             let saved: OrderJob?
             do {
-                saved = try await save(try await advanced(job), after: job)
+                let next = try await advanced(job)
+                // If sealing has started meanwhile, a node with the key repeats the part.
+                saved = orders.mayRun(next) ? try await save(next, after: job) : nil
             } catch {
                 try? await undoLatePart(of: job)
                 throw error

@@ -43,6 +43,8 @@ public struct JobSummary: Equatable, Sendable {
     let owner: String
     /// The latest requests that were counted, so that a retry is not counted again.
     var requests: [String] = []
+    /// See `OrderJob.company`.
+    private(set) var company: String?
 
     static let reasonLimit = 50
     private static let tag = "job-summary 1"
@@ -58,7 +60,7 @@ public struct JobSummary: Equatable, Sendable {
 
     init(_ job: OrderJob) {
         self.init(job.requestID, kind: job.operation.rawValue, by: job.caller, at: job.createdAt)
-        updatedAt = job.updatedAt
+        (updatedAt, company) = (job.updatedAt, job.company)
         carrier = job.isForeign ? job.caller.ocn : nil
         fields = job.changes.texts.map(\.name)
         (step, isBackground, isDryRun) = (job.step, true, job.isDryRun)
@@ -84,6 +86,7 @@ public struct JobSummary: Equatable, Sendable {
         if let remaining { lines.add("remaining", "\(remaining)") }
         if released > 0 { lines.add("released", "\(released)") }
         if !reasons.isEmpty { lines.add("reasons", reasons) }
+        if let company { lines.add("sealed", company, "\(position)", "\(isDryRun)") }
         lines.add("fields", fields)
         lines.add("requests", requests)
         return Array((Self.tag + "\n" + lines.text).utf8)
@@ -95,7 +98,8 @@ public struct JobSummary: Equatable, Sendable {
             self.init(job)
             return
         }
-        guard let text = String(validating: content, as: UTF8.self), text.hasPrefix(Self.tag + "\n"),
+        guard let text = String(validating: SealedJob(content: content)?.summary ?? content, as: UTF8.self),
+            text.hasPrefix(Self.tag + "\n"),
             let lines = JobLines(text.dropFirst(Self.tag.utf8.count + 1)), let job = lines["job"], job.count >= 7,
             let id = RequestID(job[0]), let step = OrderJob.Step(rawValue: job[4]), let created = Timestamp(job[5]),
             let updated = Timestamp(job[6]), let counts = lines["counts"]?.compactMap({ Int($0) }), counts.count >= 3
@@ -108,6 +112,9 @@ public struct JobSummary: Equatable, Sendable {
         reasons = lines["reasons"] ?? []
         fields = lines["fields"] ?? []
         requests = lines["requests"] ?? []
+        if let sealed = lines["sealed"], sealed.count >= 3 {
+            (company, position, isDryRun, isBackground) = (sealed[0], Int(sealed[1]) ?? 0, sealed[2] == "true", true)
+        }
     }
 
     private init(id: RequestID, kind: String, actor: String, owner: String, createdAt: Timestamp) {

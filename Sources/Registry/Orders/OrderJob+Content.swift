@@ -12,6 +12,8 @@ extension OrderJob {
     /// The prefix of all job keys.
     static let keyPrefix = "j"
 
+    static func isKey(_ key: RegisterKey) -> Bool { key.text.hasPrefix(keyPrefix) }
+
     /// Returns the key of a job. `owner` is a `Caller.principal`.
     static func key(_ id: RequestID, owner: String) -> RegisterKey {
         let hash = SHA256.hash(data: Array("job \(owner) \(id)".utf8))
@@ -34,6 +36,7 @@ extension OrderJob {
         case .holdings(let query): for filter in query.filters { lines.add("where", filter.name, filter.value) }
         }
         if let ocn { lines.add("ocn", ocn.description) }
+        if let company { lines.add("company", company) }
         if let carriers { lines.add("carriers", carriers.sorted().map(\.description)) }
         if !changedCarriers.isEmpty { lines.add("changed-carriers", changedCarriers.sorted().map(\.description)) }
         for edit in changes.edits { lines.add("field", edit.name, edit.text) }
@@ -112,6 +115,7 @@ extension OrderJob {
         )
         carriers = lines["carriers"].map { Set($0.compactMap { OCN($0) }) }
         changedCarriers = Set(lines["changed-carriers"]?.compactMap { OCN($0) } ?? [])
+        company = lines["company"]?.first
         isCancelled = lines["cancelled"] != nil
         problem = lines["problem"]?.first
         if let found = lines["routes"]?.compactMap({ Int($0) }), found.count >= 2 {

@@ -82,6 +82,8 @@ public struct OrderJob: Equatable, Sendable {
     var newCustomer: CustomerID?
     /// See `Order.carriers`.
     var carriers: Set<OCN>?
+    /// The member company for which the job is sealed. See `SealedJob`.
+    var company: String?
     /// Whether this is an administrator's view of somebody else's job, which shows only its progress.
     package private(set) var isForeign = false
 

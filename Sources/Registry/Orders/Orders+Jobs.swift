@@ -9,6 +9,7 @@ extension Orders {
     /// Submitting the same order with the same request ID on any node returns the existing job's progress.
     public func submit(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderJob {
         var job = try job(order.limited(toCompanyOf: request.caller), request)
+        try keepPrivate(&job)
         let key = ownKey(ofJob: request.id, request.caller)
         do throws(OrderError) {
             try await resolve(order, in: &job)
@@ -22,7 +23,9 @@ extension Orders {
         switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
         case .chosen(let accepted), .unchanged(.some(let accepted)):
             if accepted.version.content == Redaction.erasedContent { throw .refused(.requestIDReused(.allocateNumber)) }
-            guard let found = OrderJob(content: accepted.version.content) else { throw .unavailable }
+            guard let found = OrderJob(content: accepted.version.content) else {
+                throw refusal(ofSealed: accepted.version).map(OrderError.refused) ?? .unavailable
+            }
             known = found
         case .unchanged(nil), .unknown: throw .unknown
         case .refused: throw .unavailable
@@ -55,7 +58,8 @@ extension Orders {
 
     /// A job lists its numbers once, from the local replica, which must therefore have all of a release.
     private func requireEnd(of release: ReleaseFilter, _ caller: Caller) async throws(OrderError) {
-        guard await job(of: release, caller)?.step.isEnd != false else {
+        let job = await latest(ownKey(ofJob: release.id, caller)).flatMap { JobSummary(content: $0.content) }
+        guard job?.step.isEnd != false else {
             throw .refused(.notYet("releasedBy", "names a job that is still running; cancel it or wait until it ends"))
         }
         guard await records.registers.catchUpWithMajority(timeout: records.limits.commandTimeout) else {
@@ -178,7 +182,9 @@ extension Orders {
 
     private func shown(_ version: Version?, at key: RegisterKey, to caller: Caller) -> Answer<OrderJob> {
         guard let version, version.content != Redaction.erasedContent else { return .rejected(.notFound) }
-        guard let job = OrderJob(content: version.content) else { return .unreadable }
+        guard let job = OrderJob(content: version.content) else {
+            return refusal(ofSealed: version).map { .rejected($0) } ?? .unreadable
+        }
         if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
         ensureRunning(key, job)
         let isForeign = caller.role == .systemAdministrator && job.caller.principal != caller.principal
@@ -251,17 +257,17 @@ extension Orders {
             on: records,
             .init(every: .seconds(2), concurrency: 4, needsClock: false),
             list: .index(RegistryIndex.unfinishedJobs) { RegistryIndex.job(of: $0) },
-            due: { item in item.version.flatMap { OrderJob(content: $0.content) }?.due },
+            due: { [self] item in item.version.flatMap { OrderJob(content: $0.content) }.flatMap(due) },
             step: { [self] item in await Setback.of { try await JobRunner(orders: self, key: item.key).run() } }
         )
     }
 
     /// Runs a job unless it is finished or another node is running it.
     private func ensureRunning(_ key: RegisterKey, _ job: OrderJob) {
-        if let due = job.due { scheduler.start(jobs, key, due) }
+        if let due = due(job) { scheduler.start(jobs, key, due) }
     }
-}
 
-extension OrderJob {
-    var due: Due? { step.isEnd ? nil : Due(since: updatedAt, by: .owner(node)) }
+    func due(_ job: OrderJob) -> Due? {
+        job.step.isEnd || !mayRun(job) ? nil : Due(since: job.updatedAt, by: .owner(job.node))
+    }
 }

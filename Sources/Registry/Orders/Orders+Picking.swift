@@ -259,7 +259,7 @@ extension OrderReport.Outcome {
     fileprivate var isLost: Bool {
         guard case .rejected(let refusal) = self else { return false }
         return switch refusal {
-        case .poolLimit, .field, .denied, .ocnUnknown, .ocnInactive, .requestIDReused, .upgradeNeeded: false
+        case .poolLimit, .field, .denied, .ocnUnknown, .ocnInactive, .requestIDReused, .upgradeNeeded, .sealed: false
         default: true
         }
     }

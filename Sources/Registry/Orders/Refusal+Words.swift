@@ -17,6 +17,7 @@ extension Refusal {
             case .requestIDReused(let operation), .denied(.outsideScopes(let operation)): [operation.rawValue]
             case .portOrdered(let id): [id.uuid]
             case .denied(.needsVote): ["vote"]
+            case .sealed(let company): [company]
             case .upgradeNeeded(let nodes): nodes
             case .rule(let violation): [violation.rule.rawValue, violation.detail]
             // The value can be personal, and results are not erased.
@@ -34,7 +35,7 @@ extension Refusal {
             .reserved(until: time), .aging(until: time), .tooManyChanges(until: time), .portPending(since: time),
             .portTooLate(since: time), .denied(.needsVote),
             .poolLimit(Int(first) ?? 0, until: time), .upgradeNeeded(nodes: words.compactMap { UInt16($0) }),
-            .field(FieldError(field: first, value: "", rule: last)),
+            .field(FieldError(field: first, value: "", rule: last)), .sealed(company: first),
         ]
         if let ocn = OCN(first) {
             candidates += [.taken(holder: ocn, since: time), .blockHeldBy(ocn), .ocnUnknown(ocn), .ocnInactive(ocn)]

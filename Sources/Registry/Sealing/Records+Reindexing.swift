@@ -20,7 +20,7 @@ extension Records {
         guard !marks.isEmpty else { return }
         logger?.notice("indexing the private data of a company key that is new to this node: it is ready after that")
         var count = 0
-        for prefix in [RegisterKeys.prefix(.customer), OrderJob.keyPrefix, RegisterKeys.prefix(.number)] {
+        for prefix in [RegisterKeys.prefix(.customer), RegisterKeys.prefix(.number)] {
             for await page in stored.pages(prefix: prefix, size: Self.batchSize) {
                 // A failed write would disable the store.
                 while status.storeTrouble != nil, !Task.isCancelled { try? await Task.sleep(for: .seconds(1)) }

@@ -11,6 +11,7 @@ struct Sealer: Sendable {
 
     /// Runs a change on the opened base, and seals its result. Returns `nil` if nothing is to be written.
     func next(_ key: RegisterKey, _ change: Change, after base: Version?) -> (plain: [UInt8], sealed: [UInt8]?)? {
+        if OrderJob.isKey(key) { return nextJob(change, after: base) }
         guard directory != nil || base?.mayHaveSealedValues == true, let layout = PrivateLayout.of(key) else {
             return change.next(base).map { ($0, nil) }
         }

@@ -1,0 +1,47 @@
+import Numbering
+import Paxos
+import Replication
+import Wire
+
+/// The stored form of a job with private text: its summary, the mark, and an envelope with the whole job.
+///
+/// The summary has no filters or values. With it, every node can index the job, find its author's address and erase it.
+struct SealedJob {
+    /// The most that a new job and its summary may take, which leaves room for the envelope and for progress.
+    static let byteLimit: Int = RecordCodec.byteLimit - (8 << 10)
+    /// `JobLines` escapes control characters, so neither the mark nor the padding occurs in it.
+    private static let mark: [UInt8] = Array(SealedText.mark.utf8)
+    private static let paddingUnit: Int = 64
+
+    let summary: [UInt8]
+    let envelope: Envelope
+
+    init?(content: [UInt8]) {
+        guard let end = content.firstIndex(of: Self.mark[0]), content[end...].starts(with: Self.mark),
+            let envelope = Envelope(bytes: Array(content[end...].dropFirst(Self.mark.count)))
+        else { return nil }
+        (summary, self.envelope) = (Array(content[..<end]), envelope)
+    }
+
+    static func content(sealing plain: [UInt8], _ summary: JobSummary, with key: SealingKey) -> [UInt8] {
+        let padded = plain + repeatElement(0, count: paddingUnit - plain.count % paddingUnit)
+        return summary.content + mark + key.seal(padded, nonce: key.nonces(for: plain)[0])
+    }
+
+    func opened(with keyring: Keyring) -> [UInt8]? { keyring.open(envelope).map { $0.prefix { $0 != 0 } } }
+}
+
+extension Sealer {
+    /// Does for a job what `next` does for a record.
+    func nextJob(_ change: Change, after base: Version?) -> (plain: [UInt8], sealed: [UInt8]?)? {
+        let former = base.flatMap { SealedJob(content: $0.content) }
+        guard let content = change.next(base?.showing(former?.opened(with: keyring))) else { return nil }
+        guard let job = OrderJob(content: content), let company = job.company else { return (content, nil) }
+        // A job keeps its key, which the charter may no longer list.
+        let kept = keyring.keys.map(\.publicKey).first { former?.envelope.readers == [$0.name] }
+        guard let own = kept ?? directory?.holder(named: company)?.key, let key = keyring.key(between: own, and: own)
+        else { return nil }
+        let sealed = SealedJob.content(sealing: content, JobSummary(job), with: key)
+        return sealed.count > RecordCodec.byteLimit ? nil : (content, sealed)
+    }
+}
