@@ -22,7 +22,9 @@ package struct Fork: Sendable {
 
     init(_ key: RegisterKey, current: Version?, displaced: [Version], for caller: Caller, in records: Records) {
         let versions = [current].compactMap(\.self) + displaced.filter { $0.content != current?.content }
-        let stored = versions.map { Redaction.recordType(of: key)?.init(content: $0.content) }
+        let stored = versions.map {
+            Redaction.recordType(of: key)?.init(content: records.keyring.opened(key, $0).content)
+        }
         let isHidden = stored.contains { Self.hides($0, from: caller, in: records) }
         let decoded = stored.map { isHidden ? nil : $0 }
         let facts = decoded.map { record in
@@ -43,7 +45,8 @@ package struct Fork: Sendable {
                 fields: facts[index].filter { $0.visibility != .unlisted && differs($0) }.map { fact in
                     (
                         fact.name,
-                        fact.visibility == .shown || fact.items.isEmpty ? RecordFact.text(fact.items) : "hidden"
+                        fact.visibility == .shown && !fact.items.contains(where: \.isSealed) || fact.items.isEmpty
+                            ? RecordFact.text(fact.items) : "hidden"
                     )
                 }
             )

@@ -76,14 +76,15 @@ package final class Forks: Sendable {
         await records.registers.forget(value)
     }
 
-    /// Makes a change that is safe to repeat, and returns the register's version afterward.
+    /// Makes a change that is safe to repeat, and returns the register's version afterward. It works on stored
+    /// bytes, because a value moves between registers and branches, and must never be unsealed on the way.
     @discardableResult
     private func change(
         _ key: RegisterKey,
         _ next: @escaping @Sendable (Version?) -> [UInt8]?
     ) async throws(RequestFailure) -> Version? {
         let change = Change(remembered: nil, next: next)
-        let version = try await records.registers.propose(key, change, timeout: records.limits.commandTimeout).version()
+        let version = try await records.stored.propose(key, change, timeout: records.limits.commandTimeout).version()
         if let version, key.text.hasPrefix(RegisterKeys.displacedPrefix) { records.forks.note(key, version) }
         return version
     }
@@ -104,7 +105,7 @@ package final class Forks: Sendable {
     package func fork(_ key: RegisterKey, caller: Caller) -> Fork {
         let displaced = records.forks.entries(of: key).compactMap { records.registers.local($0) }
             .compactMap { DisplacedValue(content: $0.version.content)?.version }
-        return Fork(key, current: records.registers.local(key)?.version, displaced: displaced, for: caller, in: records)
+        return Fork(key, current: records.stored.local(key)?.version, displaced: displaced, for: caller, in: records)
     }
 
     private func denial(to caller: Caller) -> Refusal? {

@@ -135,6 +135,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
 
     /// `name`: a company key whose values were left out of the index, because this node didn't have it.
     case unindexedKey = "eK"
+    /// `node " " keys " " position`: how much of this store's replication log `Handover` has covered.
+    case handedOver = "eO"
 }
 
 extension IndexPrefix {

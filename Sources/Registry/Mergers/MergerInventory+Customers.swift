@@ -68,7 +68,10 @@ extension MergerInventory {
         let step = step
         var copied: [CustomerID: Provenance] = [:]
         var copies: [Command<CustomerRecord>] = []
-        for case let customer? in try await records.read(keys, as: CustomerRecord.self) {
+        for case let customer? in try await records.source(ofValuesFor: scope.target).read(
+            keys,
+            as: CustomerRecord.self
+        ) {
             let successor = scope.successor(of: customer.id)
             if !customer.isRemoved || self.customer(successor) != nil { copied[customer.id] = customer.provenance }
             guard !customer.isRemoved, known[customer.id] != customer.provenance else { continue }
@@ -93,9 +96,12 @@ extension MergerInventory {
 
     private func versions(of ids: [CustomerID]) async -> [CustomerRecord] {
         var found: [CustomerRecord] = []
-        for key in ids.map({ RegisterKeys.key($0) }) {
+        for id in ids {
+            // The versions are compared with a record that was read in the same way.
+            let source = id.ocn == scope.target ? records : records.source(ofValuesFor: scope.target)
+            let key = RegisterKeys.key(id)
             guard let last = records.registers.local(key)?.version.number else { continue }
-            let versions = await records.registers.history(key, last - min(last, Self.historyDepth) + 1...last)
+            let versions = await source.registers.history(key, last - min(last, Self.historyDepth) + 1...last)
             found += versions.compactMap { CustomerRecord(content: $0.content) }
         }
         return found

@@ -75,10 +75,15 @@ public final class Mergers: Sendable {
                 let isCurrent = await records.catchUp(forWithdrawal: !scope.isWhole)
                 guard isCurrent || !routeGuard.isRouteRequired else { return .unavailable(.overloaded) }
                 if !isCurrent { routeGuard.reportUnchecked() }
-                guard let survey = try? await inventory.survey() else { return .unavailable(.stopping) }
+                guard var survey = try? await inventory.survey() else { return .unavailable(.stopping) }
                 if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
                     return .rejected(refusal)
                 }
+                let fate = records.fate(
+                    ofPrivateDataOf: scope.source,
+                    at: records.knownCharter?.company(of: scope.target)
+                )
+                survey.note(fate, "\(scope.source)")
                 start.planned = survey.counts
                 // A blocking conflict is never stored, but the refusal quotes it.
                 start.conflicts = survey.conflicts.compactMap {
@@ -86,7 +91,8 @@ public final class Mergers: Sendable {
                 }
                 if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
                 let (command, notes) = (
-                    Command(key: key, decide: start.decide), RouteImpact(lost: survey.stranded.count).preview
+                    Command(key: key, decide: start.decide),
+                    RouteImpact(lost: survey.stranded.count).preview + records.notes(onPrivateData: fate?.explanation)
                 )
                 let started = await records.run(command, orPropose: .merge(scope), noting: notes, request)
                 guard case .done(let entry, _) = started, let due = entry.record.due else { return started }

@@ -55,7 +55,7 @@ struct Reclaims {
             return plan
         }
 
-        let release = try await lastRelease(RegisterKeys.key(number), current)
+        let release = try await lastRelease(RegisterKeys.key(number), current, for: record?.ocn)
         let isErased = release.isErased(by: ErasureCodec.rules(in: current.content), carrier: record?.ocn)
         (plan.seen, plan.release, plan.reclaim.isErased) = (current.number, release, isErased)
         if !release.isKnown, !isErased {
@@ -68,7 +68,7 @@ struct Reclaims {
 
     private func plan(freed number: TelephoneNumber, _ current: Version) async throws -> Plan {
         var former: NumberRecord?
-        await records.forEachVersion(
+        await records.source(ofValuesFor: ocn).forEachVersion(
             of: RegisterKeys.key(number),
             current,
             from: max(current.number - 1, 1),
@@ -85,12 +85,17 @@ struct Reclaims {
         return Plan(reclaim: reclaim, seen: current.number)
     }
 
-    private func lastRelease(_ key: RegisterKey, _ current: Version) async throws -> LastRelease {
+    private func lastRelease(_ key: RegisterKey, _ current: Version, for carrier: OCN?) async throws -> LastRelease {
         var release = LastRelease()
         let isBehind = records.registers.local(key)?.version.number ?? 0 < current.number
         for first in [current.number - min(current.number, Self.recentVersions) + 1, 1] {
             release = LastRelease()
-            await records.forEachVersion(of: key, current, from: first, through: current.number) {
+            await records.source(ofValuesFor: carrier).forEachVersion(
+                of: key,
+                current,
+                from: first,
+                through: current.number
+            ) {
                 release.read($0, version: $1)
             }
             if release.isKnown { return release }

@@ -87,12 +87,14 @@ extension PortReversals {
     ) async throws -> [TelephoneNumber: Refusal] {
         var refusals: [TelephoneNumber: Refusal] = [:]
         var open = numbers
+        // Mergers may send the numbers to any carrier.
+        let source = records.source(ofValuesFor: nil)
         for _ in 0..<Self.attempts where !open.isEmpty {
             var found: [Returning] = []
             for number in open {
                 let key = RegisterKeys.key(number)
                 let current = records.registers.local(key)?.version
-                let tenures = await Tenures.read(key, in: records, through: current)
+                let tenures = await Tenures.read(key, in: source, through: current)
                 // An interrupted run may have returned the number, which may have changed again since.
                 guard tenures.reversal(of: port) == nil else { continue }
                 // If the port is due but not stored yet, the current record is the one before the port. If the number has

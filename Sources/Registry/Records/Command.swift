@@ -56,11 +56,16 @@ struct Command<Record: StoredRecord>: Sendable {
     }
 
     /// A variant of this command for work that rests on an earlier read. It refuses to write unless the record still has
-    /// the provenance that was read, or still doesn't exist.
+    /// the provenance that was read, or still doesn't exist. Resealing is no change.
     func ifUnchanged(since seen: Provenance?) -> Command {
         Command(key: key, routeRule: routeRule) { [decide] current, version in
             let decision = decide(current, version)
-            guard case .write = decision, current?.provenance != seen else { return decision }
+            var present = current?.provenance
+            if present?.isResealed == true, let seen {
+                present?.isResealed = seen.isResealed
+                present?.trailingAttempts = seen.trailingAttempts
+            }
+            guard case .write = decision, present != seen else { return decision }
             return .refuse(.versionMismatch(current: version))
         }
     }

@@ -53,8 +53,8 @@ public final class Records: Sendable {
     }
 
     /// Creates a dry-run instance that shares the tables and writes nothing.
-    init(forDryRunsOf records: Records) {
-        registers = DryRunRegisters(records.registers)
+    init(forDryRunsOf records: Records, opensValues: Bool = true) {
+        registers = DryRunRegisters(opensValues ? records.registers : records.stored)
         stored = DryRunRegisters(records.stored)
         keyring = records.keyring
         roster = records.roster

@@ -34,6 +34,12 @@ final class KeyDirectory: Sendable {
     /// Returns `nil` if the envelope's key is lost, or its company has left.
     func holder(reading envelope: Envelope) -> Holder? { holders.first { $0.reads(envelope) } }
 
+    /// Whether every company still reads what was sealed for it and its carriers under an earlier charter.
+    func continues(_ earlier: KeyDirectory) -> Bool {
+        earlier.holders.allSatisfy { holder(named: $0.company)?.all.contains($0.key) == true }
+            && earlier.byCarrier.allSatisfy { byCarrier[$0.key]?.company == $0.value.company }
+    }
+
     /// Returns the two companies that must read a value, which may be the same. If one has no key, the value stays plain.
     func readers(among parties: Parties, ofPort: Bool) -> (Holder, Holder)? {
         guard ofPort else {

@@ -42,6 +42,7 @@ struct RecordHead {
             source: provenance.source
         )
         resolved.trailingAttempts = provenance.trailingAttempts
+        resolved.isResealed = provenance.isResealed
         return resolved
     }
 
@@ -65,6 +66,7 @@ struct ReadProvenance {
     var requestID: RequestID?
     var source: String?
     var trailingAttempts: UInt64 = 0
+    var isResealed: Bool = false
 }
 
 /// A request in its encoded form, either on its own or in a record's list of recent requests.
@@ -110,6 +112,7 @@ extension ProtobufReader {
             case .bytes(7): provenance.requestID = try reader.requestID("provenance.request_id")
             case .bytes(8): provenance.source = try reader.string()
             case .varint(9): provenance.trailingAttempts = try reader.varint()
+            case .varint(10): provenance.isResealed = try reader.flag()
             default: try reader.skip(tag)
             }
         }

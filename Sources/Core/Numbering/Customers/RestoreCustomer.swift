@@ -12,7 +12,8 @@ package struct RestoreCustomer: Sendable {
         guard record.isRestorable else { return .repeated(record) }
         record.isRemoved = false
         // A retry of the removal must not be told that it has succeeded.
-        record.requests = RequestRing(record.requests.entries.filter { $0.version != version })
+        let removal = version - record.provenance.trailingAttempts
+        record.requests = RequestRing(record.requests.entries.filter { $0.version != removal })
         record.provenance = context.provenance(of: .manageCustomers, after: record.provenance)
         return .write(record)
     }

@@ -24,6 +24,7 @@ extension NumberRecord {
     /// Changes to PINs, passwords and contacts cause no events. `former` is the previous version, or `nil` if this is
     /// the record's first version.
     public func events(after former: NumberRecord?) -> [NumberEvent] {
+        guard !provenance.isResealed else { return [] }
         var events: [NumberEvent] = []
         let changedPort = changedPort(after: former)
         let isMerged = provenance.operation == .mergeCarriers

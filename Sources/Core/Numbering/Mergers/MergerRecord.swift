@@ -88,6 +88,8 @@ public struct MergerConflict: Hashable, Sendable {
         case inheritedLRN = "inherited-lrn"
         case missingLRN = "missing-lrn"
         case fieldType = "field-type"
+        case privateDataMoves = "private-data-moves"
+        case privateDataStays = "private-data-stays"
 
         /// Whether the merger refuses to start.
         public var isBlocking: Bool { self == .splitPortOrder }
@@ -110,6 +112,12 @@ public struct MergerConflict: Hashable, Sendable {
             case .fieldType:
                 "Both carriers have a custom field with this name, but with different types. It becomes a text field, so "
                     + "that every value stays valid, and loses any choices."
+            case .privateDataMoves:
+                "The former company's nodes hand the private data over to the new one. Keep one of them running until the "
+                    + "new company can read it, and keep the former company's key."
+            case .privateDataStays:
+                "No company key takes over, so the private data stays readable only at the former company's nodes. Every "
+                    + "company can read what is added or changed afterward."
             case .blockNotHeld:
                 "Neither carrier holds a chosen block. Only the old carrier's numbers in it are moved."
             case .inheritedLRN:
@@ -123,7 +131,7 @@ public struct MergerConflict: Hashable, Sendable {
 
     public let kind: Kind
     public var count: Int
-    /// The first few numbers, blocks, field names, customer IDs or port order IDs that are affected.
+    /// The first few numbers, blocks, carriers, field names, customer IDs or port order IDs that are affected.
     public var examples: [String]
 
     private static let exampleCount = 10
@@ -143,7 +151,7 @@ public struct MergerConflict: Hashable, Sendable {
     package func shown(to caller: Caller, in scope: MergerScope) -> MergerConflict? {
         let (hidesSource, hidesTarget) = (caller.isBarred(from: scope.source), caller.isBarred(from: scope.target))
         return switch kind {
-        case .blockNotHeld, .inheritedLRN, .missingLRN: self
+        case .blockNotHeld, .inheritedLRN, .missingLRN, .privateDataMoves, .privateDataStays: self
         case .portBetweenCarriers: hidesSource && hidesTarget ? nil : self
         case .splitCustomer: hidesSource ? nil : self
         case .duplicateReference, .fieldType: hidesSource || hidesTarget ? nil : self

@@ -50,11 +50,15 @@ public struct MergerStep: Sendable {
     ) -> Decision<CustomerRecord> {
         guard !customer.isRemoved else { return .refuse(.notFound) }
         var record = customer
+        // The fields are sealed as one value. Unless this node can read both records, one of them wins as a whole.
+        let isWhole = customer.name.isSealed || current?.name.isSealed == true
         func keepLatest<Value: Equatable>(_ field: WritableKeyPath<CustomerRecord, Value>) {
             /// A value that a merger has copied yields to any that a carrier has set.
             func rank(of latest: CustomerRecord) -> (Int, Timestamp) {
                 let same = earlier.reversed().filter { $0.id == latest.id }.prefix {
-                    $0[keyPath: field] == latest[keyPath: field]
+                    isWhole
+                        ? ($0.name, $0.reference, $0.contact) == (latest.name, latest.reference, latest.contact)
+                        : $0[keyPath: field] == latest[keyPath: field]
                 }
                 let origin = (same.last ?? latest).provenance
                 return (origin.operation == .mergeCarriers ? 0 : 1, origin.time)

@@ -10,6 +10,7 @@ extension NumberRecord {
     ///
     /// The result depends only on the record, so every node that has this version reaches the same result.
     public var causesNotices: Bool {
+        if provenance.isResealed { return false }
         if reportsCompletedPort { return true }
         switch provenance.operation {
         case .requestPort, .approvePort, .rejectPort, .cancelPort: return port?.order == nil

@@ -66,6 +66,12 @@ public struct Tenures: Sendable {
     /// Reads the next version of the record. Versions can be missing.
     public mutating func read(_ record: NumberRecord, version: UInt64) {
         let former = last.flatMap { $0.version + 1 == version ? $0.record : nil }
+        // Its operation is that of the version before, and must not count twice.
+        if record.provenance.isResealed, former != nil, let span = spans.last {
+            spans[spans.count - 1].versions = span.versions.lowerBound...version
+            last = (version, record)
+            return
+        }
         let isAfterGap = former == nil && version > 1
         if isAfterGap { skipGap(before: record, version: version) }
         let wasVacant = isVacant && !isAfterGap

@@ -10,7 +10,7 @@ public enum PortOutcome: String, CaseIterable, Sendable {
 
     /// Returns `nil` if the operation says it all.
     public init?(of version: NumberRecord) {
-        guard let port = version.port else { return nil }
+        guard let port = version.port, !version.provenance.isResealed else { return nil }
         switch (version.provenance.operation, port.state) {
         case (.requestPort, .completed), (.approvePort, .completed), (.completePort, .completed): self = .ported
         case (.requestPort, _) where port.orderReschedulings > 0: self = .rescheduled

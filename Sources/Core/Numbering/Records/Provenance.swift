@@ -10,12 +10,15 @@ public struct Provenance: Hashable, Sendable {
     /// The node that proposed the version.
     public var node: UInt16
     public var operation: Operation
+    /// Whether the version only seals its private values for another company. The rest of the provenance is that of
+    /// the version before, so that every rule about the last change still holds.
+    package var isResealed: Bool = false
     public var requestID: RequestID
     /// The source that the version was migrated from, such as an inventory file name, or `nil` if the version did not
     /// come from a migration.
     public var source: String?
     /// The number of consecutive versions, up to and including this one, that only recorded an attempt: a login, a
-    /// wrong code or PIN, or a password reset request.
+    /// wrong code or PIN, or a password reset request. A resealed version counts too.
     ///
     /// Anyone can create a version by making such an attempt, so the `If-Match` check ignores attempts and compares
     /// with the last real change.

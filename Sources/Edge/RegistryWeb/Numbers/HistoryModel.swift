@@ -73,7 +73,7 @@ enum HistoryModel {
     /// Who did what, and when. `initiator` is the user's action that a node carried out, if any.
     static func event(_ provenance: Provenance, initiator: Provenance?, outcome: PortOutcome?, _ site: Site) -> Model {
         let author = initiator ?? provenance
-        let isOwn = author.isByNode
+        let isOwn = author.isByNode || provenance.isResealed
         // The staff of another carrier appear as that carrier.
         let carrier = author.actor.hasPrefix("OCN ") ? OCN(author.actor.dropping(prefix: "OCN ")) : nil
         var model: Model = [
@@ -88,7 +88,9 @@ enum HistoryModel {
             model["operation"] = "Password change requested or attempted"
         }
         if isOwn, provenance.operation == .releaseNumber { model["operation"] = "Reservation or aging period ended" }
-        if let source = provenance.source {
+        if provenance.isResealed {
+            model["operation"] = "Private data handed over later"
+        } else if let source = provenance.source {
             model["source"] =
                 [.unlockNumber, .eraseData, .reclaimNumber].contains(provenance.operation) ? source : "from " + source
         }

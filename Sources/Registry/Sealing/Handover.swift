@@ -1,0 +1,141 @@
+import Logging
+import Numbering
+import Paxos
+import Replication
+import Synchronization
+import Wire
+
+/// Reseals the private values that this node can read, for a company that has them now and can't.
+///
+/// It follows the replication log, and so finds a value whichever node or rule has moved it. A row in the index marks
+/// how far it has come. It starts over when the charter or this node's keys change.
+final class Handover: Sendable {
+    private let records: Records
+    private let logger: Logger?
+    /// The stored mark. A scan for it would have to step over all the deleted ones.
+    private let mark: Mutex<(prefix: [UInt8], position: UInt64)?> = Mutex(nil)
+    /// A version of the charter up to which no company has lost a carrier or a key.
+    private let quietCharter: Atomic<UInt64> = Atomic(0)
+    private let hasMoved: Atomic<Bool> = Atomic(false)
+
+    init(records: Records, logger: Logger?) {
+        (self.records, self.logger) = (records, logger)
+    }
+
+    var task: BackgroundTask {
+        BackgroundTask(
+            "handover",
+            on: records,
+            .init(every: .seconds(2), needsClock: false),
+            list: .keys { [self] in await isBehind() ? [RegisterKeys.charter] : [] },
+            due: { [records] _ in Due(since: records.now, by: .everyNode) },
+            step: { [self] _ in await Setback.of { try await catchUp() } }
+        )
+    }
+
+    private func isBehind() async -> Bool {
+        guard !records.keyring.keys.isEmpty, let charter = records.tables.companies.charter,
+            let directory = records.tables.companies.keys
+        else { return false }
+        guard hasMoved.load(ordering: .relaxed) else {
+            let isNeeded = await mayHaveMoved(before: charter.version, directory)
+            hasMoved.store(isNeeded, ordering: .relaxed)
+            return isNeeded
+        }
+        guard let known = mark.withLock({ $0 }), known.prefix == prefix(under: charter.version) else { return true }
+        return await records.stored.changes(after: known.position, limit: 1).next > known.position
+    }
+
+    private func mayHaveMoved(before version: UInt64, _ directory: KeyDirectory) async -> Bool {
+        if await !records.stored.scanIndex(prefix: RegistryIndex.mergers, after: nil, limit: 1).isEmpty { return true }
+        guard quietCharter.load(ordering: .relaxed) != version, records.has(RegisterKeys.charter, version: version)
+        else { return false }
+        let charters = await records.stored.history(RegisterKeys.charter, 1...min(version, 1_000))
+            .compactMap { Charter(content: $0.content) }
+        guard charters.count == version, charters.compactMap({ KeyDirectory($0) }).allSatisfy(directory.continues)
+        else { return true }
+        quietCharter.store(version, ordering: .relaxed)
+        return false
+    }
+
+    private func catchUp() async throws {
+        var count = 0
+        while let charter = records.tables.companies.charter {
+            let prefix = prefix(under: charter.version)
+            // A failed write would disable the store.
+            guard records.status.storeTrouble == nil else {
+                throw Setback.temporary("the node's store can't be written")
+            }
+            let position = await position(under: prefix)
+            let page = await records.stored.changes(after: position, limit: Records.batchSize)
+            count += try await reseal(page.entries.map(\.register), under: charter)
+            if page.next > position {
+                await records.stored.addIndex([prefix + "\(page.next)".utf8])
+                await records.stored.forgetIndex([prefix + "\(position)".utf8])
+            }
+            mark.withLock { $0 = (prefix, page.next) }
+            guard page.hasMore else { break }
+            // The pause lets requests come first.
+            try await Task.sleep(for: .milliseconds(5))
+        }
+        if count > 0 { logger?.notice("private data was handed over", metadata: ["record.count": "\(count)"]) }
+    }
+
+    /// Returns how many records were written. One that has changed meanwhile is in the log again, as is a forked one
+    /// once it is resolved.
+    private func reseal(_ registers: [ScannedRegister], under charter: Versioned<Charter>) async throws -> Int {
+        let sealer = Sealer(keyring: records.keyring, directory: KeyDirectory(charter.record))
+        let due = registers.filter { sealer.handsOver($0.key, $0.accepted.version) && !records.forks.freezes($0.key) }
+        guard !due.isEmpty else { return 0 }
+        // A lagging node must not give values to a company that no longer has their carrier.
+        guard try await records.charter() == charter.record else {
+            throw Setback.temporary("the companies have changed")
+        }
+        let outcomes = await records.propose(due.map { (key: $0.key, change: Self.resealing($0)) })
+        return try outcomes.count { outcome in
+            _ = try outcome.agreedVersion()
+            return if case .chosen = outcome { true } else { false }
+        }
+    }
+
+    /// Writes the record again as it is, and leaves the rest to `SealedRegisters`.
+    private static func resealing(_ seen: ScannedRegister) -> Change {
+        Change(remembered: nil) { base in
+            guard let base, base.hash == seen.accepted.version.hash,
+                var record = Redaction.recordType(of: seen.key)?.init(content: base.content)
+            else { return nil }
+            record.provenance.isResealed = true
+            record.provenance.trailingAttempts += 1
+            return record.content(over: base.content)
+        }
+    }
+
+    // MARK: - The mark
+
+    /// A copy of the store has the marks of the node that it came from.
+    private var ownRows: [UInt8] { IndexPrefix.handedOver.row("\(records.node) ") }
+
+    private func prefix(under charter: UInt64) -> [UInt8] {
+        ownRows + "\(charter):\(records.keyring.keys.map(\.description).joined()) ".utf8
+    }
+
+    private func position(under prefix: [UInt8]) async -> UInt64 {
+        if let known = mark.withLock({ $0 }), known.prefix == prefix { return known.position }
+        let rows = await records.stored.scanIndex(prefix: ownRows, after: nil, limit: 16)
+        let row = rows.last { $0.starts(with: prefix) }
+        await records.stored.forgetIndex(rows.filter { $0 != row })
+        return row.flatMap { UInt64(String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) } ?? 0
+    }
+}
+
+extension Sealer {
+    /// Whether a write at this node would reseal one of a stored version's values.
+    fileprivate func handsOver(_ register: RegisterKey, _ version: Version) -> Bool {
+        guard version.mayHaveSealedValues, let layout = PrivateLayout.of(register),
+            let parties = Redaction.recordType(of: register)?.init(content: version.content)?.parties
+        else { return false }
+        return layout.values(in: version.content).contains {
+            key(for: $0, of: parties) != nil && keyring.opened($0) != nil
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import Numbering
+
+/// What happens to private values that go to another carrier or company.
+extension Records {
+    /// Returns the records from which to read values that a carrier is to get. Unless it has a company key, they are not
+    /// opened, because they would then be stored in plain text.
+    func source(ofValuesFor carrier: OCN?) -> Records {
+        keyring.keys.isEmpty || tables.companies.keys?.holder(of: carrier) != nil
+            ? self : Records(forDryRunsOf: self, opensValues: false)
+    }
+
+    /// Returns `nil` if the carrier's data is not sealed, or stays with its company.
+    func fate(ofPrivateDataOf carrier: OCN, at company: String?) -> MergerConflict.Kind? {
+        guard let keys = tables.companies.keys, let former = keys.holder(of: carrier), former.company != company else {
+            return nil
+        }
+        return keys.holder(named: company) == nil ? .privateDataStays : .privateDataMoves
+    }
+
+    /// Adds a warning to the preview in progress, and returns it for a proposal.
+    func notes(onPrivateData warning: String?) -> [Proposal.Difference] {
+        guard let warning else { return [] }
+        ChangePreview.current?.add(remarks: [warning])
+        return [.init("private data", new: warning)]
+    }
+
+    func notes(onUpdating company: MemberCompany) -> [Proposal.Difference] {
+        guard tables.companies.keys?.holder(named: company.name) != nil,
+            let former = knownCharter?[company.name]?.carriers
+        else { return [] }
+        let lost = RecordFact.text(former.filter { !company.carriers.contains($0) }.map(\.description)).map {
+            """
+            The private data of \($0) stays readable only at the nodes of \(company.name). They hand it over once a company \
+            with a key lists the carrier. Until then, every company can read what is added or changed.
+            """
+        }
+        let gained = RecordFact.text(company.carriers.filter { !former.contains($0) }.map(\.description)).map {
+            """
+            New private data of \($0) is sealed for \(company.name), which also gets what another company has sealed, while \
+            one of that company's nodes runs. What was never sealed stays readable to every company.
+            """
+        }
+        return notes(onPrivateData: lost) + notes(onPrivateData: gained)
+    }
+
+    func notes(onRemoving company: String) -> [Proposal.Difference] {
+        notes(
+            onPrivateData: tables.companies.keys?.holder(named: company).map { _ in
+                """
+                Private data that \(company) has not handed over can be read only with its company.key, so a buyer must get that \
+                file. Every company can read what is added to its carriers afterward.
+                """
+            }
+        )
+    }
+}

@@ -1,0 +1,231 @@
+import Numbering
+import Paxos
+import Registry
+import RegistryTestSupport
+import Replication
+import Testing
+import Wire
+
+@Suite("Sealed values that move, fork or are erased")
+struct HandoverTests {
+    private let cluster: SharedCluster
+    private let customer: CustomerID
+    private let number: TelephoneNumber = RegistryFixture.number("+12122201000")
+    private let seller: OCN = RegistryFixture.verizon
+    private let buyer: OCN = RegistryFixture.telnyx
+    private let guest: OCN = RegistryFixture.ocn("777B")
+
+    private var alpha: SharedCluster.Company { cluster.alpha }
+    private var beta: SharedCluster.Company { cluster.beta }
+    private var gamma: SharedCluster.Company { cluster.gamma }
+    private var key: RegisterKey { RegisterKeys.key(number) }
+    private var versions: [Version] { alpha.registers.store.registers[key] ?? [] }
+    private var leaks: Bool {
+        alpha.registers.store.registers.values.joined().contains {
+            String(decoding: $0.content, as: UTF8.self).contains("SECRET")
+        }
+    }
+
+    init() async throws {
+        cluster = try await SharedCluster(RegistryFixture(hasCompanyKey: true))
+        var (draft, carrier) = (CustomerDraft(), OCNDraft())
+        (draft.name, draft.reference, carrier.company) = ("SECRET name", "SECRET-1", "Guest")
+        let request = RegistryFixture.request("add", cluster.fixture.verizonCaller)
+        customer = try await cluster.alpha.registry.customers.add(draft, request).done().record.id
+        _ = try await alpha.registry.ocns.put(guest, carrier, alpha.request).done()
+        await cluster.fixture.setDefaultLRNs()
+        let changes = try NumberChanges(anywhere: ["notes": "SECRET note", "customer": "\(customer)"])
+        _ = try await alpha.registry.numbers.allocate(number, to: seller, changes: changes, staff(seller)).done()
+    }
+
+    private func staff(_ ocn: OCN) -> RegistryRequest {
+        RegistryRequest(
+            id: alpha.registry.records.identifiers.requestID(),
+            caller: Caller(role: .ocnManager, ocn: ocn, actor: "staff")
+        )
+    }
+
+    private func content(_ key: RegisterKey, at company: SharedCluster.Company) throws -> [UInt8] {
+        company.registry.records.keyring.opened(key, try #require(company.registers.local(key)).version).content
+    }
+
+    /// The companies whose nodes can read a record's private values.
+    private func readers(of key: RegisterKey) throws -> [String] {
+        try cluster.companies.filter { String(decoding: try content(key, at: $0), as: UTF8.self).contains("SECRET") }
+            .map(\.name)
+    }
+
+    private func work() async {
+        for company in cluster.companies { await company.registry.runDueWork() }
+    }
+
+    @discardableResult
+    private func merge(into target: OCN, at company: SharedCluster.Company) async throws -> MergerRecord {
+        let merger = try await company.registry.mergers.start(
+            MergerScope(source: seller, target: target),
+            company.request
+        ).done()
+        await company.registry.mergers.workOnce()
+        await work()
+        return merger.record
+    }
+
+    private func give(_ carriers: [OCN], to name: String) async throws {
+        _ = try await alpha.registry.companies.update(MemberCompany(name: name, carriers: carriers), alpha.request)
+            .done()
+    }
+
+    @Test(
+        "A merger hands values over, and never unseals them, whichever node runs it",
+        arguments: 0..<3,
+        [true, false]
+    )
+    func merger(node: Int, hasKey: Bool) async throws {
+        let merger = try await merge(into: hasKey ? buyer : guest, at: cluster.companies[node])
+        #expect(merger.conflicts.map(\.kind).contains(hasKey ? .privateDataMoves : .privateDataStays))
+        for key in [key, RegisterKeys.key(merger.scope.successor(of: customer))] {
+            #expect(try readers(of: key) == (hasKey ? ["alpha", "beta"] : ["alpha"]))
+        }
+        #expect(try RecordCodec.decodeCustomer(content(RegisterKeys.key(customer), at: alpha)).isErased)
+        let count = versions.count
+        await work()
+        #expect(versions.count == count && !leaks)
+    }
+
+    @Test("A customer that both carriers have is never a mix of sealed and plain fields", arguments: [true, false])
+    func splitCustomer(isSealedLater: Bool) throws {
+        let key = RegisterKeys.key(customer)
+        let scope = MergerScope(source: seller, target: buyer)
+        let first = try RecordCodec.decodeCustomer(content(key, at: alpha))
+        var (renamed, sealed) = (first, try RecordCodec.decodeCustomer(content(key, at: gamma)))
+        (renamed.name, renamed.provenance.time) = ("Renamed", first.updatedAt.adding(days: 2))
+        (sealed.id, sealed.provenance.time) = (
+            scope.successor(of: customer), first.updatedAt.adding(days: isSealedLater ? 3 : 1)
+        )
+        let context = CommandContext(
+            requestID: try alpha.request.id,
+            caller: try alpha.caller,
+            now: first.updatedAt,
+            node: 1
+        )
+        let step = MergerStep(context: context, id: Identifier(high: 1, low: 1), scope: scope)
+        var copy: CustomerRecord?
+        if case .write(let record) = step.copy(renamed, over: sealed, earlier: [first, renamed, sealed]) {
+            copy = record
+        }
+        let expected = isSealedLater ? sealed : renamed
+        #expect(copy?.name == expected.name && copy?.reference == expected.reference)
+    }
+
+    @Test("A carrier's next company gets its values, by a version that changes nothing else")
+    func newCompany() async throws {
+        _ = try await alpha.registry.numbers.lock(number, .carrierPort, staff(seller)).done()
+        await work()
+        #expect(await alpha.registers.scanIndex(prefix: IndexPrefix.handedOver.bytes, after: nil, limit: 1).isEmpty)
+        let before = try RecordCodec.decodeNumber(content(key, at: alpha))
+        cluster.fixture.clock.advance(days: 1)
+        try await give([], to: "alpha")
+        await work()
+        try await give([seller], to: "gamma")
+        alpha.registers.prepare(.refused(.noQuorum))
+        for _ in 0..<2 { await work() }
+        #expect(try readers(of: RegisterKeys.key(customer)) == ["alpha", "gamma"])
+        var after = try RecordCodec.decodeNumber(content(key, at: gamma))
+        #expect(before.causesNotices && !after.causesNotices && after.events(after: before).isEmpty)
+        (after.provenance.isResealed, after.provenance.trailingAttempts) = (false, 0)
+        #expect(after == before && versions.count == 3 && !leaks)
+        var request = staff(seller)
+        request.expectedVersion = 2
+        _ = try await gamma.registry.numbers.unlock(number, .carrierPort, request).done()
+    }
+
+    @Test("What a reversal brings back stays sealed, and its handover is no second reversal")
+    func reversal() async throws {
+        _ = try await alpha.registry.ports.handOver(number, to: buyer, alpha.request).done()
+        try await give([], to: "alpha")
+        _ = try await alpha.registry.portReversals.request(.number(number), cause: .other, alpha.request).done()
+        try await give([seller], to: "gamma")
+        await work()
+        #expect(try readers(of: key) == ["alpha", "gamma"] && !leaks)
+        var tenures = Tenures(erasures: [])
+        for version in versions { tenures.read(try RecordCodec.decodeNumber(version.content), version: version.number) }
+        #expect(tenures.ports.count == 1)
+    }
+
+    @Test("What a reclaim brings back after a merger follows the number", arguments: [true, false])
+    func reclaim(hasKey: Bool) async throws {
+        let target = hasKey ? buyer : guest
+        _ = try await alpha.registry.numbers.release(number, staff(seller)).done()
+        try await merge(into: target, at: gamma)
+        _ = try await (hasKey ? beta : alpha).registry.numbers.reclaim(number, for: target, staff(target)).done()
+        await work()
+        #expect(try readers(of: key) == (hasKey ? ["alpha", "beta"] : ["alpha"]) && !leaks)
+    }
+
+    @Test("A port order goes to the buyer, and sealing takes less than 4 KiB of its spare room")
+    func portOrder() async throws {
+        func text(_ count: Int) -> String { String(repeating: "𠀀", count: count) }
+        let draft = PortOrderDraft(
+            numbers: [number],
+            dueAt: cluster.fixture.clock.now.adding(days: 14),
+            reference: "SECRET",
+            details: try PortDetails(
+                name: text(100),
+                accountNumber: text(40),
+                postalCode: text(12),
+                documentsURL: "https://" + text(492)
+            ),
+            remarks: text(500)
+        )
+        let order = try #require(try await beta.registry.portOrders.place(draft, staff(buyer)).done().order)
+        let key = RegisterKeys.key(portOrder: order.record.id)
+        #expect(try content(key, at: gamma).count - content(key, at: beta).count < 4_096)
+        try await give([guest], to: "gamma")
+        try await merge(into: guest, at: alpha)
+        #expect(try readers(of: key) == ["beta", "gamma"] && !leaks)
+    }
+
+    @Test("The preview of a company's carriers says who can read their data")
+    func preview() async throws {
+        let (preview, request) = (ChangePreview(for: try alpha.caller), try alpha.request)
+        let company = MemberCompany(name: "alpha", carriers: [guest])
+        _ = try await preview.observing { await alpha.registry.dryRun().companies.update(company, request) }.done()
+        let warnings = await alpha.registry.routes.warnings(beyondLossesOf: preview).joined()
+        #expect(warnings.contains("9104 stays readable only") && warnings.contains("777B is sealed for alpha"))
+    }
+
+    @Test("Only the owner sees a fork's values, and any node can resolve it", arguments: 0..<2)
+    func fork(node: Int) async throws {
+        let (first, company) = (versions, cluster.companies[node])
+        let changes = try NumberChanges(anywhere: ["notes": "SECRET later"])
+        _ = try await alpha.registry.numbers.update(number, changes: changes, staff(seller)).done()
+        alpha.registers.fork(key, to: first)
+        await work()
+        let lost = try #require(try company.registry.forks.fork(key, caller: alpha.caller).values.last)
+        let shown = lost.fields.compactMap(\.value)
+        #expect(shown.contains("SECRET later") == (node == 0) && !shown.contains { $0.isSealed } && !leaks)
+        _ = try await company.registry.forks.resolve(keeping: lost.id, company.request).done()
+        #expect(String(decoding: try content(key, at: alpha), as: UTF8.self).contains("SECRET later") && !leaks)
+        #expect(try await alpha.registry.numbers.history(of: number, caller: alpha.caller).done().flaw == nil)
+    }
+
+    @Test("A client secret is never stored in a proposal")
+    func proposal() async throws {
+        try await cluster.requireApprovals()
+        var draft = IdentityProviderDraft()
+        (draft.issuer, draft.clientID, draft.clientSecret) = ("https://id.example", "client", "SECRET")
+        let answer = try await alpha.registry.identityProviders.put(buyer, draft, alpha.request)
+        #expect("\(answer)".contains("clientSecret"), "\(answer)")
+    }
+
+    @Test("Retention erases the same with and without the key", arguments: 0..<2)
+    func retention(node: Int) async throws {
+        let registry = cluster.companies[node].registry
+        _ = try await registry.numbers.release(number, staff(seller)).done()
+        _ = try await registry.customers.remove(customer, staff(seller)).done()
+        cluster.fixture.clock.advance(days: 400)
+        #expect(await registry.erasures.applyRetention(days: 30))
+        let left = await alpha.registers.keys(withContent: { PrivateValue.mayBeSealed(in: $0) })
+        #expect(left.isEmpty && !leaks)
+    }
+}
