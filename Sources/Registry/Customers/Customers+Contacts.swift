@@ -36,7 +36,7 @@ extension Customers {
         let known = await versions(before: entry, atMost: Self.searchedVersions) + [entry.record]
         // Many other changes must not hide this one.
         if known.count < entry.version, known[0].provenance.time > time { return true }
-        return zip(known, known.dropFirst()).contains { $1.provenance.time > time && $0.mail(replacedIn: $1) != nil }
+        return zip(known, known.dropFirst()).contains { $1.provenance.time > time && $0.mayLoseMail(in: $1) }
     }
 
     private func versions(before entry: Versioned<CustomerRecord>, atMost count: UInt64) async -> [CustomerRecord] {
@@ -48,6 +48,11 @@ extension Customers {
 }
 
 extension CustomerRecord {
+    /// A node without the key can't tell which field was changed, and must assume the worst.
+    fileprivate func mayLoseMail(in next: CustomerRecord) -> Bool {
+        name.isSealed ? name != next.name && !next.provenance.isByNode : mail(replacedIn: next) != nil
+    }
+
     fileprivate func mail(replacedIn next: CustomerRecord) -> MailAddress? {
         let mail = MailAddress(contact?.mail ?? "")
         return mail == MailAddress(next.contact?.mail ?? "") ? nil : mail

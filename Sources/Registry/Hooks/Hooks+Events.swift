@@ -24,9 +24,9 @@ extension Hooks {
     /// The maximum number of versions of one number that are fetched at once.
     private static let depth = 256
 
-    /// All active webhooks.
+    /// The active webhooks that this node delivers.
     public var active: [HookRecord] {
-        records.tables.hooks.map(\.record).filter { $0.state == .active && !isUntrusted($0) }
+        records.tables.hooks.map(\.record).filter(isDelivered)
     }
 
     /// The last position in this node's replication log.

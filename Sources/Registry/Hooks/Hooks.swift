@@ -76,7 +76,7 @@ public final class Hooks: Sendable {
                 kinds: draft.kinds,
                 secret: sealed
             )
-            return await records.run(key, add.decide)
+            return await records.run(key) { [self] in sealable(add.decide(current: $0, version: $1)) }
         }
     }
 
@@ -93,9 +93,10 @@ public final class Hooks: Sendable {
             kinds: edit.kinds,
             state: edit.state
         )
-        return await records.run(key) { [records] (current: HookRecord?, version: UInt64) in
+        return await records.run(key) { [self] (current: HookRecord?, version: UInt64) in
             if let current, records.bars(request.caller, from: current) { return .refuse(.denied(.otherOCN)) }
-            return change.decide(current: current, version: version)
+            let decision = change.decide(current: current, version: version)
+            return edit.address == nil ? decision : sealable(decision)
         }
     }
 
@@ -105,7 +106,8 @@ public final class Hooks: Sendable {
         // A lagging node can refuse a new webhook here. The command decides on the current record either way.
         if case .rejected(let refusal) = show(id, visibleTo: request.caller) { return .rejected(refusal) }
         return await withSecret(of: id) { sealed in
-            await records.run(key, ChangeHook(context: records.context(request), secret: sealed).decide)
+            let change = ChangeHook(context: records.context(request), secret: sealed)
+            return await records.run(key) { [self] in sealable(change.decide(current: $0, version: $1)) }
         }
     }
 
@@ -181,7 +183,7 @@ public final class Hooks: Sendable {
             return []
         }
         return await deliveries.failingHooks().intersection(
-            visible.filter { $0.record.state == .active }.map(\.record.id)
+            visible.filter { isDelivered($0.record) }.map(\.record.id)
         )
     }
 
@@ -204,6 +206,7 @@ public final class Hooks: Sendable {
     ) async -> Answer<Value> {
         switch show(id, visibleTo: caller) {
         case .done(let hook, _):
+            if let refusal = refusalOfDelivery(hook.record) { return .rejected(refusal) }
             guard let deliveries = deliveries.withLock({ $0 }), let value = await question(deliveries, hook.record)
             else {
                 return .rejected(.notFound)
@@ -216,9 +219,9 @@ public final class Hooks: Sendable {
 
     // MARK: - Delivery
 
-    /// Returns an active webhook, or `nil` if the webhook is paused, was removed, or was reported gone by its receiver.
+    /// Returns a webhook if it is active and this node delivers it.
     public func active(_ id: String) -> HookRecord? {
-        records.tables.hook(id).flatMap { $0.record.state == .active && !isUntrusted($0.record) ? $0.record : nil }
+        records.tables.hook(id).flatMap { isDelivered($0.record) ? $0.record : nil }
     }
 
     /// Returns a webhook's valid signing secrets, starting with the current secret. The list is empty if this node

@@ -48,6 +48,7 @@ public final class IdentityProviders: Sendable {
         edit.acceptsUnverifiedEmail = draft.acceptsUnverifiedEmail
         switch draft.clientSecret {
         case .some(let secret?):
+            if let refusal = records.refusalOfPrivateData(of: ocn) { return .rejected(refusal) }
             let sealed = await seal.seal(Array(secret.utf8), of: Self.owner(ocn))
             do { edit.clientSecret = try sealed.value() } catch { return Answer(error) }
         case .some(nil): edit.clientSecret = .some(nil)
@@ -71,7 +72,9 @@ public final class IdentityProviders: Sendable {
     ) async -> Answer<Versioned<IdentityProviderRecord>> {
         let put = PutIdentityProvider(context: records.context(request.proposing), ocn: ocn, edit: edit)
         let command = Command(key: RegisterKeys.key(identityProviderOf: ocn), decide: put.decide)
-        return await records.run(command, orPropose: .updateIdentityProvider(ocn, edit), request)
+        // Every company reads a proposal, and has the key of `SecretSeal`.
+        let isPrivate = edit.clientSecret??.isEmpty == false && records.tables.companies.keys?.holder(of: ocn) != nil
+        return await records.run(command, orPropose: isPrivate ? nil : .updateIdentityProvider(ocn, edit), request)
     }
 
     private func refusal(of draft: IdentityProviderDraft, _ ocn: OCN, _ caller: Caller) -> Refusal? {
@@ -144,6 +147,7 @@ public final class IdentityProviders: Sendable {
     public func test(_ ocn: OCN, returnAddress: String, caller: Caller) async -> Answer<ProviderProblem?> {
         await show(ocn, visibleTo: caller).flatMap { entry in
             guard entry.record.issuer != nil else { return .rejected(.notFound) }
+            if let refusal = records.refusalOfPrivateData(of: ocn) { return .rejected(refusal) }
             guard !entry.record.mailDomains.isEmpty else {
                 let sentence = "The carrier has no email domain. Ask a system administrator to assign one."
                 return .done(ProviderProblem(sentence), isReplay: false)
@@ -180,7 +184,7 @@ public final class IdentityProviders: Sendable {
             guard let bytes = await seal.open(sealed, of: Self.owner(provider.ocn)) else {
                 return .failure(
                     ProviderProblem(
-                        "The client secret cannot be decrypted, as happens after a restore. Set the secret again."
+                        "The client secret cannot be decrypted, as happens after a restore or the loss of a company key. Set the secret again."
                     )
                 )
             }

@@ -10,6 +10,8 @@ public struct AddressedNotice: Hashable, Sendable {
     public let address: ContactAddress
     /// The time before which the notice must not be sent, if there is one.
     package var notBefore: Timestamp?
+    /// The only nodes that send the notice, if its address is sealed.
+    package var senders: [UInt16]?
 }
 
 /// The notices that one version of a number or a port order causes.
@@ -50,12 +52,12 @@ extension Messages {
     func portNotice(
         _ event: NotificationEvent,
         cause: String,
-        to address: ContactAddress,
+        to addressee: Addressee,
         at time: Timestamp,
         due: Timestamp? = nil
     ) -> AddressedNotice {
-        var notice = AddressedNotice(event: event, cause: cause, address: address)
-        if case .voice(let line) = address {
+        var notice = AddressedNotice(event: event, cause: cause, address: addressee.address, senders: addressee.senders)
+        if case .voice(let line) = notice.address {
             notice.notBefore = TimeZones.zone(of: line, in: records).morning(forCallAt: time, due: due)
         }
         return notice
@@ -65,40 +67,45 @@ extension Messages {
 
     private func notices(_ cause: NoticeCause) -> [AddressedNotice] {
         cause.record.notices(after: cause.former, company: company).flatMap { notice in
-            var seen: Set<ContactAddress> = []
-            return notice.audience.flatMap { addresses(of: $0, notice, cause) }
-                .filter { seen.insert($0).inserted }
-                .map { address in
+            notice.audience.flatMap { addressees(of: $0, notice, cause) }.oncePerAddress { $0 }
+                .map { addressee in
                     let (event, time) = (notice.event, cause.record.provenance.time)
                     return switch event {
                     case .portRequested, .portPending:
-                        portNotice(event, cause: notice.cause, to: address, at: time, due: cause.record.port?.dueAt)
+                        portNotice(event, cause: notice.cause, to: addressee, at: time, due: cause.record.port?.dueAt)
                     case .portCompleted, .portRejected, .portStopped:
-                        portNotice(event, cause: notice.cause, to: address, at: time)
-                    default: AddressedNotice(event: event, cause: notice.cause, address: address)
+                        portNotice(event, cause: notice.cause, to: addressee, at: time)
+                    default:
+                        AddressedNotice(
+                            event: event,
+                            cause: notice.cause,
+                            address: addressee.address,
+                            senders: addressee.senders
+                        )
                     }
                 }
         }
     }
 
-    private func addresses(
+    private func addressees(
         of audience: NumberNotice.Audience,
         _ notice: NumberNotice,
         _ cause: NoticeCause
-    ) -> [ContactAddress] {
+    ) -> [Addressee] {
         // A port or a release removes the owner from the record, so find the owner to notify in the previous version.
         let owned = notice.concernsFormerOwner ? cause.former ?? cause.record : cause.record
+        var found: [ContactAddress]
         switch audience {
         case .subscriber:
             if case .released = notice.event, !owned.hasSubscriber { return [] }
-            var addresses = [owned.lineAddress] + owned.contacts.addresses
-            if case .contactChanged = notice.event, let former = owned.contacts.former { addresses.append(former) }
-            return addresses
-        case .customer: return owned.customer.map { Recipients(records).people(of: $0).map { .mail($0.mail) } } ?? []
-        case .carrier: return addresses(of: cause.record.ocn)
-        case .losingCarrier: return addresses(of: notice.losing)
-        case .gainingCarrier: return addresses(of: notice.gaining)
+            found = [owned.lineAddress] + owned.contacts.addresses
+            if case .contactChanged = notice.event, let former = owned.contacts.former { found.append(former) }
+        case .customer: return owned.customer.map(Recipients(records).addressees) ?? []
+        case .carrier: found = addresses(of: cause.record.ocn)
+        case .losingCarrier: found = addresses(of: notice.losing)
+        case .gainingCarrier: found = addresses(of: notice.gaining)
         }
+        return found.map { Addressee(address: $0) }
     }
 
     // MARK: - Port orders
@@ -112,16 +119,15 @@ extension Messages {
                 first: notice.numbers[0],
                 count: notice.numbers.count,
                 order: order.id,
-                reference: order.reference
+                reference: order.reference?.unlessSealed
             )
             let desks = notice.carriers.flatMap { addresses(of: $0) }.map { OrderListener(address: $0, numbers: all) }
             let owners = await listeners(to: notice.numbers, of: order, includingLines: notice.isForLines)
             let announced = notice.kind == .requested || notice.kind == .moved ? order.dueAt : nil
-            var seen: Set<ContactAddress> = []
-            for listener in desks + owners where seen.insert(listener.address).inserted {
+            for listener in (desks + owners).oncePerAddress(\.addressee) {
                 let event = order.event(notice.kind, listener.numbers, due: due, company: company)
                 addressed.append(
-                    portNotice(event, cause: notice.cause, to: listener.address, at: order.updatedAt, due: announced)
+                    portNotice(event, cause: notice.cause, to: listener.addressee, at: order.updatedAt, due: announced)
                 )
             }
         }

@@ -12,8 +12,16 @@ public struct PortOrderCause: Sendable {
 
 /// A recipient of port order notifications, together with the recipient's phone numbers that the port order contains.
 public struct OrderListener: Sendable {
-    public let address: ContactAddress
+    var addressee: Addressee
     public var numbers: OrderedNumbers
+
+    public var address: ContactAddress { addressee.address }
+}
+
+extension OrderListener {
+    init(address: ContactAddress, numbers: OrderedNumbers) {
+        self.init(addressee: Addressee(address: address), numbers: numbers)
+    }
 }
 
 extension Messages {
@@ -64,40 +72,42 @@ extension Messages {
         includingLines: Bool,
         owned: (Versioned<NumberRecord>) async -> [NumberRecord]
     ) async -> [OrderListener] {
-        var people: [CustomerID: [ContactAddress]] = [:]
-        var lines: [CustomerID: [ContactAddress]] = [:]
+        var people: [CustomerID: [Addressee]] = [:]
+        var lines: [CustomerID: [Addressee]] = [:]
         var listeners: [OrderListener] = []
         var places: [ContactAddress: Int] = [:]
         for number in numbers {
             guard let entry = records.local(RegisterKeys.key(number), as: NumberRecord.self) else { continue }
-            var addresses: [ContactAddress] = []
+            var addressees: [Addressee] = []
             for record in await owned(entry) {
-                var own = record.contacts.addresses
+                var own = record.contacts.addresses.map { Addressee(address: $0) }
+                let line = Addressee(address: record.lineAddress)
+                // All nodes must agree whether the line is told, so a sealed address doesn't count.
+                var isUnreached: Bool { own.allSatisfy { $0.senders != nil } }
                 // A subscriber without contacts can be reached only at the number itself, even if the number belongs to a
                 // customer.
                 let needsLine = own.isEmpty && record.password != nil
                 if let customer = record.customer {
-                    if people[customer] == nil {
-                        people[customer] = Recipients(records).people(of: customer).map { .mail($0.mail) }
-                    }
+                    if people[customer] == nil { people[customer] = Recipients(records).addressees(of: customer) }
                     own += people[customer] ?? []
-                    if includingLines, own.isEmpty, !needsLine, record.state == .assigned {
+                    if includingLines, isUnreached, !needsLine, record.state == .assigned {
                         // One line hears about all of a customer's numbers. It may be a fax, so the contact hears too.
                         own =
                             lines[customer]
-                            ?? [record.lineAddress, Recipients(records).telephone(of: customer)].compactMap(\.self)
+                            ?? [line] + (own.isEmpty ? Recipients(records).telephone(of: customer) : own)
                         lines[customer] = own
                     }
                 }
-                if includingLines, needsLine || own.isEmpty { own.append(record.lineAddress) }
-                for address in own where !addresses.contains(address) { addresses.append(address) }
+                if includingLines, needsLine || isUnreached { own.append(line) }
+                addressees += own
             }
-            for address in addresses {
-                if let place = places[address] {
+            for addressee in addressees.oncePerAddress({ $0 }) {
+                if let place = places[addressee.address] {
                     listeners[place].numbers.count += 1
+                    if addressee.senders == nil { listeners[place].addressee = addressee }
                 } else {
-                    places[address] = listeners.count
-                    listeners.append(.init(address: address, numbers: .init(first: number, count: 1, order: id)))
+                    places[addressee.address] = listeners.count
+                    listeners.append(.init(addressee: addressee, numbers: .init(first: number, count: 1, order: id)))
                 }
             }
         }

@@ -46,12 +46,11 @@ extension Messages {
             }
         }
         let (gaining, losing) = (company(reversal.port.gaining), company(reversal.port.losing))
-        var seen: Set<ContactAddress> = []
-        return listeners.filter { seen.insert($0.address).inserted }.map { listener in
+        return listeners.oncePerAddress(\.addressee).map { listener in
             portNotice(
                 .portReversal(notice, listener.numbers, gaining: gaining, losing: losing),
                 cause: "port reversal \(reversal.id.uuid)",
-                to: listener.address,
+                to: listener.addressee,
                 at: reversal.provenance.time
             )
         }

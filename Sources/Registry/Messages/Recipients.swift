@@ -1,6 +1,22 @@
 import Numbering
 import Wire
 
+/// Where a notice goes.
+struct Addressee: Hashable {
+    let address: ContactAddress
+    /// The only nodes that send there, if the address is sealed.
+    var senders: [UInt16]?
+}
+
+extension Array {
+    /// Keeps one element for each address. An address that every node knows is not sealed, or two nodes would write to it.
+    func oncePerAddress(_ addressee: (Element) -> Addressee) -> [Element] {
+        var seen: Set<ContactAddress> = []
+        return (filter { addressee($0).senders == nil } + filter { addressee($0).senders != nil })
+            .filter { seen.insert(addressee($0).address).inserted }
+    }
+}
+
 /// Finds the people who get a carrier's or a customer's notices.
 public struct Recipients {
     private let records: Records
@@ -25,10 +41,8 @@ public struct Recipients {
     /// Returns the recipients of customer-wide notifications: the customer's account holders and the contacts that its
     /// carrier has on file, without duplicate email addresses.
     func people(of id: CustomerID) -> [(mail: MailAddress, name: String)] {
-        var people = records.tables.accounts.map(\.record).filter { $0.customers.contains(id) && !$0.isDisabled }.map {
-            (mail: $0.mail, name: $0.name)
-        }
-        if let contact = contact(of: id), let mail = MailAddress(contact.mail),
+        var people = users(of: id)
+        if let contact = customer(id)?.contact, let mail = MailAddress(contact.mail),
             !people.contains(where: { $0.mail == mail })
         {
             people.append((mail: mail, name: contact.name))
@@ -36,14 +50,35 @@ public struct Recipients {
         return people
     }
 
-    /// Returns the phone of a customer's contact. A number that the registry doesn't know may not take texts.
-    func telephone(of id: CustomerID) -> ContactAddress? {
-        contact(of: id)?.telephone.map {
-            records.local(RegisterKeys.key($0), as: NumberRecord.self)?.record.lineAddress ?? .voice($0)
+    /// Returns the email addresses of those people, as far as this node writes to them. They may repeat.
+    func addressees(of id: CustomerID) -> [Addressee] {
+        let contact = contact(of: id) { MailAddress($0.mail).map { .mail($0) } }
+        return users(of: id).map { Addressee(address: .mail($0.mail)) } + contact
+    }
+
+    /// Returns the phone of a customer's contact, if any. A number that the registry doesn't know may not take texts.
+    func telephone(of id: CustomerID) -> [Addressee] {
+        contact(of: id) { contact in
+            contact.telephone.map {
+                records.local(RegisterKeys.key($0), as: NumberRecord.self)?.record.lineAddress ?? .voice($0)
+            }
         }
     }
 
-    private func contact(of id: CustomerID) -> OCNRecord.Contact? {
+    private func users(of id: CustomerID) -> [(mail: MailAddress, name: String)] {
+        records.tables.accounts.map(\.record).filter { $0.customers.contains(id) && !$0.isDisabled }.map {
+            (mail: $0.mail, name: $0.name)
+        }
+    }
+
+    private func contact(of id: CustomerID, at address: (OCNRecord.Contact) -> ContactAddress?) -> [Addressee] {
+        guard let customer = customer(id), let address = customer.contact.flatMap(address) else { return [] }
+        let owner = records.tables.companies.keys?.holder(of: customer.id.ocn)
+        let senders = records.reader(of: RegisterKeys.key(customer.id), preferring: owner).map(records.senders)
+        return senders?.contains(records.node) == false ? [] : [Addressee(address: address, senders: senders)]
+    }
+
+    private func customer(_ id: CustomerID) -> CustomerRecord? {
         var customer = records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record
         // A merger may have moved the customer between an event and its notice.
         for claim in records.tables.ocn(id.ocn)?.record.mergers ?? [] where customer?.isRemoved == true {
@@ -53,6 +88,6 @@ public struct Recipients {
             customer =
                 records.local(RegisterKeys.key(scope.successor(of: id)), as: CustomerRecord.self)?.record ?? customer
         }
-        return customer?.contact
+        return customer
     }
 }

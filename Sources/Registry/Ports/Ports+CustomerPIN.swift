@@ -30,6 +30,12 @@ extension Ports {
             if let denial = records.denial(of: .setCustomerPIN, caller: request.caller, resource: resource) {
                 return .rejected(denial)
             }
+            // Only this node tells the customer's contact, who must hear of a PIN for all its numbers.
+            if let refusal = records.refusalOfPrivateData(of: id.ocn),
+                self.numbers.customers.local(id)?.record.name.isSealed != false
+            {
+                return .rejected(refusal)
+            }
             let chosen = try await picked(id, numbers, request.caller)
             let pin = newPIN()
             let hash = try await secrets.lookUpHash(of: pin)
@@ -93,7 +99,7 @@ extension Ports {
     /// Notifies the customer's users, its contact and its carrier of a new PIN. Each recipient gets a single notice
     /// that covers all of the numbers.
     private func tell(_ id: CustomerID, _ count: Int) {
-        let name = numbers.customers.local(id)?.record.name
+        let name = numbers.customers.local(id)?.record.name.unlessSealed
         let event = NotificationEvent.customerPINSet(customer: name ?? id.description, count: count)
         for person in Recipients(records).people(of: id) + Recipients(records).desk(of: id.ocn) {
             messenger.send(event, to: .mail(person.mail, name: person.name))

@@ -121,7 +121,7 @@ extension HookRecord: PreviewedRecord {
 
     func facts(for caller: Caller, at now: Timestamp) -> [RecordFact] {
         [
-            RecordFact("url", url), RecordFact(name: "kinds", items: kinds.map(\.rawValue)),
+            RecordFact("url", url.unlessSealed), RecordFact(name: "kinds", items: kinds.map(\.rawValue)),
             RecordFact("state", state.rawValue, rank: state == .active ? 2 : state == .removed ? 0 : 1),
             RecordFact("secret", hash: secret),
         ]

@@ -51,6 +51,19 @@ struct QueueTests {
         #expect(queue[message.id]?.problem == "down")
     }
 
+    @Test("A company's first node sends its private message at once, and its second is the next to take over")
+    func senders() {
+        var message = Sample.message("a")
+        message.senders = [2, 5]
+        var (first, second) = (MessageQueue(node: 2), MessageQueue(node: 5))
+        let entry = QueuedMessage(message: message, owner: 1, queuedAt: Sample.noon)
+        first.merge(entry, now: Sample.noon)
+        second.merge(entry, now: Sample.noon)
+        #expect(first.next(now: Sample.noon)?.owner == 2)
+        #expect(second.adoptAbandoned(members: [1, 2, 3, 4, 5], now: Sample.seconds(119)).isEmpty)
+        #expect(second.adoptAbandoned(members: [1, 2, 3, 4, 5], now: Sample.seconds(120)).count == 1)
+    }
+
     @Test("A permanently rejected message is not retried")
     func refused() {
         var queue = queue()

@@ -28,8 +28,8 @@ struct HookPostTests {
         let fixture: RegistryFixture
         let second: Registry
 
-        init() async throws {
-            fixture = try await RegistryFixture()
+        init(hasCompanyKey: Bool = false) async throws {
+            fixture = try await RegistryFixture(hasCompanyKey: hasCompanyKey)
             second = await fixture.peer(NodeID(2)).registry
         }
 
@@ -42,6 +42,18 @@ struct HookPostTests {
                 clock: Clock(clock: fixture.clock),
                 room: room
             )
+        }
+
+        /// Allocates a number to Verizon, and requests it for Telnyx.
+        func port(at node: Registry) async throws {
+            let (number, allocation) = (HookPostTests.number, RegistryFixture.request("a", fixture.verizonCaller))
+            _ = try await node.numbers.allocate(number, to: nil, changes: .none, allocation).done()
+            _ = try await node.ports.request(
+                of: number,
+                to: nil,
+                pin: nil,
+                RegistryFixture.request("b", fixture.telnyxCaller)
+            ).done()
         }
 
         func addHook(_ address: String, _ caller: Caller) async throws {
@@ -176,6 +188,50 @@ struct HookPostTests {
             _ = try await registry.hooks.change(planted, HookEdit(state: .active), RegistryFixture.request("b", telnyx))
                 .done()
             #expect(registry.hooks.active(planted) != nil)
+        }
+    }
+
+    @Test("A port requested at a rival's node waits for the webhook's own company, and its mark quotes no response")
+    func sealed() async throws {
+        let cluster = try await Cluster(hasCompanyKey: true)
+        let shared = try await SharedCluster(cluster.fixture)
+        let server = LocalServer { _, _ in .init(200, "stored at /token") }
+        try await server.run { address in
+            try await cluster.addHook(address, cluster.fixture.verizonCaller)
+            try await cluster.port(at: shared.beta.registry)
+            let rival = try cluster.post(shared.beta.registry)
+            cluster.fixture.clock.advance(days: 2)
+            await Self.work(rival)
+            #expect(await rival.sender.messages.isEmpty)
+
+            for _ in 0..<2 { await Self.work(try cluster.post(shared.alpha.registry)) }
+            let ids = try server.asked.compactMap(Self.id)
+            #expect(ids.map { shared.beta.registry.messages.mark($0)?.problem } == ["200", "200"])
+        }
+    }
+
+    @Test("The events that a rival's node had queued go to the company that starts sealing")
+    func adoption() async throws {
+        let cluster = try await Cluster(hasCompanyKey: true)
+        var shared = try await SharedCluster(cluster.fixture)
+        try await shared.admit("delta", carriers: [])
+        let (beta, delta) = (shared.beta.registry, shared.companies[3])
+        let server = LocalServer { _, _ in .init(200, "") }
+        try await server.run { address in
+            let draft = HookDraft(address: try #require(WebAddress(address)), kinds: [.port], ocn: nil)
+            _ = try await delta.registry.hooks.add(draft, delta.request).done()
+            try await cluster.port(at: beta)
+            let (rival, own) = (try cluster.post(beta), try cluster.post(delta.registry))
+            for post in [rival, own] { while await post.feed.step() {} }
+            #expect(await rival.sender.unfinished.count == 1)
+
+            try await delta.listKeys(delta.registry.records.keyring)
+            await rival.sender.sendDue()
+            #expect(server.asked.isEmpty)
+            // Queued events are checked in every 40th round.
+            for _ in 0..<40 { await Self.work(rival, own) }
+            #expect(server.asked.count == 1)
+            #expect(await rival.sender.messages.isEmpty)
         }
     }
 

@@ -13,6 +13,8 @@ public struct Message: Hashable, Sendable {
     /// it and is never displayed. A secret message's content is erased once the message is sent or fails.
     public var isSecret: Bool
     public var priority: Priority
+    /// The only nodes that may send the message, in ascending order, because its recipient is private to their company.
+    package var senders: [UInt16]?
 
     /// Decides which of the due messages is sent first. Each priority has its own room in a queue, so that a bulk change
     /// can neither delay nor displace a message that has a deadline.

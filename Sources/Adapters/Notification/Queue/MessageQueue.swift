@@ -60,6 +60,10 @@ public struct MessageQueue: Sendable {
     /// messages owned by peers are ignored.
     public mutating func merge(_ other: QueuedMessage, now: Timestamp) {
         guard !other.message.isSecret || other.owner == node else { return }
+        var other = other
+        if let senders = other.message.senders, !other.isDone, !senders.contains(other.owner) {
+            other.owner = senders.first ?? node
+        }
         if other.owner != node, heard[other.owner] == nil { heard[other.owner] = now }
         guard let own = entries[other.message.id] else {
             set(other)
@@ -67,6 +71,16 @@ public struct MessageQueue: Sendable {
         }
         guard !own.isDone, other.isDone || other.attempts > own.attempts else { return }
         set(other)
+    }
+
+    /// Leaves a lane's unfinished messages to some nodes. Any other node forgets them without failing them.
+    package mutating func limit(_ lane: Lane, to senders: [UInt16], now: Timestamp) {
+        for var entry in entries.values.filter({ !$0.isDone && $0.message.recipient.lane == lane }) {
+            entries[entry.message.id] = nil
+            waitingCount[entry.message.priority, default: 0] -= 1
+            entry.message.senders = senders
+            if senders.contains(node) { merge(entry, now: now) }
+        }
     }
 
     /// Records that a peer was reachable at the given time.
@@ -179,7 +193,7 @@ public struct MessageQueue: Sendable {
         var writes: [Write] = []
         let others = entries.values.filter { !$0.isDone && $0.owner != node }
         for var entry in others.sorted(by: { $0.message.id < $1.message.id }) {
-            let rank = Self.rank(of: node, behind: entry.owner, members)
+            let rank = Self.rank(of: node, behind: entry.owner, entry.message.senders ?? members)
             guard takeoverTime(of: entry, rank: rank) <= now else { continue }
             entry.owner = node
             entry.state = .waiting(until: now)

@@ -99,6 +99,12 @@ public actor MessageSender {
         if !entry.isDone { wakeUp() }
     }
 
+    /// Leaves a lane's unfinished messages to some nodes.
+    package func limit(_ lane: Lane, to senders: [UInt16]) {
+        queue.limit(lane, to: senders, now: clock.now)
+        wakeUp()
+    }
+
     /// Records that a peer is reachable.
     public func heard(_ node: UInt16) { queue.heard(node, at: clock.now) }
 

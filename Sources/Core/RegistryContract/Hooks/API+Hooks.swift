@@ -14,7 +14,7 @@ extension API {
         public let madeBy = Member("madeBy", .text)
         public let version = Member("version", .version)
         public let secret = Member("secret", nullable: .text, "A new signing secret, which is returned only once.")
-        public let note = Member("note", optional: .text, "Why the secret is null.")
+        public let note = Member("note", optional: .text, "Why the secret is null, or why this node sends no events.")
     }
 
     public struct HookDraft: RequestBody {

@@ -80,13 +80,14 @@ struct HookController: Controller {
         let record = entry.record
         return Model {
             $0.id = record.id
-            $0.url = record.url
+            $0.url = record.url.unlessSealed ?? ""
             $0.kinds = record.kinds
             $0.ocn = record.ocn
             $0.state = record.state
             $0.createdAt = record.createdAt
             $0.madeBy = record.madeBy
             $0.version = entry.version
+            if let note = hooks.note(about: record) { $0.note = note }
         }
     }
 

@@ -71,7 +71,7 @@ struct HookPages: Sendable {
             title: "Webhook signing secret",
             [
                 "secret": made.secret?.text ?? "", "isShown": made.secret != nil, "what": "Signing secret for",
-                "name": made.hook.record.url,
+                "name": made.hook.record.title,
                 "back": "/hooks/" + made.hook.record.id,
             ]
         )
@@ -85,11 +85,12 @@ struct HookPages: Sendable {
         var deliveries: [HookDelivery] = []
         if case .done(let known, _) = await hooks.deliveries(of: id, for: try request.person()) { deliveries = known }
         var model = Self.model(hook, try await hooks.failing(visibleTo: request.person()), request.site)
+        model["deliveryNote"] = hooks.note(about: hook) ?? ""
         model["pauseReason"] = hook.pauseReason ?? ""
         model["awaitsAdoption"] = hooks.awaitsAdoption(hook, by: try request.person())
         model["isBounded"] = request.caller?.enforcedBoundary != nil
         model["isGone"] = hook.state == .gone
-        model["isEmpty"] = deliveries.isEmpty
+        model["isEmpty"] = deliveries.isEmpty && hooks.note(about: hook) == nil
         model["rows"] = deliveries.map { delivery -> Model in
             let number = (try? JSONValue(parsing: Array(delivery.body.utf8)))?["data"]?["number"]?.string
             var row: Model = [
@@ -134,7 +135,7 @@ struct HookPages: Sendable {
     private static func model(_ hook: HookRecord, _ failing: Set<String>, _ site: Site) -> Model {
         let isFailing = failing.contains(hook.id)
         var model: Model = [
-            "id": hook.id, "url": hook.url, "state": isFailing ? "failing" : hook.state.rawValue,
+            "id": hook.id, "url": hook.title, "state": isFailing ? "failing" : hook.state.rawValue,
             "isActive": hook.state == .active,
             "isFailing": isFailing, "isHealthy": hook.state == .active && !isFailing,
             "kinds": hook.kinds.map(\.words).joined(separator: ", "), "madeBy": hook.madeBy,
@@ -143,6 +144,10 @@ struct HookPages: Sendable {
         if let carrier = site.carrierModel(hook.ocn) { model["carrier"] = carrier }
         return model
     }
+}
+
+extension HookRecord {
+    fileprivate var title: String { url.unlessSealed ?? "Webhook \(id)" }
 }
 
 extension NumberEvent.Kind {

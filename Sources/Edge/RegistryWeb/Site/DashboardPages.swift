@@ -125,6 +125,14 @@ struct DashboardPages: Sendable {
             if caller.ocn != nil, all.contains(where: { $0.state == .gone }) {
                 alerts.append(("A webhook was turned off because its URL is gone.", "/hooks", "View webhooks"))
             }
+            if let hook = all.first(where: hooks.needsRepair) {
+                alerts.append(
+                    (
+                        "A webhook gets no events, because its company key is missing.", "/hooks/\(hook.id)",
+                        "View webhook"
+                    )
+                )
+            }
             if let hook = all.first(where: { $0.pauseReason != nil }) {
                 alerts.append(
                     ("The registry paused a webhook, so its events are lost.", "/hooks/\(hook.id)", "View webhook")

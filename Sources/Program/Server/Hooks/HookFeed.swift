@@ -20,6 +20,9 @@ package actor HookFeed {
     private let sender: MessageSender
     private var positions: [Reader: UInt64] = [:]
     private var round = 0
+    /// Where the feed ended when the node started, until the readers have their positions. No other company's node has
+    /// sent what this one missed, and that arrives in no order of time.
+    private var missedAfter: UInt64?
 
     /// How often to poll for new changes, and how often to check which events other nodes have delivered. The second
     /// check runs more often while a webhook's queue is full.
@@ -41,6 +44,7 @@ package actor HookFeed {
         self.registry = registry
         self.sender = sender
         self.room = room
+        missedAfter = registry.records.keyring.keys.isEmpty ? nil : registry.hooks.head
     }
 
     /// Runs until the task is canceled.
@@ -56,6 +60,7 @@ package actor HookFeed {
     /// - Returns: Whether more remains to be read.
     @discardableResult
     package func step() async -> Bool {
+        guard missedAfter == nil || registry.messages.hasCaughtUp else { return false }
         let hooks = registry.hooks.active
         let start = registry.records.now.adding(milliseconds: -Self.period)
         await findPlaces(of: hooks, from: start)
@@ -65,7 +70,13 @@ package actor HookFeed {
         let ready = positions.filter { counts[.webhook($0.key.hook)]?[$0.key.priority] ?? 0 < room }
         // Other nodes may already have sent all the events that fill a webhook's queue.
         let rounds = ready.count < positions.count ? Self.fullRounds : Self.rounds
-        if round % rounds == 0 { await sender.takeMarks(registry) }
+        if round % rounds == 0 {
+            await sender.takeMarks(registry)
+            // A company may have begun to seal, or changed its nodes, since these events were queued.
+            for case .webhook(let id) in counts.keys {
+                if let senders = registry.hooks.senders(of: id) { await sender.limit(.webhook(id), to: senders) }
+            }
+        }
         if round % Self.rounds == 0 { await registry.hooks.pauseUntrusted() }
         round += 1
         let head = registry.hooks.head
@@ -76,7 +87,8 @@ package actor HookFeed {
             let group = hooks.filter { ids.contains($0.id) }
             let since = max(start, group.compactMap(\.since).min() ?? start)
             let page = await registry.hooks.versions(after: position, since: since, limit: Self.pageSize)
-            for version in page.versions { await take(version, group, readers) }
+            let senders = ids.reduce(into: [String: [UInt16]]()) { $0[$1] = registry.hooks.senders(of: $1) }
+            for version in page.versions { await take(version, group, readers, senders) }
             for reader in readers { positions[reader] = page.next }
             hasMore = hasMore || (page.next > position && page.next < head)
         }
@@ -88,16 +100,22 @@ package actor HookFeed {
         let ids = Set(hooks.map(\.id))
         positions = positions.filter { ids.contains($0.key.hook) }
         var places: [Timestamp: UInt64] = [:]
+        defer { missedAfter = nil }
         for hook in hooks where positions[Reader(hook: hook.id, priority: .ordinary)] == nil {
             let time = max(start, hook.since ?? start).adding(milliseconds: -Self.margin)
-            if places[time] == nil { places[time] = await registry.hooks.position(of: time) }
+            if places[time] == nil { places[time] = min(await registry.hooks.position(of: time), missedAfter ?? .max) }
             for priority in Message.Priority.allCases {
                 positions[Reader(hook: hook.id, priority: priority)] = places[time]
             }
         }
     }
 
-    private func take(_ version: NumberVersion, _ hooks: [HookRecord], _ readers: Set<Reader>) async {
+    private func take(
+        _ version: NumberVersion,
+        _ hooks: [HookRecord],
+        _ readers: Set<Reader>,
+        _ senders: [String: [UInt16]]
+    ) async {
         let provenance = version.record.provenance
         for event in version.record.events(after: version.former) {
             let priority: Message.Priority =
@@ -108,14 +126,16 @@ package actor HookFeed {
                 let change = "\(version.record.number) \(version.version) \(event.kind.rawValue)"
                 let cause = registry.records.restores.distinguishing(change, at: provenance.time)
                 let id = MessageID(cause: cause, recipient: recipient)
-                let message = Message(
+                let body = HookEventBody.text(event, registry.hooks.shown(version, to: hook), cluster: cluster)
+                var message = Message(
                     id: id,
                     recipient: recipient,
                     event: HookEventBody.type(of: event),
-                    content: .event(id: id.description, body: HookEventBody.text(event, version, cluster: cluster)),
+                    content: .event(id: id.description, body: body),
                     isSecret: false,
                     priority: priority
                 )
+                message.senders = senders[hook.id]
                 await sender.take(message, causedBy: provenance, registry)
             }
         }

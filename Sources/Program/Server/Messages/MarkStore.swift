@@ -28,12 +28,14 @@ final class MarkStore: MessageStore {
     }
 
     func keep(_ writes: [MessageQueue.Write]) async throws {
-        let marks = writes.compactMap { write -> MessageMark? in
+        let entries = writes.compactMap { write -> QueuedMessage? in
             guard case .put(let entry) = write, !entry.message.isSecret, !entry.isUntouched else { return nil }
-            return MessageMark(entry)
+            return entry
         }
-        guard !marks.isEmpty else { return }
-        guard let registry = registry.withLock({ $0 }), await registry.messages.keep(marks) else { throw NotKept() }
+        guard !entries.isEmpty else { return }
+        guard let registry = registry.withLock({ $0 }) else { throw NotKept() }
+        let marks = entries.compactMap { MessageMark($0, in: registry) }
+        guard await registry.messages.keep(marks), marks.count == entries.count else { throw NotKept() }
     }
 }
 
@@ -62,11 +64,20 @@ extension QueuedMessage {
 }
 
 extension MessageMark {
-    init(_ entry: QueuedMessage) {
+    /// Returns `nil` if the message is no longer this node's to send, because the mark would hold up the node that must.
+    fileprivate init?(_ entry: QueuedMessage, in registry: Registry) {
+        let senders =
+            if case .webhook(let id) = entry.message.recipient { registry.hooks.senders(of: id) } else {
+                entry.message.senders
+            }
+        let isSent = if case .sent = entry.state { true } else { false }
+        guard isSent || senders?.contains(registry.records.node) != false else { return nil }
         // Store the response only for a webhook, whose carrier is allowed to see it. Other providers respond with
         // message IDs, which are private.
         var said = entry.problem
         if case .sent(_, let answer) = entry.state, case .webhook = entry.message.recipient { said = answer }
+        // Every company reads the mark, and a response can quote the URL or the event. Only its status is harmless.
+        if senders != nil { said = said.map { Int($0.prefix(3))?.description ?? "the delivery failed" } }
         let state: State =
             switch entry.state {
             case .waiting(let until): .waiting(until: until)

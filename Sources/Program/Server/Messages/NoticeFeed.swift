@@ -25,6 +25,9 @@ struct NoticeFeed: Sendable {
         // Calls that wait for the morning. A restart finds their causes again.
         var held: [QueuedMessage] = []
         var round = 0
+        while !registry.messages.hasCaughtUp {
+            guard (try? await Task.sleep(for: Self.interval)) != nil else { return }
+        }
         while !Task.isCancelled {
             let isFull = round % Self.rounds == 0
             round += 1
@@ -38,7 +41,7 @@ struct NoticeFeed: Sendable {
             let since = isFull ? start : now.adding(milliseconds: -Self.recent)
             for batch in await registry.messages.notices(since: since, seen: Set(seen.keys), isPatient: isFull) {
                 for notice in batch.notices {
-                    let message = writer.message(notice.event, cause: notice.cause, to: Recipient(notice.address))
+                    let message = message(for: notice)
                     if let time = notice.notBefore, held.count < Self.heldLimit {
                         held.append(QueuedMessage(message: message, owner: batch.provenance.node, queuedAt: time))
                     } else {
@@ -61,6 +64,16 @@ struct NoticeFeed: Sendable {
             }
             guard (try? await Task.sleep(for: Self.interval)) != nil else { return }
         }
+    }
+
+    private func message(for notice: AddressedNotice) -> Message {
+        var message = writer.message(notice.event, cause: notice.cause, to: Recipient(notice.address))
+        guard let senders = notice.senders else { return message }
+        guard let id = MessageID(registry.messages.privateID(for: message.id.description)) else {
+            preconditionFailure("a private ID has the form of any other")
+        }
+        (message.id, message.senders) = (id, senders)
+        return message
     }
 
     private func take(_ ending: CertificateEnding) async {
