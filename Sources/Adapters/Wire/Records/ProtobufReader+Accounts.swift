@@ -25,6 +25,7 @@ extension ProtobufReader {
             case .bytes(18): fields.recoveryCode = try byteArray()
             case .bytes(19): fields.linkedCustomers.append(try customerID("linked_customers"))
             case .bytes(20): fields.company = try string()
+            case .bytes(21): fields.sponsor = try string()
             default: try skip(tag)
             }
         }
@@ -141,6 +142,7 @@ private struct AccountFields {
     var customer: CustomerID?
     var linkedCustomers: [CustomerID] = []
     var company: String?
+    var sponsor: String?
     var providerName: ProviderName?
     var passwordResetAt: Timestamp?
 
@@ -168,6 +170,7 @@ private struct AccountFields {
         record.passwordResetAt = passwordResetAt
         record.linkedCustomers = linkedCustomers
         record.company = company
+        record.sponsor = sponsor
         return record
     }
 }

@@ -180,6 +180,7 @@ extension ProtobufReader {
             case .bytes(16): try appendScopes(to: &fields.withheldScopes)
             case .varint(16): fields.withheldScopes.append(try code("withheld_scopes"))
             case .bytes(17): fields.company = try string()
+            case .bytes(18): fields.sponsor = try string()
             default: try skip(tag)
             }
         }
@@ -366,6 +367,7 @@ private struct APIKeyFields {
     var makers: [String] = []
     var withheldScopes: [Operation] = []
     var company: String?
+    var sponsor: String?
 
     func record(_ head: RecordHead) throws(WireError) -> APIKeyRecord {
         guard !id.isEmpty else { throw .missing("id") }
@@ -388,6 +390,7 @@ private struct APIKeyFields {
         record.makers = makers
         record.withheldScopes = withheldScopes
         record.company = company
+        record.sponsor = sponsor
         return record
     }
 }

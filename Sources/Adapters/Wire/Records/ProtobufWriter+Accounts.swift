@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastAccountField: UInt32 = 20
+    static let lastAccountField: UInt32 = 21
     static let lastSessionField: UInt32 = 17
 
     mutating func write(_ record: AccountRecord) {
@@ -29,6 +29,7 @@ extension ProtobufWriter {
         if let hash = record.recoveryCode { presentBytes(18, hash) }
         for customer in record.linkedCustomers { presentString(19, customer.description) }
         optionalString(20, record.company)
+        optionalString(21, record.sponsor)
     }
 
     mutating func write(_ passkey: Passkey) {

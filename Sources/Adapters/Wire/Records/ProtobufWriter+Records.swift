@@ -6,7 +6,7 @@ extension ProtobufWriter {
     static let lastBlockField: UInt32 = 13
     static let lastAreaCodeField: UInt32 = 14
     static let lastOCNField: UInt32 = 93
-    static let lastAPIKeyField: UInt32 = 17
+    static let lastAPIKeyField: UInt32 = 18
     static let lastCarrierCertificateField: UInt32 = 5
 
     mutating func write(_ record: NumberRecord) {
@@ -150,6 +150,7 @@ extension ProtobufWriter {
         for maker in record.makers { presentString(15, maker) }
         bytes(16, record.withheldScopes.map { UInt8($0.wireCode) })
         optionalString(17, record.company)
+        optionalString(18, record.sponsor)
     }
 
     // MARK: - Change

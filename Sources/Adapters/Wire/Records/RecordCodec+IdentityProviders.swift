@@ -14,7 +14,7 @@ extension RecordCodec {
 }
 
 extension ProtobufWriter {
-    fileprivate static let lastIdentityProviderField: UInt32 = 10
+    fileprivate static let lastIdentityProviderField: UInt32 = 11
 
     fileprivate mutating func write(_ record: IdentityProviderRecord) {
         write(record.provenance, record.requests)
@@ -26,6 +26,7 @@ extension ProtobufWriter {
         flag(8, record.isRequired)
         varint(9, UInt64(record.generation))
         flag(10, record.acceptsUnverifiedEmail)
+        optionalString(11, record.sponsor)
     }
 }
 
@@ -34,6 +35,7 @@ extension ProtobufReader {
         var head = RecordHead()
         var ocn: OCN?
         var issuer: String?
+        var sponsor: String?
         var clientID = ""
         var clientSecret: [UInt8]?
         var mailDomains: [String] = []
@@ -51,11 +53,12 @@ extension ProtobufReader {
             case .varint(8): isRequired = try flag()
             case .varint(9): generation = try number("generation")
             case .varint(10): acceptsUnverifiedEmail = try flag()
+            case .bytes(11): sponsor = try string()
             default: try skip(tag)
             }
         }
         guard let ocn else { throw .missing("ocn") }
-        return IdentityProviderRecord(
+        var record = IdentityProviderRecord(
             ocn: ocn,
             issuer: issuer,
             clientID: clientID,
@@ -67,5 +70,7 @@ extension ProtobufReader {
             provenance: try head.resolvedProvenance(),
             requests: try head.resolvedRequests()
         )
+        record.sponsor = sponsor
+        return record
     }
 }

@@ -9,6 +9,8 @@ public struct APIKeyRecord: RegistryRecord {
     public var ocn: OCN?
     /// See `AccountRecord.company`.
     package var company: String?
+    /// See `AccountRecord.sponsor`.
+    package var sponsor: String?
     /// A random salt of at least 16 bytes.
     public var salt: [UInt8]
     /// The 32-byte SHA-256 hash of the salt and the API key's secret. The secret has 256 random bits, so a fast hash is
@@ -90,6 +92,7 @@ public struct APIKeyRecord: RegistryRecord {
         var caller = Caller(role: role, ocn: ocn, actor: Self.actorPrefix + id, scopes: scopes, account: owner)
         caller.credential = Credential(expiresAt: expiresAt, makers: makers, withheldScopes: withheldScopes)
         caller.credential.company = company
+        caller.credential.sponsor = sponsor
         return caller
     }
 }

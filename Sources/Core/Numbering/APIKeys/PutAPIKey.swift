@@ -77,6 +77,7 @@ public struct PutAPIKey: Sendable {
         )
         if role.isForAllCarriers { record.company = current.map(\.company) ?? context.caller.credential.company }
         record.makers = current?.makers ?? makers
+        record.sponsor = current?.sponsor
         record.withheldScopes = withheldScopes(after: current)
         context.sign(
             &record,

@@ -12,6 +12,9 @@ public struct AccountRecord: LogInRecord {
     public var ocn: OCN?
     /// The member company of a system administrator or an auditor, or `nil` for the founder. `Charter` resolves it.
     package var company: String?
+    /// The only member company that has had a way to get this credential. Empty if several have, and `nil` if none was
+    /// recorded, as with one operator.
+    package var sponsor: String?
     /// The customer that the user belongs to, or `nil` if the role is not `.customer`.
     public var customer: CustomerID?
     /// The IDs that mergers have given the user's customer at other carriers. See `customers`.
@@ -71,6 +74,7 @@ public struct AccountRecord: LogInRecord {
         var caller = Caller(role: role, ocn: ocn, actor: mail.text, account: mail, customer: customer)
         caller.credential.passwordResetAt = passwordResetAt
         caller.credential.company = company
+        caller.credential.sponsor = sponsor
         caller.credential.linkedCustomers = Array(customers.dropFirst())
         return caller
     }

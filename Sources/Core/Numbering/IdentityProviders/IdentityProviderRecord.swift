@@ -20,6 +20,8 @@ public struct IdentityProviderRecord: RegistryRecord {
     /// A counter that is incremented when the identity provider is replaced or removed. Incrementing the counter
     /// invalidates the sessions that were created through the previous provider.
     public var generation: UInt32
+    /// See `AccountRecord.sponsor`.
+    package var sponsor: String?
     public var provenance: Provenance
     public var requests: RequestRing
 

@@ -123,7 +123,7 @@ extension AccountRecord: ClassifiedRecord {
         [
             "mail", "name", "role", "ocn", "customer", "isVerified", "isDisabled", "createdAt", "passwordAttempts",
             "sessionGeneration", "passkeys", "recoveryCode", "providerName", "passwordResetAt", "linkedCustomers",
-            "company",
+            "company", "sponsor",
         ]
     )
     public static let secrets = ["password", "accessCode"]
@@ -155,7 +155,7 @@ extension APIKeyRecord: ClassifiedRecord {
         .managed,
         [
             "id", "name", "role", "ocn", "scopes", "withheldScopes", "createdAt", "expiresAt", "revokedAt", "owner",
-            "makers", "lastUsedAt", "company",
+            "makers", "lastUsedAt", "company", "sponsor",
         ]
     )
     public static let secrets = ["salt", "secretHash"]
@@ -176,7 +176,7 @@ extension HookRecord: ClassifiedRecord {
 extension IdentityProviderRecord: ClassifiedRecord {
     public static let open = PropertyClass(
         .restricted,
-        ["ocn", "issuer", "clientID", "mailDomains", "isRequired", "acceptsUnverifiedEmail"]
+        ["ocn", "issuer", "clientID", "mailDomains", "isRequired", "acceptsUnverifiedEmail", "sponsor"]
     )
     public static let secrets = ["clientSecret", "generation"]
 

@@ -13,6 +13,8 @@ public struct Credential: Emptiable, Hashable, Sendable {
     public var linkedCustomers: [CustomerID] = []
     /// See `AccountRecord.company`.
     package var company: String?
+    /// See `AccountRecord.sponsor`.
+    package var sponsor: String?
     /// Set for the administrators and auditors of a shared cluster, when they authenticate.
     package var boundary: CompanyBoundary?
 
