@@ -81,7 +81,10 @@ public final class APIKeys: Sendable {
             expiresAt: draft.expiresAt ?? request.caller.credential.expiresAt
         )
         put.level = level
-        return Command(key: RegisterKeys.key(madeAPIKey: key.id), decide: put.decide)
+        let sponsor = Sponsors(records)?.sponsor(of: request.caller)
+        return Command(key: RegisterKeys.key(madeAPIKey: key.id), decide: put.decide).amending { old, next in
+            if old == nil { next.sponsor = sponsor }
+        }
     }
 
     /// Creates an API key. If that needs approval, returns the key as it will be, because nobody can give out its token later.

@@ -59,11 +59,10 @@ extension Accounts {
         case .account(let mail):
             let caller = Caller(role: .carrier, actor: mail.text, account: mail)
             answer = await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
-                await records.run(
-                    Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
-                        issue.spoken(by: current?.caller).decide(current: current, version: version)
-                    }
-                ).map { Issued($0.record, by: issue) }
+                let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
+                    issue.spoken(by: current?.caller).decide(current: current, version: version)
+                }
+                return await records.run(sponsored(command, by: nil)).map { Issued($0.record, by: issue) }
             }
         case .number(let number):
             let caller = Caller(role: .subscriber, actor: number.description, number: number)

@@ -69,7 +69,11 @@ public final class Accounts: Sendable {
                     return .refuse(.addressInUse)
                 }
             }
-            return await records.run(command, orPropose: .addAccount(mail, draft), request)
+            return await records.run(
+                sponsored(command, by: request.caller),
+                orPropose: .addAccount(mail, draft),
+                request
+            )
         }
         if case .rejected(.addressInUse) = answer { adviseHolder(of: mail, invitedBy: request.caller) }
         return answer
@@ -121,7 +125,11 @@ public final class Accounts: Sendable {
             else { return .refuse(.notFound) }
             return decide(current, version)
         }
-        return await records.run(command, orPropose: change, request)
+        return await records.run(sponsored(command, by: request.caller), orPropose: change, request)
+    }
+
+    func sponsored(_ command: Command<AccountRecord>, by caller: Caller?) -> Command<AccountRecord> {
+        Sponsors(records)?.noting(command, by: caller) ?? command
     }
 
     private func put(

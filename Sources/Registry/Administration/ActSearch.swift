@@ -17,7 +17,8 @@ struct ActSearch {
 
     private let describer: ActDescriber
     private let ignoredCompany: String?
-    private let isWanted: (AdministrativeAct) -> Bool
+    /// If set, only the acts in place of these carriers are wanted.
+    private let carriers: Set<OCN>?
     private var folded: [String: AdministrativeAct] = [:]
     /// A version has two rows if it was indexed both before and after its author was erased.
     private var seen: Set<String> = []
@@ -33,11 +34,11 @@ struct ActSearch {
         _ records: Records,
         for reader: Caller,
         ignoring company: String? = nil,
-        where isWanted: @escaping (AdministrativeAct) -> Bool = { _ in true }
+        overriding carriers: Set<OCN>? = nil
     ) {
         describer = ActDescriber(records: records, reader: reader)
         ignoredCompany = company
-        self.isWanted = isWanted
+        self.carriers = carriers
     }
 
     /// Newest first.
@@ -75,7 +76,16 @@ struct ActSearch {
         let isListImport = first.version == 1 && [.areaCode, .carrier].contains(first.kind)
         var names: [String] = []
         var next: ActRow? = first
+        var codes = await wantedCodes(like: first)
         while let row = next {
+            if let rest = codes?.drop(while: { ActRow.end(of: $0).lexicographicallyPrecedes(row.bytes) }) {
+                guard let code = rest.first else { return }
+                codes = rest
+                guard code.lexicographicallyPrecedes(row.bytes) else {
+                    next = await self.row(in: row.group, after: code)
+                    continue
+                }
+            }
             if spent >= limit || (isListImport || row.kind == .number) && names.count >= Self.sample {
                 for name in names { folded[name]?.hasMore = true }
                 if names.isEmpty { skippedAt = max(skippedAt ?? .epoch, row.end) }
@@ -88,7 +98,9 @@ struct ActSearch {
                 var old = previous
                 if row.version == 1, let block = new as? BlockRecord { old = await partOfCode(before: block) }
                 let isFirst = row.version == 1 && old == nil
-                if let act = describer.act(key, from: old, to: new, isFirst: isFirst), isWanted(act) {
+                if let act = describer.act(key, from: old, to: new, isFirst: isFirst),
+                    carriers?.isDisjoint(with: act.overridden) != true
+                {
                     if seen.insert("\(key) \(row.version)").inserted { names.append(add(act, of: key, row)) }
                 } else if isListImport || Self.concernsOnlyHolder(new, isFirst: isFirst) {
                     // The rest of the group is hidden for the same reason.
@@ -97,6 +109,19 @@ struct ActSearch {
             }
             next = await self.row(in: row.group, after: row.bytes)
         }
+    }
+
+    /// A list's new blocks can take numbers only from their CO codes. Returns the sorted places of the carriers' codes in
+    /// such a group, so that the search can step over all others.
+    private func wantedCodes(like first: ActRow) async -> ArraySlice<[UInt8]>? {
+        guard let carriers, first.isListedBlock else { return nil }
+        var codes: [BlockPrefix] = []
+        for ocn in carriers {
+            for await rows in registers.indexPages(prefix: RegistryIndex.blocks(of: ocn, prefix: "1")) {
+                codes += rows.compactMap { RegistryIndex.prefix(of: $0) }.filter { $0.thousandsDigit == nil }
+            }
+        }
+        return codes.sorted().map { first.head + RegisterKeys.key($0).text.utf8 }[...]
     }
 
     private mutating func keys(of row: ActRow) -> [RegisterKey] {

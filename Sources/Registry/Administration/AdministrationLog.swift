@@ -53,7 +53,7 @@ package struct AdministrationLog: Sendable {
             let own = charter.company(of: caller).flatMap({ charter[$0] })
         else { return Interventions(latest: [:], isPartial: false) }
         let carriers = Set(caller.carrier.map { [$0] } ?? own.carriers)
-        var search = ActSearch(records, for: caller, ignoring: own.name) { !carriers.isDisjoint(with: $0.overridden) }
+        var search = ActSearch(records, for: caller, ignoring: own.name, overriding: carriers)
         await search.run(over: start...Timestamp.latest)
         let times = search.acts.compactMap { act in act.company.map { ($0, act.time) } }
         return Interventions(

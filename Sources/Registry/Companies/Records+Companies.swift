@@ -60,7 +60,7 @@ extension Records {
     package func warning(aboutApprovalsIn policy: ClusterPolicy) -> String? {
         guard policy.requiresApproval, !tables.policy.requiresApproval else { return nil }
         let warnings = [
-            knownCharter?.companies.count == 2 ? Charter.warningForTwo : nil, adoptionWarning, foreignKeyWarning,
+            knownCharter?.companies.count == 2 ? Charter.warningForTwo : nil, adoptionWarning, Sponsors(self)?.warning,
         ].compactMap(
             \.self
         )

@@ -74,7 +74,8 @@ public final class IdentityProviders: Sendable {
         let command = Command(key: RegisterKeys.key(identityProviderOf: ocn), decide: put.decide)
         // Every company reads a proposal, and has the key of `SecretSeal`.
         let isPrivate = edit.clientSecret??.isEmpty == false && records.tables.companies.keys?.holder(of: ocn) != nil
-        return await records.run(command, orPropose: isPrivate ? nil : .updateIdentityProvider(ocn, edit), request)
+        let sponsored = Sponsors(records)?.noting(command, of: put) ?? command
+        return await records.run(sponsored, orPropose: isPrivate ? nil : .updateIdentityProvider(ocn, edit), request)
     }
 
     private func refusal(of draft: IdentityProviderDraft, _ ocn: OCN, _ caller: Caller) -> Refusal? {

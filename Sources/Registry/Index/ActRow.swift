@@ -92,6 +92,12 @@ struct ActRow {
     }
 
     var kind: Kind? { Kind(rawValue: bytes[1]) }
+    /// Whether the row is for a new block from a list.
+    var isListedBlock: Bool { kind == .block && version == 1 && group.suffix(4) == [0, 0, 0, 0] }
+
+    /// The row up to its key.
+    var head: [UInt8] { Array(bytes[..<Self.versionPlace.upperBound]) }
+
     var series: [UInt8] { Array(bytes[..<Self.hourPlace.lowerBound]) }
     var group: [UInt8] { Array(bytes[..<Self.versionPlace.lowerBound]) }
     var version: UInt64 { number(at: Self.versionPlace) }

@@ -136,7 +136,8 @@ extension Sessions {
                 identity: identity,
                 mayHaveNewClient: provider.generation > 1
             )
-            let bound: Answer<Versioned<AccountRecord>> = await records.run(key, bind.decide)
+            let command = Command(key: key, decide: bind.decide)
+            let bound = await records.run(Sponsors(records)?.noting(command, through: provider) ?? command)
             if case .rejected(.wrongCredentials) = bound {
                 return .done(.failure(.otherPerson(identity.mail)), isReplay: false)
             }

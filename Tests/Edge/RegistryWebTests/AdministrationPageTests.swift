@@ -107,6 +107,29 @@ struct AdministrationPageTests {
         #expect(log.contains("2122201070") && log.contains("too large to read in full"))
     }
 
+    @Test(
+        "A long list of new blocks is news only if it takes a part of the company's CO code",
+        arguments: [true, false]
+    )
+    func listOfBlocks(takesPart: Bool) async throws {
+        guard home == .us else { return }
+        let code = RegistryFixture.block(home.block("212350"))
+        _ = try await registry.blocks.change(code, .grant(RegistryFixture.verizon), cluster.alpha.request).done()
+        let rows = (320...360).filter { takesPart || $0 != 350 }.map {
+            BlockImportRow(
+                line: $0,
+                prefix: RegistryFixture.block(home.block("212\($0)-4")),
+                ocn: RegistryFixture.telnyx,
+                companyType: nil
+            )
+        }
+        #expect(
+            try await registry.blocks.importRows(rows, addsOCNs: false, cluster.gamma.request).done().problems.isEmpty
+        )
+        let news = try await page("/home")
+        #expect(news.contains(warning) == takesPart && !news.contains("too many changes"))
+    }
+
     @Test("Taking a part of a block names the carrier that had it then")
     func partOfBlock() async throws {
         let blocks = ["212330", "212330-4", "212229"].map { RegistryFixture.block(home.block($0)) }
@@ -143,7 +166,7 @@ struct AdministrationPageTests {
             }
         }
         #expect(try await page("/home").contains(warning))
-        #expect(try await page("/home").contains("Another company created API keys") == isKey)
+        #expect(try await page("/home").contains("may be able to use 1 of your " + (isKey ? "API keys" : "accounts")))
         #expect(try await !web.ask(.get, "/administration", as: .carrier).text.contains("planted-beta"))
         try await cluster.requireApprovals()
         let log = try await page("/administration")

@@ -277,7 +277,7 @@ struct CompanyTests {
         var policy = ClusterPolicy()
         policy.requiresApproval = true
         #expect(
-            alpha.registry.records.warning(aboutApprovalsIn: policy)?.contains("API keys for the carriers of beta")
+            alpha.registry.records.warning(aboutApprovalsIn: policy)?.contains("1 of beta")
                 == true
         )
         try await cluster.revokeFoundersKey()

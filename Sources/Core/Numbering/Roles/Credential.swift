@@ -24,7 +24,7 @@ public struct Credential: Emptiable, Hashable, Sendable {
 
 extension Caller {
     /// The ID of the caller's API key, or `nil` for a logged-in user.
-    var keyID: String? {
+    package var keyID: String? {
         actor.hasPrefix(APIKeyRecord.actorPrefix) && scopes != nil
             ? String(actor.dropFirst(APIKeyRecord.actorPrefix.count)) : nil
     }

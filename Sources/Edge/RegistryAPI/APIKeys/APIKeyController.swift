@@ -22,7 +22,12 @@ struct APIKeyController: Controller {
     private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) throws(Problem) -> Reply<API.Page<API.APIKey>>
     {
         let all = try apiKeys.list(visibleTo: try call.identifiedCaller()).get()
-        return Reply(sorted: all, by: \.record.id, query, asOf: records.now) { Model($0) }
+        let sponsors = Sponsors(records)
+        return Reply(sorted: all, by: \.record.id, query, asOf: records.now) { entry in
+            var key = Model<API.APIKey>(entry)
+            if sponsors?.isUnconfirmed(entry.record) == true { key.isUnconfirmed = true }
+            return key
+        }
     }
 
     private func show(_ call: APIRequest) throws(Problem) -> Reply<API.APIKey> {

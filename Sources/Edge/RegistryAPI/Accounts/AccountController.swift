@@ -27,7 +27,12 @@ struct AccountController: Controller {
             (ocn == nil || entry.record.ocn == ocn) && (role == nil || entry.record.role == role)
                 && (customer == nil || entry.record.customer == customer)
         }
-        return Reply(sorted: all, by: \.record.mail.text, query.page, asOf: records.now, item: model)
+        let sponsors = Sponsors(records)
+        return Reply(sorted: all, by: \.record.mail.text, query.page, asOf: records.now) { entry in
+            var account = model(entry)
+            if sponsors?.isUnconfirmed(entry.record) == true { account.isUnconfirmed = true }
+            return account
+        }
     }
 
     private func show(_ call: APIRequest) throws(Problem) -> Reply<API.Account> {

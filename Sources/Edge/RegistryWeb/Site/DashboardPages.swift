@@ -114,12 +114,7 @@ struct DashboardPages: Sendable {
             let attempts = PortWords.attempts(of: ocn, request)
             if !attempts.isEmpty { alerts.append((attempts, "/help#pin", "About \(PageCountry.pin)s")) }
         }
-        if caller.role == .systemAdministrator, let company = caller.credential.boundary?.company {
-            let keys = request.records.foreignKeys(of: company).prefix(Self.rowLimit).joined(separator: ", ")
-            let text =
-                "Another company created API keys for your carriers, and could still use them. Replace and revoke \(keys)."
-            if !keys.isEmpty { alerts.append((text, "/keys", "View API keys")) }
-        }
+        alerts += companies.unconfirmedCredentials(caller, request)
         if case .done(let listed, _) = hooks.list(visibleTo: caller) {
             let all = listed.map(\.record)
             if caller.ocn != nil, all.contains(where: { $0.state == .gone }) {

@@ -7,6 +7,8 @@ import RegistryContract
 struct OrderFollower {
     let client: RegistryClient
     let output: OutputOptions
+    /// The carrier that the order names, as the user typed it.
+    var ocn: String?
 
     /// Prints the results of an order that was processed immediately, or follows its job. `wanted` is how many numbers
     /// were ordered, and defaults to the count of results.
@@ -26,7 +28,7 @@ struct OrderFollower {
             first = first ?? job.position
             guard [.listing, .checking, .working, .undoing].contains(job.state) else {
                 bar.end()
-                return try end(job)
+                return try await end(job)
             }
             bar.show(
                 count: job.position,
@@ -42,10 +44,19 @@ struct OrderFollower {
         try await client.v1.orders.show(id) { $0.limit = 1 }
     }
 
-    private func end(_ job: Model<API.OrderJob>) throws {
+    private func explainEmptySelection() async {
+        Terminal.say("No number matched.")
+        guard let ocn else { return }
+        do { _ = try await client.v1.carriers.show(ocn) } catch {
+            guard error.problem?.code == ProblemCode.noSuchResource.rawValue else { return }
+            Terminal.say("The carrier \(ocn) is unknown. Check --ocn against: e164 ocn list")
+        }
+    }
+
+    private func end(_ job: Model<API.OrderJob>) async throws {
         print(job)
 
-        if job.state == .done, job.total == 0, !output.quiet { Terminal.say("No number matched.") }
+        if [.done, .notDone].contains(job.state), job.total == 0, !output.quiet { await explainEmptySelection() }
         if job.state == .notDone { Terminal.say("No number was changed.") }
         if !output.quiet { Terminal.say("To see each number's result, run: e164 order show \(job.id) --results") }
         // A dry run ends in the state `not-done`. A failed all-or-nothing order ends in the same state, but has

@@ -133,7 +133,7 @@ struct OrderPlace: AsyncParsableCommand {
             if let listed { return try await placeList(listed, client) }
             let order = try order()
             let response = try await client.v1.orders.place(id: request.id) { $0 = order }
-            try await OrderFollower(client: client, output: output).show(
+            try await OrderFollower(client: client, output: output, ocn: ocn).show(
                 response,
                 wanted: count ?? consecutive,
                 isSearch: range == nil
