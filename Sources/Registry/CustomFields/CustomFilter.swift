@@ -7,6 +7,7 @@ package struct CustomFilter: Hashable, Sendable {
     private var value: String?
     /// A value that the reader can't see counts as missing.
     private var reader: Caller?
+    private(set) var isSealable: Bool = false
 
     package init(_ text: String) {
         let text = !text.contains("=") && text.hasSuffix(":none") ? text.dropLast(":none".count) + "=" : text[...]
@@ -34,13 +35,15 @@ package struct CustomFilter: Hashable, Sendable {
         else {
             throw FieldError(field: field.key, value: "", rule: "can't be used as a filter, because you can't see it")
         }
-        (name, reader) = (field.name, caller)
+        (name, reader, isSealable) = (field.name, caller, field.handling.isSealable)
         guard let typed = value else { return }
         // Numbers can still have a choice that is no longer offered.
         value = field.kind == .choice ? (try? field.stored(typed)) ?? typed : try field.stored(typed)
     }
 
     func admits(_ record: NumberRecord) -> Bool {
+        // A value that this node can't read is not missing.
+        if value == "", record.sealedFields(for: reader).contains(CustomField.keyPrefix + name) { return false }
         let found = record.custom(shownTo: reader).first { $0.name == name }?.text ?? ""
         return value.map { $0 == found } ?? !found.isEmpty
     }

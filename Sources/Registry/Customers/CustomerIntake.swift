@@ -17,6 +17,8 @@ struct CustomerIntake {
     private var confirmed: [CustomerID: Result<CustomerID, FieldError>] = [:]
     /// The account numbers that rows give to stored customers.
     private var adopted: [CustomerID: String] = [:]
+    /// The customers whose records were sealed under a lost key, by the `key` that their numbers' rows give them.
+    private var restored: [String: CustomerID] = [:]
     /// The customers that have an ID but no record yet.
     private(set) var missing: [CustomerID: ListedCustomer] = [:]
 
@@ -41,7 +43,7 @@ struct CustomerIntake {
         if let known = found[customer] { return .success(known) }
         do throws(FieldError) {
             let id =
-                if let id = try await existing(customer, mayRename: mayRename) { id } else {
+                if let id = try await existing(customer, mayRename: mayRename) ?? restored[customer.key] { id } else {
                     try reserve(for: customer, mayRename: mayRename)
                 }
             found[customer] = id
@@ -72,6 +74,14 @@ struct CustomerIntake {
         return true
     }
 
+    /// Takes a customer that nobody can read any more for the one that most of its numbers' rows describe. With a new
+    /// customer, those numbers would lose their SIP addresses, PINs and users.
+    mutating func restore(_ id: CustomerID, from rows: [ListedCustomer]) {
+        for (key, same) in Dictionary(grouping: rows, by: \.key) where same.count * 2 > rows.count {
+            restored[key] = restored[key] ?? id
+        }
+    }
+
     private func existing(_ customer: ListedCustomer, mayRename: Bool) async throws(FieldError) -> CustomerID? {
         let name = CustomerName(customer.reference ?? customer.name)
         var ids: [CustomerID]
@@ -90,7 +100,8 @@ struct CustomerIntake {
         }
         if !ids.isEmpty, let reference = customer.reference {
             let alike = ids.filter {
-                customers.local($0).map { customer.isNamed(like: ListedCustomer($0.record)) } ?? true
+                customers.local($0).map { $0.record.name.isSealed || customer.isNamed(like: ListedCustomer($0.record)) }
+                    ?? true
             }
             if !alike.isEmpty {
                 ids = alike

@@ -27,13 +27,14 @@ extension Customers {
         at ocn: OCN?,
         for numbers: [TelephoneNumber],
         _ request: RegistryRequest
-    ) async throws(FieldError) -> NumberChanges {
+    ) async throws(Refusal) -> NumberChanges {
         guard let name = changes.customer else { return changes }
+        if let refusal = records.refusal(ofFinding: name, at: ocn) { throw refusal }
         do throws(FieldError) {
             return changes.naming(try await id(of: name, at: ocn, for: request.caller))
         } catch {
             // The customer may have been merged or removed since the first attempt, whose response a retry must get.
-            guard numbers.contains(where: { records.isRetry(request, on: $0) }) else { throw error }
+            guard numbers.contains(where: { records.isRetry(request, on: $0) }) else { throw .field(error) }
             return changes.naming(nil)
         }
     }

@@ -47,7 +47,9 @@ extension Customers {
         -> PortOrderRouting.Changes
     {
         let names = asked.numbers.compactMapValues(\.changes.customer)
-        guard caller.mayRoutePort(to: gaining), !asked.namesExceptions(among: count) else { return asked }
+        guard caller.mayRoutePort(to: gaining), !asked.namesExceptions(among: count),
+            records.refusalOfPrivateData(of: gaining) == nil
+        else { return asked }
         for (index, text) in Set(names.values.map(\.text)).enumerated() {
             guard CustomerID(text) == nil,
                 await matches(of: text, at: gaining, for: caller, isPatient: index == 0).isEmpty
@@ -59,7 +61,7 @@ extension Customers {
     }
 
     /// Refuses a mistyped exception in a list that is about to be divided, because it could be alone in its part.
-    func checkExceptions(in draft: PortOrderDraft, at gaining: OCN, for caller: Caller) async throws(FieldError) {
+    func checkExceptions(in draft: PortOrderDraft, at gaining: OCN, for caller: Caller) async throws(Refusal) {
         var rows = draft.routing
         guard caller.mayRoutePort(to: gaining), rows.namesExceptions(among: draft.numbers?.count) else { return }
         rows.common = .none
@@ -72,13 +74,16 @@ extension Customers {
         _ changes: PortOrderRouting.Changes,
         at gaining: OCN,
         for caller: Caller
-    ) async throws(FieldError) -> PortOrderRouting.Changes {
+    ) async throws(Refusal) -> PortOrderRouting.Changes {
         let names = ([changes.common] + changes.numbers.values).compactMap(\.changes.customer).filter {
             if case .id(let id) = $0 { id.ocn == gaining } else { true }
         }
+        for name in names { if let refusal = records.refusal(ofFinding: name, at: gaining) { throw refusal } }
         let found = await self.ids(of: names.map { ($0, gaining) }, for: caller)
         var ids: [CustomerName: CustomerID] = [:]
-        for name in names { ids[name] = try found[CarriersCustomer(name: name, ocn: gaining)]?.get() }
+        for name in names {
+            ids[name] = try found[CarriersCustomer(name: name, ocn: gaining)]?.mapError(Refusal.field).get()
+        }
         guard !ids.isEmpty else { return changes }
         func named(_ edits: PortRouting.Changes) -> PortRouting.Changes {
             edits.changes.customer.flatMap { ids[$0] }.map { edits.naming($0) } ?? edits

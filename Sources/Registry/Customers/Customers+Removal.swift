@@ -19,7 +19,7 @@ extension Customers {
         return await .of {
             if let refusal = try await obstacle(toRemoving: id) { return .rejected(refusal) }
             let remove = RemoveCustomer(context: records.context(request), id: id)
-            let answer = await records.run(RegisterKeys.key(id), remove.decide)
+            let answer = await records.run(RegisterKeys.key(id), remove.decide).map { $0.visible(to: request.caller) }
             let removed = try answer.value().record
             if !records.isDryRun {
                 await records.inFlight.drained()

@@ -57,7 +57,7 @@ public final class Customers: Sendable {
         let put = PutCustomer(context: records.context(request), id: id, draft: draft, mustExist: mustExist)
         let answer = await records.run(RegisterKeys.key(id), put.decide)
         if case .done(let entry, isReplay: false) = answer { await announce(entry) }
-        return answer
+        return answer.map { $0.visible(to: request.caller) }
     }
 
     // MARK: - Reading
@@ -65,7 +65,8 @@ public final class Customers: Sendable {
     /// Returns a customer from a quorum read.
     public func show(_ id: CustomerID, caller: Caller) async -> Answer<Versioned<CustomerRecord>> {
         if let denial = denial(of: caller, id) { return .rejected(denial) }
-        return await records.existing(RegisterKeys.key(id)) { !$0.isRemoved }
+        let answer: Answer<Versioned<CustomerRecord>> = await records.existing(RegisterKeys.key(id)) { !$0.isRemoved }
+        return answer.map { $0.visible(to: caller) }
     }
 
     /// Lists a carrier's customers in order of name. `ocn` defaults to the caller's carrier.
@@ -82,7 +83,9 @@ public final class Customers: Sendable {
         guard let ocn = ocn ?? caller.carrier else {
             return .rejected(records.denial(of: .manageCustomers, caller: caller, resource: .common) ?? .notFound)
         }
-        if let denial = records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn)) {
+        if let denial = records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn))
+            ?? records.refusalOfPrivateData(of: ocn)
+        {
             return .rejected(denial)
         }
         let limit = max(1, min(limit, records.limits.pageSize))
@@ -118,9 +121,10 @@ public final class Customers: Sendable {
     }
 
     /// Returns a customer's name and reference from the local replica, or `nil` unless the caller is the customer's
-    /// carrier.
+    /// carrier and this node can read them.
     public func known(_ id: CustomerID, caller: Caller) -> CustomerRecord? {
-        denial(of: caller, id) == nil ? local(id)?.record : nil
+        guard denial(of: caller, id) == nil, let record = local(id)?.record else { return nil }
+        return record.name.isSealed ? nil : record
     }
 
     /// Resolves a customer name. A carrier can use a customer ID or its own reference for the customer, while a
@@ -141,6 +145,7 @@ public final class Customers: Sendable {
         _ window: HistoryWindow = .first,
         caller: Caller
     ) async -> Answer<TableHistory> {
+        if let denial = denial(of: caller, id) { return .rejected(denial) }
         let reading = TableReading<CustomerRecord>(RegisterKeys.key(id), .manageCustomers) { _ in
             .init(ocn: id.ocn, customer: id)
         }
@@ -153,5 +158,6 @@ public final class Customers: Sendable {
 
     func denial(of caller: Caller, _ id: CustomerID) -> Refusal? {
         records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: id.ocn, customer: id))
+            ?? records.refusalOfPrivateData(of: id.ocn)
     }
 }

@@ -22,7 +22,7 @@ extension Erasures {
         for await page in records.registers.pages(prefix: prefix) {
             count += page.count
             guard count <= budget else { break }
-            found += page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
+            found += page.compactMap { CustomerRecord(content: $0.accepted.version.content)?.readable }
                 .filter { $0.isRemoved && !$0.isErased && !caller.isBarred(from: $0.id.ocn) && isWanted($0) }
             if stopsAtFirst, let first = found.first { return ([first], false) }
         }

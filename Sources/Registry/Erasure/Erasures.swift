@@ -131,6 +131,7 @@ public final class Erasures: Sendable {
         await .of {
             let caller = request.caller
             if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
+            if let refusal = records.refusal(ofFinding: name, at: caller.carrier) { return .rejected(refusal) }
             guard let id = await find(name, caller: caller), denial(of: caller, for: id.ocn) == nil else {
                 return .rejected(.notFound)
             }

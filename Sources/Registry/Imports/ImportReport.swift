@@ -29,6 +29,8 @@ public struct ImportReport: Sendable {
     package var releasedBy: RequestID?
     /// In a file that names customers, how many of its numbers in service end up without one.
     package var withoutCustomer = 0
+    /// What a preview has to say about the rows as a whole.
+    package var warnings: [String] = []
 
     public init() {}
 

@@ -14,11 +14,15 @@ struct ImportedCustomers {
 
     /// What the rows that may change a stored customer say about it, by line.
     private var updates: [Int: ListedCustomer] = [:]
+    /// The rows that describe a customer which only another company's nodes can read, by line.
+    private var refused: [Int: Refusal] = [:]
 
     init(_ rows: [NumberImportRow], _ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
         (self.customers, self.request) = (customers, request)
         ended = Set(rows.lazy.filter { $0.state == .aging }.map(\.line))
-        let names = rows.lazy.filter { $0.customer == nil }.map {
+        // Without the key, a row can name its customer only by ID.
+        let lacksKey = customers.records.refusalOfPrivateData(of: request.caller.carrier) != nil
+        let names = rows.lazy.filter { $0.customer == nil || lacksKey }.map {
             ($0.changes.customer, request.caller.customerDirectory(for: $0.ocn))
         }
         named = await customers.ids(of: names, for: request.caller)
@@ -26,18 +30,23 @@ struct ImportedCustomers {
         let listed =
             rows.filter { $0.customer != nil && $0.state != .aging }
             + rows.filter { $0.customer != nil && $0.state == .aging }
-        guard !listed.isEmpty else { return }
+        guard !listed.isEmpty, !lacksKey else { return }
         var intake = try await CustomerIntake(customers, request)
         await intake.confirm(listed.compactMap(\.customer))
         var strangers: [Int: CustomerRecord] = [:]
+        var lost: [CustomerID: [ListedCustomer]] = [:]
         for row in listed {
             guard let customer = row.customer, let owner = owner(of: row.number) else { continue }
-            if await intake.recognize(customer, as: owner, mayRename: !row.keepsCustomer) {
+            if owner.name.isSealed {
+                refused[row.line] = records.refusal(ofReading: owner.name)
+                if refused[row.line] == nil, row.state != .aging { lost[owner.id, default: []].append(customer) }
+            } else if await intake.recognize(customer, as: owner, mayRename: !row.keepsCustomer) {
                 described[row.line] = .success(owner.id)
             } else {
                 strangers[row.line] = owner
             }
         }
+        for (id, rows) in lost.sorted(by: { $0.key.code < $1.key.code }) { intake.restore(id, from: rows) }
         for row in listed {
             guard let customer = row.customer else { continue }
             if !row.keepsCustomer, row.state != .aging { updates[row.line] = customer }
@@ -54,11 +63,15 @@ struct ImportedCustomers {
     /// A lagging node can miss the number's customer, and then imports the row as it is written.
     private func owner(of number: TelephoneNumber) -> CustomerRecord? {
         let id = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.customer
-        return id.flatMap { customers.known($0, caller: request.caller) }.flatMap { $0.isRemoved ? nil : $0 }
+        guard let id, customers.denial(of: request.caller, id) == nil else { return nil }
+        return customers.local(id).flatMap { $0.record.isRemoved ? nil : $0.record }
     }
 
     /// Returns a row's changes with its customer resolved.
     func changes(in row: NumberImportRow, at ocn: OCN) throws(Refusal) -> NumberChanges {
+        if let refusal = refused[row.line] ?? records.refusalOfPrivateData(of: ocn), row.needsCompanyKey {
+            throw refusal
+        }
         let changes = row.changes.imported(by: request.caller, for: ocn)
         switch id(in: row, at: ocn) {
         case nil: return changes
@@ -83,7 +96,7 @@ struct ImportedCustomers {
     }
 
     private func id(in row: NumberImportRow, at ocn: OCN) -> Result<CustomerID, FieldError>? {
-        guard row.customer == nil else { return described[row.line] }
+        guard row.customer == nil || intake == nil else { return described[row.line] }
         guard let name = row.changes.customer else { return nil }
         let found = named[CarriersCustomer(name: name, ocn: ocn)]
         guard row.lacksAccount else { return found }

@@ -25,6 +25,11 @@ public struct NumberImportRow: Sendable {
     /// The version of the number that the row was exported from.
     package var version: UInt64?
 
+    /// Whether the row has a private value, or says more about its customer than the ID.
+    var needsCompanyKey: Bool {
+        changes.needsCompanyKey || customer.map { CustomerID($0.name) == nil || $0.mail != nil } ?? false
+    }
+
     public init(line: Int, number: TelephoneNumber, ocn: OCN?, changes: NumberChanges) {
         self.line = line
         self.number = number

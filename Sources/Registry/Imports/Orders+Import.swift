@@ -31,6 +31,11 @@ extension Orders {
     {
         let customers = try await ImportedCustomers(rows, numbers.customers, request)
         var report = ImportReport()
+        if records.isDryRun {
+            report.warnings = records.warnings(
+                aboutPrivateDataOf: rows.filter(\.needsCompanyKey).compactMap { $0.ocn ?? request.caller.ocn }
+            )
+        }
         var open = await prepare(rows, customers, request, &report)
         for (index, item) in await counted(open.map(\.item)).enumerated() { open[index].item = item }
         let ready = open.filter { $0.item.earlyOutcome == nil }

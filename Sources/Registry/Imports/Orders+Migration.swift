@@ -67,6 +67,9 @@ extension Orders {
             let items = migrationItems(rows, from: source, context: records.context(request), &report.rows)
             let watch = RouteWatch(isCounting: true)
             if isDryRun {
+                report.rows.warnings = records.warnings(
+                    aboutPrivateDataOf: rows.filter(\.entry.changes.needsCompanyKey).compactMap(\.ocn)
+                )
                 let answers = await watch.observing {
                     await records.dryRun(items.map(\.command))
                 }
@@ -114,7 +117,10 @@ extension Orders {
                 report.problems.append(.init(line: row.line, reason: .duplicate(of: rows[other].line)))
                 continue
             }
-            if let refusal = numbers.refusal(of: row.entry.changes) {
+            let sealed = records.refusalOfPrivateData(of: row.ocn).flatMap {
+                row.entry.changes.needsCompanyKey ? $0 : nil
+            }
+            if let refusal = numbers.refusal(of: row.entry.changes) ?? sealed {
                 report.problems.append(.init(line: row.line, reason: .rejected(refusal)))
                 continue
             }

@@ -83,7 +83,7 @@ public struct HoldingsQuery: Hashable, Sendable {
         let effective = record.effectiveState(at: now)
         let isHeld = effective != .available && state ?? effective == effective && ocn ?? record.ocn == record.ocn
         guard isHeld || release != nil && record.isJustFreed, type ?? record.type == record.type else { return false }
-        guard reference.map({ $0 == record.reference }) ?? true else { return false }
+        guard reference.map({ $0 == record.reference?.unlessSealed }) ?? true else { return false }
         if let customer, record.customer.map({ .id($0) }) != customer { return false }
         if let tag, !record.tags.contains(tag) { return false }
         if let release, !release.admits(record) { return false }

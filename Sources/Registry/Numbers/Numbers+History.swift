@@ -101,6 +101,8 @@ extension Numbers {
 extension TableChange {
     /// Returns what a caller may see of the changes between two versions of a number.
     static func between(_ previous: NumberRecord?, _ record: NumberRecord, for caller: Caller) -> [TableChange] {
+        // A value that this node can't read must not look as if it was cleared.
+        let sealed = record.sealedFields(for: caller)
         let changes = differences(from: previous, to: record).compactMap { change -> TableChange? in
             guard change.field.access != .secret else {
                 return TableChange(field: change.field.name, old: nil, new: change.new)
@@ -116,9 +118,11 @@ extension TableChange {
             return old == nil && new == nil ? nil : TableChange(field: change.field.name, old: old, new: new)
         }
         // A value that only came into view, or went out of it, has not changed.
-        return changes
+        return changes.filter { !sealed.contains($0.field) }
             + TableChange.custom(from: previous, to: record, for: caller).filter { change in
-                previous?.custom.first { $0.key == change.field } != record.custom.first { $0.key == change.field }
+                !sealed.contains(change.field)
+                    && previous?.custom.first { $0.key == change.field }
+                        != record.custom.first { $0.key == change.field }
             }
     }
 }

@@ -70,12 +70,24 @@ extension Numbers {
                 let fields = await records.customFields.latest(for: caller)
                 try query.custom?.resolve(among: fields, for: caller)
             }
+            if let refusal = refusalOfSealedFilter(query, caller) { return refusal }
             guard case .reference? = query.customer, let name = query.customer else { return nil }
             query.customer = .id(try await customers.id(of: name, at: query.ocn))
             return nil
         } catch {
             return .field(error)
         }
+    }
+
+    /// Refuses a filter on values that this node can't read. A search of all carriers must cover the caller's own.
+    private func refusalOfSealedFilter(_ query: HoldingsQuery, _ caller: Caller) -> Refusal? {
+        guard query.tag != nil || query.reference != nil || query.custom?.isSealable == true else {
+            return records.refusal(ofFinding: query.customer, at: query.ocn)
+        }
+        var covered = query
+        if covered.carriers == nil { covered.limit(toCompanyOf: caller) }
+        let carriers: [OCN] = query.ocn.map { [$0] } ?? covered.carriers?.sorted() ?? []
+        return carriers.compactMap(records.refusalOfPrivateData).first
     }
 
     /// Returns whose releases a caller can name: its own, the carrier's, and those of the carriers that it has bought.

@@ -115,10 +115,10 @@ extension Orders {
         let (changes, ocn) = (
             await numbers.located(order.changes, for: list), request.caller.customerDirectory(for: order.ocn)
         )
-        do throws(FieldError) {
+        do throws(Refusal) {
             return try await numbers.customers.naming(changes, at: ocn, for: list, request)
         } catch {
-            throw .refused(.field(error))
+            throw .refused(error)
         }
     }
 

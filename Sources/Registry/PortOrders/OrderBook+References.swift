@@ -10,7 +10,7 @@ extension OrderBook {
     /// Returns the reference of the order that a number's port belongs to, if it has one and the caller may see it.
     public func reference(of record: NumberRecord, for caller: Caller?) -> String? {
         guard let port = record.port, let id = port.order, port.showsDetails(to: caller) else { return nil }
-        return reference(ofOrder: id)
+        return reference(ofOrder: id)?.unlessSealed
     }
 
     /// Returns an order's reference from the local replica, or from an earlier `fetchReferences`.

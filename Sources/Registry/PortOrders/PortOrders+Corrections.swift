@@ -45,8 +45,15 @@ extension PortOrders {
         return await original(id, gaining: draft.ocn ?? request.caller.ocn, request.caller).flatMap { original in
             var draft = draft
             draft.ocn = original.gaining
-            draft.reference = draft.reference ?? original.reference
-            draft.details = draft.details.completed(from: original.details)
+            let readable = original.readable
+            // Only values that the gaining carrier's own node can't read may be left behind.
+            if (readable.details, readable.reference) != (original.details, original.reference),
+                let refusal = records.refusalOfPrivateData(of: original.gaining)
+            {
+                return .rejected(refusal)
+            }
+            draft.reference = draft.reference ?? readable.reference
+            draft.details = draft.details.completed(from: readable.details)
             guard draft.numbers == nil, draft.pin == nil else { return .done(draft, isReplay: false) }
             // If this node has missed another correction, placing the order reports that one's numbers as not portable.
             // A retry must arrive at the same numbers, so ignore the order that this request may already have placed.

@@ -289,7 +289,10 @@ public final class PortOrders: Sendable {
         remarks: String? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortOrderRecord>> {
-        await ports.changeOrder(id, step, numbers: numbers, remarks: remarks, request)
+        await .of {
+            let remarks = try PortDetails.text(remarks, "remarks", atMost: PortDetails.remarksLength)
+            return await ports.changeOrder(id, step, numbers: numbers, remarks: remarks, request)
+        }
     }
 
     /// Changes what an order's numbers get at the instant of the port.

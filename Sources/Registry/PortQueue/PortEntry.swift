@@ -81,7 +81,7 @@ public struct PortEntry: Sendable {
         requestedAt = port.requestedAt
         dueAt = port.dueAt
         changedAt = port.changedAt
-        details = port.details
+        details = port.details.readable
         cause = port.cause
         customer = record.customer
         nextEventAt = port.nextEventAt
@@ -105,8 +105,8 @@ public struct PortEntry: Sendable {
         requestedAt = order.placedAt
         dueAt = order.dueAt
         changedAt = order.changedAt
-        reference = order.reference
-        details = order.details
+        reference = order.reference?.unlessSealed
+        details = order.details.readable
         cause = order.lastFailure?.cause
         rejections = order.removals.filter { $0.state == .rejected }
         self.customer = customer

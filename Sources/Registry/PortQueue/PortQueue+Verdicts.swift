@@ -15,7 +15,7 @@ extension PortQueue {
             guard let listing = accepted.flatMap({ try? RecordCodec.decodeListing($0.version.content) }),
                 listing.ocn == order.losing
             else { return (number, nil, nil) }
-            if let id = listing.customer, known[id] == nil { known[id] = customers.known(id, caller: caller) }
+            if let id = listing.customer, known[id] == nil { known[id] = customers.local(id)?.record }
             return (number, listing.customer.flatMap { known[$0] }, listing.reference)
         }
         return PortVerdict(order.details, lines: lines, answered: order.state == .requested ? Set(order.agreed) : [])
@@ -24,7 +24,7 @@ extension PortQueue {
     package func verdict(onPortOf record: NumberRecord, for caller: Caller) -> PortVerdict? {
         guard let port = record.port, port.isOpen, !port.hasPIN, port.order == nil, mayCompare(caller, as: record.ocn)
         else { return nil }
-        let customer = record.customer.flatMap { customers.known($0, caller: caller) }
+        let customer = record.customer.flatMap { customers.local($0)?.record }
         return PortVerdict(port.details, lines: [(record.number, customer, record.reference)])
     }
 
@@ -49,7 +49,7 @@ extension PortQueue {
     }
 
     private func mayCompare(_ caller: Caller, as losing: OCN?) -> Bool {
-        caller.isCarrier(losing)
+        caller.isCarrier(losing) && records.refusalOfPrivateData(of: losing) == nil
             && records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: losing)) == nil
     }
 }

@@ -75,7 +75,7 @@ extension PortQueue {
             guard let port = record.port else { continue }
             var events = port.events(after: former, record.provenance)
             if let last = events.indices.last, events[last].cause != nil, port.showsDetails(to: caller) {
-                events[last].remarks = port.details.answer
+                events[last].remarks = port.details.readable.answer
             }
             timeline.events += attributed(events, record.provenance, caller)
             former = port

@@ -109,10 +109,10 @@ extension Ports {
                 ?? routed[lrn]?.lazy.compactMap { rule.refusal(for: gaining, routing: $0) }.first
             if let refusal { throw .rejected(refusal) }
         }
-        do throws(FieldError) {
+        do throws(Refusal) {
             return try await numbers.customers.naming(changes, at: gaining, for: caller)
         } catch {
-            throw .rejected(.field(error))
+            throw .rejected(error)
         }
     }
 }

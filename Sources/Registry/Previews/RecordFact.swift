@@ -1,3 +1,5 @@
+import Numbering
+
 /// One field of a record, in the form in which a preview compares two versions.
 struct RecordFact {
     enum Visibility {
@@ -51,6 +53,7 @@ extension RecordFact {
 
     init(_ name: String, _ text: String?, _ visibility: Visibility = .shown, rank: Int? = nil) {
         let text = text ?? ""
+        let visibility = text.isSealed && visibility == .shown ? .secret : visibility
         let items = Self.separators[name].map { text.split(separator: $0).map(String.init) } ?? [text]
         self.init(name: name, items: items.filter { !$0.isEmpty }, visibility: visibility, rank: rank)
     }

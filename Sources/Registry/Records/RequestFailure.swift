@@ -19,12 +19,14 @@ extension Answer {
         }
     }
 
-    /// Runs the steps of a request until one throws a `RequestFailure` or a `FieldError`.
+    /// Runs the steps of a request until one throws a `RequestFailure`, a `Refusal` or a `FieldError`.
     static func of(_ steps: () async throws -> Answer) async -> Answer {
         do {
             return try await steps()
         } catch let error as FieldError {
             return .rejected(.field(error))
+        } catch let refusal as Refusal {
+            return .rejected(refusal)
         } catch {
             return Answer(error as? RequestFailure ?? .unknown)
         }

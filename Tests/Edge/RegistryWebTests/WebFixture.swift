@@ -37,9 +37,10 @@ struct WebFixture: Sendable {
         porting: PortingPolicy = PortingPolicy(),
         certificates: [CertificateTerm] = [],
         orderQueue: RequestQueue? = nil,
+        hasCompanyKey: Bool = false,
         onReading: @escaping @Sendable () -> Void = {}
     ) async throws {
-        core = try await RegistryFixture(limits: limits, policy: policy, porting: porting)
+        core = try await RegistryFixture(limits: limits, policy: policy, porting: porting, hasCompanyKey: hasCompanyKey)
         var api = APIConfiguration().following(core.registry)
         api.numbering = { [numbering = api.numbering] in
             onReading()
@@ -62,6 +63,22 @@ struct WebFixture: Sendable {
         site = responder.site
         app = Application(responder: responder, logger: logger)
         sessions = try await Self.logInAll(core)
+    }
+
+    /// The same visitors at another node.
+    init(_ other: WebFixture, at registry: Registry) {
+        (core, sessions) = (other.core, other.sessions)
+        var configuration = WebConfiguration(api: APIConfiguration().following(registry), isSecure: false)
+        configuration.assetFolders = []
+        configuration.templates = TemplateKeys.checked
+        let responder = RegistryWeb.responder(
+            api: RegistryAPI.router(registry: registry, configuration: configuration.api).buildResponder(),
+            registry: registry,
+            configuration: configuration,
+            logger: other.app.logger
+        )
+        site = responder.site
+        app = Application(responder: responder, logger: other.app.logger)
     }
 
     /// Makes an account of each role and a number with a subscriber, and logs all of them in.

@@ -23,7 +23,7 @@ extension NumberRecord {
     package func custom(_ name: String) -> CustomValue? { custom.first { $0.name == name } }
 
     package func custom(shownTo caller: Caller?) -> [CustomValue] {
-        custom.filter { shows($0.handling.privacy, to: caller) }
+        custom.filter { shows($0.handling.privacy, to: caller) && !$0.text.isSealed }
     }
 
     package func text(of field: CustomField, shownTo caller: Caller?) -> String {

@@ -11,14 +11,14 @@ package struct CustomerChange: Hashable, Codable, Sendable {
     package init?(_ stored: CustomerRecord, toMatch row: ListedCustomer) {
         let mail = MailAddress(stored.contact?.mail ?? "")
         old = ListedCustomer(
-            name: stored.name,
+            name: stored.readable.name,
             reference: stored.reference,
             mail: mail == nil ? nil : stored.contact?.mail
         )
         // A download names its customers by ID, and its copy of their names can be old.
         let account = row.reference.flatMap { CustomerID($0) == nil ? $0 : nil }
         new = ListedCustomer(
-            name: account == nil || row.name == account ? old.name : row.name,
+            name: !stored.name.isSealed && (account == nil || row.name == account) ? old.name : row.name,
             reference: old.reference ?? account,
             mail: row.mail.flatMap { MailAddress($0) } ?? mail == mail ? old.mail : row.mail
         )

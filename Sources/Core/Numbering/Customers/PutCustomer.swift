@@ -28,7 +28,7 @@ public struct PutCustomer: Sendable {
         }
         var record = CustomerRecord(
             id: id,
-            name: draft.name ?? current?.name ?? "",
+            name: draft.name ?? current?.name.unlessSealed ?? "",
             reference: draft.reference ?? current?.reference,
             contact: draft.contact ?? current?.contact,
             provenance: context.provenance(of: .manageCustomers, after: current?.provenance),

@@ -32,6 +32,11 @@ public struct UpdateNumber: Sendable {
             try record.changeOwner(to: changes.customer(replacing: current.customer), gusi: gusi, at: context.now)
             // Without a customer, the address would stay for the next one, whom nobody has asked about.
             if changes.keepsReachability, changes.customer != nil { record.reachability = current.reachability }
+            if record.isSealed(.tags), let edit = changes.edits.first(where: \.isTagEdit) {
+                let rule =
+                    "can't be used, because this node lacks the key to the number's tags; use one of its company's nodes, or replace all tags there"
+                throw .field(FieldError(field: edit.name, value: "", rule: rule))
+            }
             changes.apply(to: &record)
             if let refusal = record.refusalOfTags ?? record.refusalOfCustomValues(after: current) { throw refusal }
             return record

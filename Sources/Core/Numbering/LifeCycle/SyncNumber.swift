@@ -155,7 +155,10 @@ package struct SyncNumber: Sendable {
         guard held.state.isBilled, try path.follow(release.decide) else { return }
         let reference = allocate.changes.keepingDigits(of: held).edits.first { $0.field == .reference }?.text
         if let reference, !reference.isEmpty, reference != held.reference ?? reference {
-            let rule = "is not the number's present one, so this disconnected line does not release it"
+            let finding =
+                held.isSealed(.reference)
+                ? "can't be compared with the number's sealed one" : "is not the number's present one"
+            let rule = finding + ", so this disconnected line does not release it"
             throw .field(FieldError(field: NumberField.reference.name, value: reference, rule: rule))
         }
         if let named = allocate.changes.customer, let owner = held.customer {

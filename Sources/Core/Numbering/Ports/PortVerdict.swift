@@ -27,6 +27,11 @@ package struct PortVerdict: Sendable {
 
     /// `lines` are all requested numbers in ascending order. Those in `answered` only help to find the customer.
     package init(_ details: PortDetails, lines: [Line], answered: Set<TelephoneNumber> = []) {
+        // A line with any value that this node can't read is left unchecked.
+        let details = details.readable
+        let lines = lines.map { line -> Line in
+            line.customer?.name.isSealed == true || line.reference?.isSealed == true ? (line.number, nil, nil) : line
+        }
         let (account, name) = (details.accountNumber.map(Self.account), details.name.flatMap(Self.name))
         let fits = { (reference: String?) in account != nil && reference.map(Self.account) == account }
         let customers = Dictionary(lines.compactMap(\.customer).map { ($0.id, $0) }) { first, _ in first }

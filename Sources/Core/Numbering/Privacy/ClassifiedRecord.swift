@@ -10,6 +10,8 @@ public protocol ClassifiedRecord: RegistryRecord {
     static var narrower: [NarrowerProperties<Self>] { get }
     /// The properties that never appear in any output, such as password hashes.
     static var secrets: [String] { get }
+    /// The record without the values that this node can't read. It must never be stored.
+    var readable: Self { get }
 
     func stake(of caller: Caller) -> Stake
 }
@@ -39,6 +41,7 @@ public struct NarrowerProperties<Record>: Sendable {
 extension ClassifiedRecord {
     public static var narrower: [NarrowerProperties<Self>] { [] }
     public static var secrets: [String] { [] }
+    public var readable: Self { self }
 
     /// Whether a caller can see the record at all. A `nil` caller represents the anonymous public. The authorization
     /// table can still deny access to a record that this method allows.
@@ -50,7 +53,7 @@ extension ClassifiedRecord {
     /// and must never be stored.
     public func visible(to caller: Caller?) -> Self {
         let stake = caller.map(stake) ?? Stake()
-        var record = self
+        var record = readable
         for part in Self.narrower where !part.properties.access.admits(caller, with: stake) { part.remove(&record) }
         return record
     }

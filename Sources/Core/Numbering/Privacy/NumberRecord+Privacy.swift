@@ -8,7 +8,7 @@ extension NumberRecord {
     /// - Returns: Whether the property may be shown.
     public func shows(_ property: NumberProperty, to caller: Caller?, isPast: Bool = false) -> Bool {
         let access = property.identifiesSubscriber && (isPast || !isInService) ? .personal : property.access
-        return access == .public || access.admits(caller, with: stake(of: caller))
+        return access == .public || access.admits(caller, with: stake(of: caller)) && !isSealed(property)
     }
 
     /// Whether a caller can see this record's plain fields of a class.
@@ -44,7 +44,7 @@ extension NumberRecord {
         }
     }
 
-    private func stake(of caller: Caller?) -> Stake {
+    func stake(of caller: Caller?) -> Stake {
         guard let caller else { return Stake() }
         return Stake(
             of: caller,

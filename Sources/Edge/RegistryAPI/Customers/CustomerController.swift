@@ -100,8 +100,9 @@ struct CustomerController: Controller {
 extension APIRequest {
     /// Resolves the customer in the path, given as an ID or as the carrier's own reference.
     func customer(among customers: Customers) async throws(Problem) -> CustomerID {
-        let text = try parameter("id")
-        guard let id = await customers.find(CustomerName(text), caller: try identifiedCaller()) else {
+        let name = CustomerName(try parameter("id"))
+        if let refusal = records.refusal(ofFinding: name, at: caller?.carrier) { throw Problem(refused: refusal) }
+        guard let id = await customers.find(name, caller: try identifiedCaller()) else {
             throw Problem(.noSuchResource, "No customer has this ID or reference.")
         }
         return id

@@ -24,7 +24,12 @@ struct ExportController: Controller {
         // Fetch the first page before streaming, while an error can still set the HTTP status.
         let first = try await numbers.list(holdings, caller: caller).get()
         let start = holdings
-        let columns = ExportColumns(for: caller.role, custom: await records.customFields.latest(for: caller))
+        let columns = ExportColumns(
+            for: caller.role,
+            custom: await records.customFields.latest(for: caller),
+            of: holdings.ocn,
+            sealedCarriers: records.sealedCarriers(for: caller)
+        )
         let tableFormat = TableWriter.Format(rawValue: format.rawValue)
         let body = Hummingbird.ResponseBody { writer in
             var holdings = start

@@ -50,7 +50,7 @@ extension JSONWriter {
         }
         if record.shows(.audited, to: caller) {
             plain(Self.rows.audited, record)
-            member("tags", record.tags)
+            if record.tags.first?.isSealed != true { member("tags", record.tags) }
         }
         if record.shows(.private, to: caller) {
             plain(Self.rows.own, record)
@@ -87,8 +87,10 @@ extension JSONWriter {
 
     private mutating func plain(_ rows: [PlainField], _ record: NumberRecord) {
         for row in rows {
+            let text = row.get(record)
+            if text?.isSealed == true { continue }
             name(row.name)
-            if let text = row.get(record) { string(text) } else { null() }
+            if let text { string(text) } else { null() }
         }
     }
 

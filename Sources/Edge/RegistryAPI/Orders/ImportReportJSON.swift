@@ -33,6 +33,7 @@ extension Reply<API.ImportReport> {
         guard rows == 0 || unavailable < rows else {
             throw Problem(.noQuorum, "Nothing was written. Retry on another node.")
         }
+        let warnings = warnings + report.warnings
         let problems = (report.problems + malformed).sorted { $0.line < $1.line }
         self.init {
             $0.rows = rows + malformed.count + noHolder

@@ -28,9 +28,8 @@ struct PortOrderController: Controller {
         Route(endpoint) { (call, input) throws(Problem) in
             let (id, command) = (try Self.id(call), try call.command())
             let (step, body) = read(input)
-            let remarks = try PortOrderDraft.line(body.remarks, "remarks", atMost: API.PortOrderStep.remarksLength)
             let numbers = try configuration.numbers(body.numbers, limit: PortOrderRecord.maximumCount)
-            let answer = await portOrders.change(id, step, numbers: numbers, remarks: remarks, command)
+            let answer = await portOrders.change(id, step, numbers: numbers, remarks: body.remarks, command)
             return try Reply(answer, to: call, status)
         }
     }

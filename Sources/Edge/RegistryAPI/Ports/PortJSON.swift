@@ -34,7 +34,7 @@ extension JSONWriter {
         if let orderReference { member("orderReference", orderReference) }
         member("formerCause", port.formerCause?.rawValue)
         if port.isReversed { member("reversed", true) }
-        if port.showsDetails(to: reader), port.details != .none {
+        if port.showsDetails(to: reader), port.details.readable != .none {
             if let answer = port.details.answer { member("answer", answer) }
             member("name", port.details.name)
             member("accountNumber", port.details.accountNumber)

@@ -24,7 +24,8 @@ extension ProblemCode {
         case .orderTooLarge: "The order exceeds the limit on numbers per order. Split it into smaller orders."
         case .unauthorised:
             "The request has no valid API key or session. Log in, or use a key that has not expired or been revoked."
-        case .forbidden: "Your role or API key does not allow this action. Ask an administrator for access."
+        case .forbidden:
+            "Your role or API key does not allow this action. Ask an administrator for access. If the error names a `company`, use one of that member company's nodes, which alone have its private data."
         case .notHolder:
             """
             Only the number's holder or, for a port, the responsible party can do this. Check the number and the \

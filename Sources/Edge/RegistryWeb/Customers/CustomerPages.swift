@@ -37,6 +37,7 @@ struct CustomerPages: Sendable {
     /// The customer ID from the URL path.
     static func id(_ request: PageRequest, _ customers: Customers) async throws -> CustomerID {
         let name = CustomerName(try request.parameter("id"))
+        try request.requireKey(toFind: name)
         guard let id = await customers.find(name, caller: try request.person()) else { throw Explanation.notFound }
         return id
     }
@@ -143,8 +144,10 @@ struct CustomerPages: Sendable {
         var request = request
         // The invitation form on the same page has fields of the same names, for a user.
         if request.form.raw("reference") == nil { request.form = FormValues() }
+        // A customer that can't be read goes by its ID, and needs a name.
+        let name = record?.name == record?.id.description ? nil : record?.name
         let fields = [
-            ("name", record?.name), ("reference", record?.reference), ("contact", record?.contact?.name),
+            ("name", name), ("reference", record?.reference), ("contact", record?.contact?.name),
             ("mail", record?.contact?.mail), ("telephone", record?.contact?.telephone?.description),
         ]
         let edit = EditForm(request, fields.map { ($0, $1 ?? "") })

@@ -32,6 +32,7 @@ struct ErasableRecords {
     /// Finds a customer by ID, reference or whole name. A removed customer comes before a current one with the same name.
     func customer(named text: String) async throws -> CustomerName {
         if let id = CustomerID(text) { return .id(id) }
+        try request.requireKey(toFind: .reference(text))
         let (removed, isComplete) = await erasures.removedCustomers(for: try request.person(), reading: Self.budget)
         var explanation = Explanation.field("record", "")
         guard isComplete else {

@@ -10,6 +10,8 @@ struct NumberModel {
 
     private var record: NumberRecord { entry.record }
     private var site: Site { request.site }
+    private var sealed: [String] { record.sealedFields(for: request.caller) }
+    private var lacksKey: Bool { site.records.refusalOfPrivateData(of: record.ocn) != nil }
     private var state: NumberState { record.effectiveState(at: request.now) }
 
     var model: Model {
@@ -27,6 +29,7 @@ struct NumberModel {
                 && !record.reachability.isEmpty,
         ]
         if let carrier = site.carrierModel(record.ocn) { model["carrier"] = carrier }
+        model["isSealed"] = !sealed.isEmpty || lacksKey && record.shows(.audited, to: request.caller)
         let route = site.routes.route(of: record)
         if route.ocn != nil, let carrier = route.carrier {
             model["route"] =
@@ -193,7 +196,7 @@ struct NumberModel {
             return customer.choice
         }
         return field == .routingNumber
-            ? request.country.written(lrn: record.routingNumber) : record.text(of: field) ?? ""
+            ? request.country.written(lrn: record.routingNumber) : record.text(of: field)?.unlessSealed ?? ""
     }
 
     // MARK: - The form
@@ -202,12 +205,15 @@ struct NumberModel {
 
     private var form: Model {
         let role = request.caller?.role ?? .subscriber
-        let fields = Self.edited.filter { $0.editors.include(role) && $0.isVisible(to: request.caller, in: record) }
+        // At the owner's node, a value whose key is lost has an empty field, which is saved only if it is filled in.
+        let fields = Self.edited.filter { $0.editors.include(role) && !(lacksKey && NumberField.sealable.contains($0)) }
+            .filter { $0.isVisible(to: request.caller, in: record) || sealed.contains($0.name) }
             .filter { request.country.uses($0) || !text(of: $0).isEmpty }
         let custom =
             role.isServed
             ? []
             : request.customFields.filter { !$0.isRemoved || !record.text(of: $0, shownTo: request.caller).isEmpty }
+                .filter { !lacksKey || !$0.handling.isSealable }
         let edit = EditForm(
             request,
             fields.map { ($0.name, text(of: $0)) }

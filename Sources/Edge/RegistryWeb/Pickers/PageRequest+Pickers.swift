@@ -32,12 +32,20 @@ extension PageRequest {
     func customer(named text: String, field: String = "customer") async throws(Explanation) -> CustomerName {
         if let id = CustomerID(text) ?? PickerText.identifier(in: text).flatMap({ CustomerID($0) }) { return .id(id) }
         guard let caller, caller.carrier != nil else { return .reference(text) }
+        try requireKey(toFind: .reference(text))
         if let id = await site.customers.find(.reference(text), caller: caller, isPatient: false) { return .id(id) }
         let starting = await site.customers.named(startingWith: text, caller: caller)
         let matches = PickerText.matches(of: text, in: starting, name: \.name)
         if matches.count == 1 { return .id(matches[0].id) }
         let choices = matches.isEmpty ? await site.customers(containing: text, caller: caller) : matches
         throw .unpicked("customer", text, field: field, choices: choices.map(\.choice), isAmbiguous: !matches.isEmpty)
+    }
+
+    /// Keeps a node that can't read the caller's customers from saying that there is no such customer.
+    func requireKey(toFind customer: CustomerName) throws(Explanation) {
+        if let refusal = records.refusal(ofFinding: customer, at: caller?.carrier) {
+            throw Explanation(refusal, site: site)
+        }
     }
 
     /// Validates the number fields of a form, in which the customer and the alternative provider may be names.

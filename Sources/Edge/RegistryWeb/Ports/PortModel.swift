@@ -39,10 +39,10 @@ struct PortModel {
         if let deadline { model["deadline"] = deadline }
         if port.showsDetails(to: request.caller) {
             if let order = port.order { model["orderPath"] = "/port-orders/" + order.uuid }
-            model["csr"] = PortDetailsModel.facts(port.details)
-            model["answer"] = port.details.answer ?? ""
+            model["csr"] = PortDetailsModel.facts(port.details.readable)
+            model["answer"] = port.details.readable.answer ?? ""
             let verdict = request.caller.flatMap { request.site.portQueue.verdict(onPortOf: entry.record, for: $0) }
-            model["verdict"] = verdict.map { PortVerdictModel.make($0, port.details, request.site) }
+            model["verdict"] = verdict.map { PortVerdictModel.make($0, port.details.readable, request.site) }
         }
         if port.order == nil, PageRoute.admits(request.caller, .operation(.listPorts)) {
             model["deskPath"] = SinglePortPages.path(record.number)

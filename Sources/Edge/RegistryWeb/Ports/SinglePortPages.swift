@@ -79,7 +79,7 @@ struct SinglePortPages: Sendable {
             at: request.now,
             requestedUnder: request.country.plan
         )
-        var model = PortDetailsModel.fields(request.form, otherwise: port.details)
+        var model = PortDetailsModel.fields(request.form, otherwise: port.details.readable)
         // A port that the subscriber stopped, or that failed long ago, can only be requested again.
         model["action"] = canResubmit ? Self.path(number) + "/resubmit" : obstacles.isEmpty ? PortInPages.path : ""
         model["obstacle"] = obstacles.first.map { Explanation($0, site: request.site).title } ?? ""

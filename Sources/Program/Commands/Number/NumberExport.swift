@@ -82,9 +82,13 @@ struct NumberExport: AsyncParsableCommand {
     }
 
     private func columns(_ client: RegistryClient) async throws -> [String] {
-        if let chosen = try await client.columns(named: fields) { return chosen }
-        return try await ExportColumns(for: client.v1.sessions.whoAmI().identity.role, custom: client.customFields())
-            .names
+        if let chosen = try await client.columns(named: fields) {
+            try await client.refuseSealed(chosen, of: holdings.ocn)
+            return chosen
+        }
+        let columns = try await client.exportColumns(for: client.v1.sessions.whoAmI(), of: holdings.ocn)
+        if !columns.sealed.isEmpty { Terminal.say(RegistryClient.sentence(aboutSealed: columns.sealed)) }
+        return columns.names
     }
 
     private func text(_ records: [JSONValue], _ columns: [String], _ writer: inout TableWriter?) -> [UInt8] {

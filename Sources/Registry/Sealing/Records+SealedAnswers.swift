@@ -1,0 +1,36 @@
+import Formats
+import Numbering
+
+/// What a node tells its clients about the private data that it can't read.
+extension Records {
+    /// Returns the carriers whose numbers a caller can list, but whose private data this node can't read.
+    package func sealedCarriers(for caller: Caller) -> [OCN] {
+        guard tables.companies.keys != nil else { return [] }
+        let listed =
+            caller.role.isForAllCarriers ? knownCharter?.companies.flatMap(\.carriers) : caller.ocn.map { [$0] }
+        return (listed ?? []).filter { !caller.isBarred(from: $0) && refusalOfPrivateData(of: $0) != nil }
+    }
+
+    /// Names the company that can read a `SealedText`. Returns `nil` if its key is lost.
+    package func refusal(ofReading text: String) -> Refusal? {
+        guard text.isSealed, let bytes = URLSafeBase64.decode(text.dropFirst(SealedText.mark.count)),
+            let holder = Envelope(bytes: bytes).flatMap({ tables.companies.keys?.holder(reading: $0) })
+        else { return nil }
+        return .sealed(company: holder.company)
+    }
+
+    /// Returns the refusal of a lookup by name or reference, which this node's index would answer with nothing.
+    package func refusal(ofFinding customer: CustomerName?, at carrier: OCN?) -> Refusal? {
+        if case .reference? = customer { refusalOfPrivateData(of: carrier) } else { nil }
+    }
+
+    /// Warns if other companies could read the private values that a file has for some carriers.
+    func warnings(aboutPrivateDataOf carriers: @autoclosure () -> [OCN]) -> [String] {
+        guard tables.companies.isShared,
+            let ocn = Set(carriers()).filter({ tables.companies.keys?.holder(of: $0) == nil }).min()
+        else { return [] }
+        return [
+            "No company key seals the data of carrier \(ocn), so every member's node can read the customers, notes, tags, references and custom values in this file."
+        ]
+    }
+}

@@ -1,0 +1,304 @@
+import Formats
+import HTTPTypes
+import Numbering
+import Paxos
+import Registry
+import RegistryTestSupport
+import Testing
+
+/// The numbers are Verizon's, which is alpha's. Gamma's node has neither alpha's key nor beta's.
+@Suite("What a node answers about values that it can't read")
+struct SealedAnswerTests {
+    private static let billing: String = """
+        number,customer_name,account_number,notes,tags,reference,plan,reachability
+        +12122200771,Hush Corp,hush-1,hush note,hush,hush-a,hush plan,sip:a@pbx.example
+        +12122200772,Hush Corp,hush-1,hush note,hush,hush-b,hush plan,sip:b@pbx.example
+        """
+    private static let load: String = "/v1/numbers/import?addCustomers=true"
+
+    private let own: WebFixture
+    private let rival: WebFixture
+    private let cluster: SharedCluster
+    private let number: String = "/numbers/+12122200771"
+    private let customer: String
+
+    init() async throws {
+        own = try await WebFixture(hasCompanyKey: true)
+        await own.core.setDefaultLRNs()
+        cluster = try await SharedCluster(own.core)
+        rival = WebFixture(own, at: cluster.gamma.registry)
+        try await own.must(.post, "/v1/fields", #"{"name": "plan", "privacy": "personal"}"#, as: cluster.alpha.token)
+        try await own.must(.post, Self.load, Self.billing)
+        customer = try await own.must(.get, "/v1/customers/hush-1")["id"]?.string ?? ""
+    }
+
+    /// Telnyx requests the first number alone, and the second with an order. Returns the order's path.
+    private func requestPorts() async throws -> String {
+        let (beta, token) = (WebFixture(own, at: cluster.beta.registry), own.core.telnyxToken)
+        let details = #""name": "Hush Corp", "accountNumber": "hush-1""#
+        try await beta.must(.post, "/v1\(number)/port", "{\(details)}", as: token)
+        let order =
+            #"{"numbers": ["+12122200772"], "dueAt": "\#(due)", "reference": "hush", "remarks": "hush", \#(details)}"#
+        return "/port-orders/" + (try await beta.must(.post, "/v1/port-orders", order, as: token)["id"]?.string ?? "")
+    }
+
+    private var due: Timestamp { own.core.clock.now.adding(days: 10) }
+
+    /// Alpha's node, after every copy of its key was lost.
+    private func nodeWithNewKey() async -> WebFixture {
+        let (core, records) = (own.core, own.core.registry.records)
+        let keyring = Keyring([.make(identifiers: records.identifiers)])
+        let registers = MemoryRegisters(beside: core.registers, node: NodeID(1))
+        registers.index(with: keyring)
+        let registry = Registry(
+            registers: registers,
+            keyring: keyring,
+            limits: records.limits,
+            clock: { core.clock.now },
+            identifiers: records.identifiers
+        )
+        await registry.start()
+        await registry.records.adoptCompanyKeys()
+        return WebFixture(own, at: registry)
+    }
+
+    @Test("No answer has a sealed value", arguments: [false, true])
+    func hidden(isKeyLost: Bool) async throws {
+        let served = "/numbers/\(WebFixture.number)"
+        try await own.must(.patch, "/v1" + served, #"{"plan": "hush", "notes": "hush"}"#)
+        let order = try await requestPorts()
+        let node = isKeyLost ? await nodeWithNewKey() : rival
+        func check(_ reply: WebFixture.Reply, _ path: String) {
+            #expect(reply.status < 400 && !reply.hasPrivateText, "\(path)")
+        }
+        let shared = [number, number + "/port", "/numbers", "/ports", order]
+        let paths = [
+            number + "/history", number + "?version=1", "/numbers/+12122200772/port", "/numbers/export", "/changes",
+            "/port-orders",
+        ]
+        for token in [own.core.verizonToken, cluster.gamma.token] {
+            for path in shared + paths { check(try await node.call(.get, "/v1" + path, as: token), path) }
+            check(try await node.call(.post, "/v1\(served)/release?dryRun=true&preview=true", as: token), "preview")
+        }
+        for visitor in [WebFixture.Visitor.carrier, .systemAdministrator] {
+            for path in shared + ["/", "/numbers.csv", "/ports?view=all", "/numbers?column=notes&column=custom.plan"] {
+                check(try await node.ask(.get, path, as: visitor), path)
+            }
+        }
+        for visitor in [WebFixture.Visitor.subscriber, .customer] {
+            check(try await node.ask(.get, served, as: visitor), served)
+        }
+        let shown = try await node.must(.get, "/v1" + number)
+        #expect(["notes", "tags", "reference", "custom"].allSatisfy { shown[$0] == nil })
+        for path in [number + "/port", order] {
+            #expect(try await own.call(.get, "/v1" + path).text.contains(#""match""#) == !isKeyLost)
+            let text = try await node.call(.get, "/v1" + path).text
+            #expect(!text.contains(#""match""#) && !text.contains("wrong-"))
+        }
+    }
+
+    @Test("What needs the key is refused, and the rest works")
+    func refusals() async throws {
+        let reads = [
+            "/numbers?tag=hush", "/numbers?reference=hush-a", "/numbers?customer=hush-1", "/numbers?custom=plan:none",
+            "/customers", "/customers/hush-1", "/customers/\(customer)", "/customers/\(customer)/history",
+            number + "/notes",
+        ]
+        let writes: [(HTTPRequest.Method, String, String?)] = [
+            (.post, "/customers", #"{"name": "New"}"#), (.post, "/customers/hush-1/erase", nil),
+            (.post, "/numbers/+12122200773/allocate", #"{"customer": "hush-1"}"#),
+            (.patch, number, #"{"notes": null}"#),
+            (.post, "/orders", #"{"operation": "release", "where": {"tag": "hush"}}"#),
+        ]
+        for (method, path, body) in reads.map({ (HTTPRequest.Method.get, $0, String?.none) }) + writes {
+            let reply = try await rival.call(method, "/v1" + path, body)
+            #expect(reply.status == 403 && reply.text.contains("member company alpha"), "\(path): \(reply.text)")
+        }
+        for path in ["/numbers?customer=Hush", "/customers", "/customers/hush-1"] {
+            #expect(try await rival.ask(.get, path, as: .carrier).text.contains("private data of alpha"), "\(path)")
+        }
+        for edit in ["addTags", "removeTags"] {
+            #expect(
+                try await rival.call(.patch, "/v1" + number, #"{"\#(edit)": ["hush"]}"#).text.contains("lacks the key")
+            )
+        }
+        let unplanned = try await rival.must(.get, "/v1/numbers?custom=plan:none", as: cluster.gamma.token)
+        #expect(unplanned["items"]?.elements?.count == 1)
+
+        try await rival.must(.post, "/v1/numbers/+12122200773/allocate", #"{"customer": "\#(customer)"}"#)
+        #expect(try await rival.must(.get, "/v1/numbers?customer=\(customer)")["items"]?.elements?.count == 3)
+        try await rival.must(.patch, "/v1" + number, #"{"reachability": "sip:c@pbx.example"}"#)
+        for verb in ["lock", "unlock", "release", "reclaim"] { try await rival.must(.post, "/v1\(number)/\(verb)") }
+        #expect(try await own.call(.get, "/v1\(number)/reference").text.contains("hush-a"))
+        try await rival.must(.post, "/v1\(number)/port", "{}", as: own.core.telnyxToken)
+    }
+
+    @Test("A correction neither copies nor drops details that its node can't read")
+    func correction() async throws {
+        let order = try await requestPorts()
+        try await rival.must(.post, "/v1\(order)/reject", #"{"cause": "not-authorised"}"#)
+        let body = #"{"corrects": "\#(order.suffix(36))", "dueAt": "\#(due)"}"#
+        #expect(
+            try await rival.call(.post, "/v1/port-orders", body, as: own.core.telnyxToken).text.contains(
+                "member company beta"
+            )
+        )
+    }
+
+    @Test("Neither a file nor a form from another company's node clears anything")
+    func roundTrips() async throws {
+        var files = [
+            try await rival.call(.get, "/v1/numbers/export"),
+            try await own.call(.get, "/v1/numbers/export", as: cluster.alpha.token),
+        ]
+        for path in ["/numbers.csv", "/numbers?format=csv"] {
+            files.append(try await rival.ask(.get, path, as: .carrier))
+        }
+        for file in files {
+            for node in [own, rival] {
+                let report = try await node.must(.post, Self.load, file.text)
+                #expect(report["unchanged"] == .number("3"), "\(report)")
+            }
+        }
+        #expect(
+            try await own.call(.get, "/v1/numbers/export?ocn=9104", as: cluster.alpha.token).text.contains("hush note")
+        )
+        #expect(try await rival.must(.get, "/v1/session")["sealedCarriers"] == .array([.string("9104")]))
+
+        let page = try await rival.ask(.get, number, as: .carrier).text
+        let form = try #require(PageForm.all(in: page, at: number).first { $0.action.hasSuffix("/update") })
+        #expect(
+            page.contains("the key that seals them")
+                && ["notes", "tags", "reference", "custom.plan"].allSatisfy { form.values[$0] == nil }
+        )
+        _ = try await rival.post(number + "/update", as: .carrier, form.values.merging(["cnam": "DESK"]) { $1 })
+        let saved = try await own.must(.get, "/v1" + number)
+        #expect(saved["cnam"]?.string == "DESK" && saved["notes"]?.string == "hush note")
+    }
+
+    @Test("An import rejects only the rows that need the key, and warns of values that stay readable")
+    func imports() async throws {
+        let file = "number,customer_name,notes\n+12122200781,,\n+12122200782,New,\n+12122200783,,note\n"
+        let report = try await rival.must(.post, Self.load, file)
+        #expect(report["changed"] == .number("1"))
+        #expect(report["problems"]?.elements?.map { $0["company"]?.string } == ["alpha", "alpha"])
+
+        try await own.must(.post, "/v1/ocns", #"{"ocn": "8000", "company": "Outsider"}"#, as: cluster.alpha.token)
+        for path in ["/v1/numbers/import?dryRun=true", "/v1/numbers/take-over?dryRun=true"] {
+            for (cells, warns) in [("8000,note", true), ("8000,", false), ("9104,note", false)] {
+                let reply = try await own.call(
+                    .post,
+                    path,
+                    "number,ocn,notes\n+12122200790,\(cells)\n",
+                    as: cluster.alpha.token
+                )
+                #expect(reply.text.contains("node can read") == warns, "\(reply.text)")
+            }
+        }
+    }
+
+    @Test("After a lost key, the billing file restores the same customers")
+    func lostKey() async throws {
+        let before = try await own.must(.get, "/v1" + number)
+        let node = await nodeWithNewKey()
+        for path in ["/customers", "/customers/\(customer)"] {
+            for reply in [try await node.ask(.get, path, as: .carrier), try await node.call(.get, "/v1" + path)] {
+                #expect(reply.status == 200 && !reply.hasPrivateText, "\(path)")
+            }
+        }
+        let nameless = try await node.call(.patch, "/v1/customers/\(customer)", #"{"reference": "7"}"#)
+        #expect(nameless.text.contains("1 to 100") && !nameless.hasPrivateText)
+        #expect(try await node.ask(.get, number, as: .carrier).text.contains(#"name="notes""#))
+        #expect(try await !node.call(.post, Self.load + "&dryRun=true", Self.billing).text.contains("sl1A"))
+
+        #expect(try await node.must(.post, Self.load, Self.billing)["changed"] == .number("2"))
+        let after = try await node.must(.get, "/v1" + number)
+        for name in ["customer", "gusi", "notes", "tags", "reference", "custom"] {
+            #expect(after[name] == before[name])
+        }
+        #expect(try await node.must(.get, "/v1/customers/hush-1")["name"]?.string == "Hush Corp")
+    }
+
+    @Test("No input takes sealed text, which the node would open")
+    func inputs() async throws {
+        let order = try await requestPorts()
+        let (text, free) = (SealedText.mark + "AAAA", "/numbers/\(WebFixture.number)")
+        let (verizon, telnyx) = (own.core.verizonToken, own.core.telnyxToken)
+        let fields = ["notes", "tags", "reference", "custom.plan"]
+        let details = ["name", "accountNumber", "postalCode", "authorisedOn", "documentsURL"]
+        let listed = #"{"numbers": ["\#(WebFixture.number)"], "dueAt": "\#(due)", @}"#
+        let rejection = #"{"cause": "not-authorised", @}"#
+        let requests: [(HTTPRequest.Method, String, String, [String], String)] = [
+            (.patch, free, "{@}", fields + ["addTags"], verizon),
+            (.post, "/numbers/+12122200773/allocate", "{@}", fields, verizon),
+            (
+                .post, "/orders", #"{"operation": "allocate", "numbers": ["+12122200773"], "fields": {@}}"#, fields,
+                verizon
+            ),
+            (.patch, "/customers/\(customer)", "{@}", ["name", "reference"], verizon),
+            (.patch, "/customers/\(customer)", #"{"contact": {@}}"#, ["name"], verizon),
+            (.post, "/hooks", "{@}", ["url"], cluster.alpha.token),
+            (.post, free + "/port", "{@}", details, telnyx),
+            (.post, number + "/port/resubmit", "{@}", details, telnyx),
+            (.post, "/port-orders", listed, details + ["reference", "remarks"], telnyx),
+            (.post, "/port-ins", listed, details + ["reference", "remarks"], telnyx),
+            (.post, number + "/port/reject", rejection, ["remarks"], verizon),
+            (.post, order + "/reject", rejection, ["remarks"], verizon),
+        ]
+        for (method, path, body, names, token) in requests {
+            for name in names {
+                let reply = try await own.call(
+                    method,
+                    "/v1" + path,
+                    body.replacing("@", with: #""\#(name)": "\u0001sl1AAAA""#),
+                    as: token
+                )
+                #expect(
+                    try JSONParser.parse(reply.text)["field"]?.string?.hasSuffix(name) == true
+                        && reply.text.contains("must"),
+                    "\(path): \(reply.text)"
+                )
+            }
+        }
+        for column in fields + ["customer_name", "account_number"] {
+            let reply = try await own.call(.post, Self.load, "number,\(column)\n+12122200773,\(text)\n")
+            #expect(
+                try await own.must(.get, "/v1/numbers/+12122200773")["state"]?.string == "available",
+                "\(column): \(reply.text)"
+            )
+        }
+        let forms = [
+            (free + "/update", "notes"), ("/customers", "name"), (number + "/port/reject", "remarks"),
+            (order + "/reject", "remarks"),
+        ]
+        for (path, name) in forms {
+            let form = [name: text, "cause": "not-authorised", "all": "1"]
+            #expect(try await own.post(path, as: .carrier, form).text.contains("must not contain control"), "\(path)")
+        }
+    }
+}
+
+extension WebFixture {
+    /// Sends JSON or CSV to the API, by default with Verizon's API key.
+    fileprivate func call(_ method: HTTPRequest.Method, _ path: String, _ body: String? = nil, as token: String? = nil)
+        async throws -> Reply
+    {
+        var headers: HTTPFields = [.authorization: "Bearer " + (token ?? core.verizonToken)]
+        headers[.contentType] = body.map { $0.hasPrefix("{") ? "application/json" : "text/csv" }
+        return try await ask(method, path, body: body, headers: headers)
+    }
+
+    @discardableResult
+    fileprivate func must(_ method: HTTPRequest.Method, _ path: String, _ body: String? = nil, as token: String? = nil)
+        async throws -> JSONValue
+    {
+        let reply = try await call(method, path, body, as: token)
+        try #require(reply.status < 300, "\(path): \(reply.text)")
+        return try JSONParser.parse(reply.text)
+    }
+}
+
+extension WebFixture.Reply {
+    /// Every envelope starts with an A, and each format has its own way to write the control character before it.
+    fileprivate var hasPrivateText: Bool { text.contains("sl1A") || text.contains("hush") || text.contains("Hush") }
+}
