@@ -2,7 +2,9 @@ import ArgumentParser
 
 /// The commands that call a cluster's HTTP API, grouped as in `e164 help`.
 package enum ClientCommands {
-    package static let groups: [CommandGroup] = [
+    /// The program supplies `company`, because one of its subcommands writes a node's files.
+    package static func groups(company: any ParsableCommand.Type) -> [CommandGroup] {
+[
         CommandGroup(
             name: "Numbers",
             subcommands: [
@@ -17,7 +19,7 @@ package enum ClientCommands {
                 OCNCommand.self, MergerCommand.self, CountryCommand.self, AreaCommand.self, AccountCommand.self,
                 KeyCommand.self,
                 HookCommand.self,
-                MessageCommand.self, EraseCommand.self, PolicyCommand.self, CompanyCommand.self, ProposalCommand.self,
+                MessageCommand.self, EraseCommand.self, PolicyCommand.self, company, ProposalCommand.self,
             ]
         ),
         CommandGroup(
@@ -25,4 +27,5 @@ package enum ClientCommands {
             subcommands: [LoginCommand.self, LogoutCommand.self, WhoAmICommand.self]
         ),
     ]
+}
 }

@@ -17,6 +17,10 @@ struct LearnerOffer: StoreOffer {
             return "Node \(node.rawValue) is not known as a non-voting member."
         }
         guard status.standing == .voting, !status.isRemoved else { return "The peer is starting, or no longer votes." }
+        // The index has private data in plain text, and sealing may begin at any moment.
+        guard member.owner?.company == status.latest.member(status.node)?.owner?.company else {
+            return "The peer belongs to another company."
+        }
         guard self.store.damage == nil else { return "The peer's store is damaged." }
         // Another version may not be able to read these files.
         guard program?.version == NodeService.version else { return "The peer runs version \(NodeService.version)." }

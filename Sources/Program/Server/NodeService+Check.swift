@@ -16,6 +16,7 @@ extension NodeService {
         let budget = try DescriptorBudget(limit: DescriptorBudget.raiseLimit(), cores: System.coreCount)
         let service = NodeService(configuration: configuration, path: path, budget: budget, logger: logger)
         try service.peerFiles.check(clusterID: configuration.cluster, node: configuration.nodeID)
+        _ = try service.neededKeys.keyring()
         _ = try service.openAPICertificate()
         _ = try configuration.outgoingProxy()
         _ = try MessageProviders(configuration)

@@ -1,3 +1,4 @@
+import Registry
 import Logging
 import Node
 import Paxos
@@ -8,13 +9,14 @@ import Storage
 extension NodeService {
     /// Opens the store. A newly added node gets the files of the first voter that offers them, which is much faster
     /// than adopting each record. If none does, the node catches up from the peers' replication logs.
-    func openOrCopyStore() async throws -> Store {
-        var store = try openOwnStore()
+    func openOrCopyStore(_ keyring: Keyring) async throws -> Store {
+        var store = try openOwnStore(keyring)
         guard store.isNew else { return store }
         let membership = try (store.recover().membership ?? configuration.membership()).moving(configuration.moves)
-        guard membership.member(configuration.nodeID)?.isVoter == false else { return store }
+        guard let own = membership.member(configuration.nodeID), !own.isVoter else { return store }
         let transport = try transportConfiguration(membership, isHandedOver: true)
-        for voter in membership.members where voter.isVoter {
+        // Another company's index has its private data, and lacks this one's.
+        for voter in membership.members where voter.isVoter && voter.owner?.company == own.owner?.company {
             var logger = logger
             logger[metadataKey: "peer.id"] = "\(voter.node)"
             do {
@@ -24,7 +26,7 @@ extension NodeService {
             }
             // Even an attempt that failed may have closed or replaced the store.
             store.close()
-            store = try openOwnStore()
+            store = try openOwnStore(keyring)
             guard store.isNew else { return store }
         }
         logger.notice("no peer sent its store, so this node copies the records one by one")

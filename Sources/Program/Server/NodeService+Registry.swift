@@ -24,6 +24,7 @@ extension NodeService {
 
     func openRegistry(
         _ replica: ReplicaDriver,
+        _ keyring: Keyring,
         _ programs: ConnectedPrograms,
         _ audit: RegisterAudit,
         _ backup: NodeBackup,
@@ -31,6 +32,7 @@ extension NodeService {
     ) throws -> Registry {
         Registry(
             registers: replica,
+            keyring: keyring,
             programs: programs,
             audit: audit,
             backup: backup,

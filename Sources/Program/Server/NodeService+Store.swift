@@ -1,3 +1,6 @@
+import Paxos
+import Wire
+import Registry
 import Foundation
 import Logging
 import Node
@@ -6,12 +9,12 @@ import Storage
 
 extension NodeService {
     /// Opens the data directory, and checks that it belongs to this node.
-    func openOwnStore() throws -> Store {
+    func openOwnStore(_ keyring: Keyring) throws -> Store {
         let store = try Store.open(
             at: configuration.resolve(configuration.data, beside: path),
             expecting: (configuration.cluster, configuration.nodeID),
             options: StoreOptions(openFileLimit: budget.storeFiles),
-            indexRules: .registry,
+            indexRules: .registry(keyring),
             // Exit immediately, because cleanup might write to the store.
             onFatal: { [logger] error in
                 logger.critical("\(error.message)")
@@ -30,8 +33,8 @@ extension NodeService {
     }
 
     /// Opens the store and recovers its state.
-    func openStore() async throws -> (Store, RecoveredState) {
-        let store = try await openOrCopyStore()
+    func openStore(_ keyring: Keyring) async throws -> (Store, RecoveredState) {
+        let store = try await openOrCopyStore(keyring)
         let recovered = store.recover()
         // Otherwise a copy of a store from before sharing would announce any members that its operator lists.
         if try configuration.membership().isShared, recovered.membership?.isShared != true {
@@ -41,6 +44,12 @@ extension NodeService {
                 `company` and `key` from `members`, and the node will learn them from its peers
                 """
             )
+        }
+        if let version = store.chosenVersion(RegisterKeys.charter)?.version,
+            let charter = try? RecordCodec.decodeCharter(version.content)
+        {
+            let company = recovered.membership?.member(configuration.nodeID)?.owner?.company
+            try neededKeys.file.check(keyring, has: charter.keyNames(of: company))
         }
         logger.notice(
             "store open",

@@ -39,6 +39,8 @@ public struct NodeService {
     /// `nil` unless `e164 demo` started the node.
     var demo: DemoConfiguration?
 
+    var neededKeys: NeededKeys { NeededKeys(configuration, beside: path) }
+
     /// Runs until SIGINT or SIGTERM.
     ///
     /// - Parameters:
@@ -77,7 +79,8 @@ public struct NodeService {
     private func run() async throws {
         // Install the signal handler before any slow step, because SIGHUP would otherwise end the process.
         let hangUps = await UnixSignalsSequence(trapping: .sighup)
-        let (store, recovered) = try await openStore()
+        let keyring = try neededKeys.keyring()
+        let (store, recovered) = try await openStore(keyring)
         let gate = openGate()
         let outlet = PeerOutlet()
         // The replica and the peer connections share one thread. Client connections use the other threads.
@@ -105,7 +108,7 @@ public struct NodeService {
             logger: logger
         )
         let programs = ConnectedPrograms(peers: peers, admission: admission, replica: replica)
-        let registry = try openRegistry(replica, programs, audit, backup, messenger: post?.messenger ?? NoMessenger())
+        let registry = try openRegistry(replica, keyring, programs, audit, backup, messenger: post?.messenger ?? NoMessenger())
         // Use one client thread per core, in addition to the replica's thread. With 256 connections on two cores, using
         // one thread fewer was slower.
         let clientThreads = MultiThreadedEventLoopGroup(numberOfThreads: System.coreCount)
@@ -135,7 +138,7 @@ public struct NodeService {
             .init(service: peers, serviceName: "peers"),
             .init(service: ReplicaStopper(driver: replica), serviceName: "replica"),
             .init(
-                service: RegistryTasks(registry, configuration, logger: logger),
+                service: RegistryTasks(registry, configuration, neededKeys, logger: logger),
                 serviceName: "registry"
             ),
             .init(service: PolicyLog(registry: registry, logger: logger), serviceName: "policy"),

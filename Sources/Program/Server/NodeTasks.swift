@@ -35,9 +35,11 @@ struct RegistryTasks: Service {
     private let firstKey: BootstrapKey?
     private let firstAccount: BootstrapAccount?
     private let file: NodeFile
+    private let keys: NeededKeys
+    private let logger: Logger
 
-    init(_ registry: Registry, _ configuration: NodeConfiguration, logger: Logger) {
-        self.registry = registry
+    init(_ registry: Registry, _ configuration: NodeConfiguration, _ keys: NeededKeys, logger: Logger) {
+        (self.registry, self.keys, self.logger) = (registry, keys, logger)
         administrators = AdministratorLog(registry, logger: logger)
         predecessor = PredecessorLog(registry: registry, logger: logger)
         staleness = StalenessLog(registry: registry, logger: logger)
@@ -53,6 +55,7 @@ struct RegistryTasks: Service {
             async let _ = administrators.noteMembershipChanges()
             async let _ = predecessor.noteMissing(in: file)
             async let _ = staleness.run()
+            async let _ = keys.follow(registry.records, logger: logger)
             await registry.work(file: file)
         }
         // Returning from a service would shut down the node.

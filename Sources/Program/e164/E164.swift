@@ -18,7 +18,7 @@ struct E164: AsyncParsableCommand {
             """,
         version: NodeService.version + (BuildKind.isOptimized ? "" : " (not optimized)"),
         groupedSubcommands: [CommandGroup(name: "Getting started", subcommands: [Demo.self, SimulateCommand.self])]
-            + ClientCommands.groups
+            + ClientCommands.groups(company: CompanyCommand.self)
             + [
                 CommandGroup(
                     name: "Operations",

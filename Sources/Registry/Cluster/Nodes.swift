@@ -61,7 +61,7 @@ public final class Nodes: Sendable {
         guard let member = roster.members.first(where: { RegisterKeys.key(node: $0.node) == key }) else { return nil }
         let isSelf = member.node == records.registers.node
         guard let program = isSelf ? roster.programs.own : roster.programs.program(of: member.node) else { return nil }
-        var file = file
+        var file = file?.naming(records.keyring)
         if let key = roster.programs.publicKey { file?.publicKey = key }
         let update: Update = { [file] current in
             // A peer's description of its file is out of date once the peer runs another program.

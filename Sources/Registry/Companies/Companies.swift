@@ -9,6 +9,7 @@ package struct CompanyOverview: Sendable {
     package let nodes: [Membership.Member]
     /// The working accounts and API keys, named as in a history. `nil` if the reader may not see them.
     package let administrators: [String]?
+    package let sealing: SealingState
 }
 
 /// Manages the companies that share the cluster. `Admissions` adds all but the first.
@@ -35,8 +36,9 @@ package struct Companies: Sendable {
             let isShared = records.status.latest.isShared
             let owners = isShared ? [:] : try owners(of: company.name)
             let charter = try await change(.found(company), or: nil, request)
+            await records.adoptCompanyKeys()
             if !isShared { _ = try await cluster.changeMembership(.share(owners), request).answer.value() }
-            return .done(overview(of: company, charter, for: request.caller), isReplay: false)
+            return .done(overview(of: company, records.knownCharter ?? charter, for: request.caller), isReplay: false)
         }
     }
 
@@ -159,7 +161,8 @@ package struct Companies: Sendable {
         return CompanyOverview(
             company: company,
             nodes: records.roster.members.filter { $0.owner?.company == company.name },
-            administrators: isVoter ? administrators.map(\.actor) : nil
+            administrators: isVoter ? administrators.map(\.actor) : nil,
+            sealing: cluster.sealingState(of: company.name, under: charter)
         )
     }
 }

@@ -62,12 +62,14 @@ public final class Sessions: Sendable {
         return Authentication(caller: records.bounded(caller), session: token.id)
     }
 
-    /// Authenticates a request. Before a change, it also confirms an administrator's boundary.
+    /// Authenticates a request. Before a change, it also confirms an administrator's boundary, and starts sealing.
     package func authentication(by token: Substring, isWrite: Bool) async throws(AuthenticationError) -> Authentication
     {
         let found = try await authentication(by: token)
-        guard isWrite, found.caller.role.isForAllCarriers else { return found }
-        return Authentication(caller: await records.confirmingBoundary(of: found.caller), session: found.session)
+        guard isWrite else { return found }
+        let caller = await records.confirmingBoundary(of: found.caller)
+        await records.startSealing()
+        return Authentication(caller: caller, session: found.session)
     }
 
     private func session(_ id: Identifier) async -> Versioned<SessionRecord>? {

@@ -16,6 +16,14 @@ struct CompanyPageTests {
         cluster = try await SharedCluster(web.core)
     }
 
+    @Test("Home and the list of companies say that private data is not sealed")
+    func unsealed() async throws {
+        for path in ["/", "/companies"] {
+            #expect(try await web.ask(.get, path, as: .systemAdministrator).text.contains("Not sealed."))
+        }
+        #expect(try await !web.ask(.get, "/", as: .carrier).text.contains("Not sealed."))
+    }
+
     @Test("An administrator sees a proposal's preview and approves it, and a carrier sees only the companies")
     func approval() async throws {
         try await cluster.requireApprovals()

@@ -66,9 +66,10 @@ struct CompanyController: Controller {
     }
 
     private func admission(_ call: APIRequest) throws(Problem) -> Reply<API.Admission> {
+        let key = try call.parameter("key")
         let membership: Membership
         do throws(Problem) {
-            membership = try registry.admissions.membership(awaiting: try call.parameter("key")).get()
+            membership = try registry.admissions.membership(awaiting: key).get()
         } catch {
             var problem = error
             // The joining company signs the cluster's ID, and has no credential to ask for it elsewhere.
@@ -78,6 +79,8 @@ struct CompanyController: Controller {
         return Reply {
             $0.cluster = configuration.cluster
             $0.membership = Model(membership)
+            let company = membership.members.first { $0.owner?.key == key }?.owner?.company
+            $0.companyKeys = records.knownCharter?.keyNames(of: company) ?? []
             if let restore = records.restores.creating(configuration.cluster) {
                 ($0.restoredTo, $0.restoredFrom) = (restore.backupTime, records.restores.sources)
             }
@@ -90,6 +93,7 @@ struct CompanyController: Controller {
             $0.carriers = overview.company.carriers
             $0.nodes = overview.nodes.map { Int($0.node.rawValue) }
             if let administrators = overview.administrators { $0.administrators = administrators }
+            ($0.isSealed, $0.privateData) = (overview.sealing.isSealed, overview.sealing.text)
         }
     }
 }

@@ -3,14 +3,10 @@ import Numbering
 import RegistryClient
 import RegistryContract
 
-struct CompanyCommand: AsyncParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "company",
-        abstract: "Manage the companies that share the cluster.",
-        subcommands: [CompanyAdd.self, CompanyList.self, CompanyUpdate.self, CompanyRemove.self]
-    )
-
-    static let columns = ["name", "nodes", "carriers", "administrators"]
+extension ClientCommands {
+    package static let company: [any ParsableCommand.Type] = [
+        CompanyAdd.self, CompanyList.self, CompanyUpdate.self, CompanyRemove.self,
+    ]
 }
 
 package struct CarrierOptions: ParsableArguments {
@@ -58,6 +54,24 @@ struct CompanyAdd: AsyncParsableCommand {
             try confirmation.ask(question, unless: dryRun)
             let company = try await client.v1.companies.create { ($0.name, $0.carriers) = (name, carriers.ocns) }
             RecordPrinter("name", columns: [], output).show(company)
+            guard !output.quiet else { return }
+            Terminal.say(
+                """
+                Every company that joins can read what was stored before sealing began, so import private data only \
+                afterward. Keep a copy of company.key away from your nodes, because sealed data is lost without it.
+                """
+            )
+            guard !dryRun.isOn else { return }
+            if company.isSealed != true {
+                Terminal.say("Warning: your private data is not sealed yet. See `e164 company key --help`.")
+            } else if company.nodes.count > 1 {
+                Terminal.say(
+                    """
+                    Warning: any company that has run one of your nodes has your company.key. If so, wait until those \
+                    nodes are replaced, and run `e164 company key DIRECTORY --new` before you import private data.
+                    """
+                )
+            }
         }
     }
 }
@@ -71,7 +85,7 @@ struct CompanyList: AsyncParsableCommand {
 
     @OptionGroup var list: PagedListOptions
 
-    func run() async throws { try await list.run(\.companies.list, id: "name", columns: CompanyCommand.columns) }
+    func run() async throws { try await list.run(\.companies.list, id: "name", columns: ["name", "nodes", "carriers", "administrators", "privateData"]) }
 }
 
 struct CompanyUpdate: AsyncParsableCommand {

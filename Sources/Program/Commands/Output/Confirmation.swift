@@ -2,15 +2,19 @@ import ArgumentParser
 import Foundation
 
 /// Asks for confirmation before an irreversible action.
-struct Confirmation: ParsableArguments {
+package struct Confirmation: ParsableArguments {
     @Flag(help: "Skip the confirmation prompt.")
     var yes = false
+
+    package init() {}
 
     /// Whether a person is there to answer a question that a script would not be asked.
     var hasAudience: Bool { !yes && isatty(STDIN_FILENO) == 1 && Terminal.isInteractive }
 
+    package func ask(_ question: String) throws { try ask(question, unless: nil) }
+
     /// Returns only if the user confirms or this is a dry run.
-    func ask(_ question: String, unless dryRun: DryRunOptions? = nil) throws {
+    func ask(_ question: String, unless dryRun: DryRunOptions?) throws {
         guard !yes, !(dryRun?.isOn ?? false) else { return }
         guard isatty(STDIN_FILENO) == 1 else {
             Terminal.complain("\(question) Standard input is not a terminal, so pass --yes to confirm.")

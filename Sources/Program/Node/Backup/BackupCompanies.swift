@@ -8,8 +8,11 @@ import Wire
 /// What a backup says about the companies that shared the cluster.
 package struct BackupCompanies: Sendable {
     /// Empty if the backup has no charter.
-    package private(set) var names: [String] = []
-    private(set) var founder: String?
+    package var names: [String] { charter?.companies.map(\.name) ?? [] }
+    /// The companies whose private data needs their keys.
+    package var sealing: [String] { names.filter { charter?.keys[$0] != nil } }
+    var founder: String? { charter?.founder }
+    private var charter: Charter?
     private var authorities: [RegisterKey: CompanyAuthorities] = [:]
     private var hasCompanyKeys: Bool = false
 
@@ -23,8 +26,7 @@ package struct BackupCompanies: Sendable {
     mutating func note(_ key: RegisterKey, _ version: Version) throws {
         switch RegisterKeys.kind(of: key) {
         case .charter:
-            let charter = try RecordCodec.decodeCharter(version.content)
-            (names, founder) = (charter.companies.map(\.name), charter.founder)
+            charter = try RecordCodec.decodeCharter(version.content)
         case .apiKey where (try? RecordCodec.decodeAPIKey(version.content))?.company != nil: hasCompanyKeys = true
         case nil where RegisterKeys.isAuthorities(key): authorities[key] = CompanyAuthorities(content: version.content)
         default: break
@@ -47,6 +49,7 @@ package struct BackupCompanies: Sendable {
                 """
             )
         }
+        _ = try CompanyKeyFile(in: directory).read(needing: charter?.keyNames(of: holders[0]) ?? [])
         return holders[0]
     }
 }

@@ -23,6 +23,7 @@ extension ClusterFiles {
     /// - Throws: `ConfigurationError` if the directory lacks something that `add` needs.
     public static func usesPlainHTTP(in directory: String, replacing predecessor: Int? = nil) throws -> Bool {
         _ = try ClusterCertificates(in: directory).authority()
+        _ = try CompanyKeyFile(in: directory).read()
         return try sample(in: directory, preferring: predecessor).configuration.api.certificate == nil
     }
 
@@ -72,7 +73,7 @@ extension ClusterFiles {
         configuration.peer = addition.node.peerSettings
         configuration.members = members
         try configuration.check()
-        try addition.node.createFolder(folder, issuedBy: authority)
+        try addition.node.createFolder(folder, issuedBy: authority, keyring: CompanyKeyFile(in: directory).read())
         try configuration.formatStore(in: folder)
         for file in configuration.sharedFiles { try copy(file, from: source, to: folder, SecretFile.createPublic) }
         for file in configuration.sharedSecretFiles { try copy(file, from: source, to: folder, SecretFile.create) }

@@ -9,6 +9,7 @@ import Storage
 /// Creates a cluster's files: its certificate authority (CA), and a self-contained folder for each node.
 ///
 ///     DIR/ca.pem, ca.key          the CA; keep the key off the nodes
+///     DIR/company.key             the key to private data once the cluster is shared; each node has a copy
 ///     DIR/node-1/node.yaml        the configuration
 ///     DIR/node-1/node.pem, .key   the node's certificate, next to a copy of the CA's (ca.pem)
 ///     DIR/node-1/data/            the formatted store
@@ -57,6 +58,7 @@ public enum ClusterFiles {
         let authority =
             try plan.keptAuthority.map { try ClusterCertificates(in: $0).authority(continuedAs: clusterID, now: now) }
             ?? ClusterAuthority.create(clusterID: clusterID, now: now)
+        let keyring = try plan.keptAuthority.map { try CompanyKeyFile(in: $0).read() } ?? Keyring([.make()])
         let files = FileManager.default
         try files.createDirectory(atPath: directory, withIntermediateDirectories: true)
         guard try files.contentsOfDirectory(atPath: directory).isEmpty else {
@@ -64,6 +66,7 @@ public enum ClusterFiles {
         }
         try SecretFile.createPublic(authority.certificatePEM, at: directory + "/ca.pem")
         try SecretFile.create(authority.privateKeyPEM, at: directory + "/ca.key")
+        try CompanyKeyFile(in: directory).add(keyring)
         let (token, firstKey) = BootstrapKey.make()
         guard let mail = MailAddress(plan.administrator) else { throw ConfigurationError("no administrator") }
         let (password, firstAccount) = BootstrapAccount.make(mail: mail, cost: plan.passwordCost)
@@ -92,7 +95,7 @@ public enum ClusterFiles {
         var configurations: [(path: String, text: String)] = []
         for (node, key) in zip(plan.nodes, keys) {
             let folder = "\(directory)/node-\(node.number)"
-            try node.createFolder(folder, key: key, issuedBy: authority)
+            try node.createFolder(folder, key: key, issuedBy: authority, keyring: keyring)
             let configuration = NodeConfiguration(
                 cluster: clusterID,
                 node: node.number,
@@ -118,7 +121,7 @@ public enum ClusterFiles {
                 let store = try Store.open(
                     at: folder + "/data",
                     expecting: (clusterID, configuration.nodeID),
-                    indexRules: .registry,
+                    indexRules: .registry(keyring),
                     onFatal: onFatal
                 )
                 defer { store.close() }

@@ -1,3 +1,4 @@
+import Registry
 import Foundation
 import Paxos
 import PeerTransport
@@ -29,8 +30,8 @@ extension ClusterPlan.Node {
         )
     }
 
-    /// Creates the node's folder with its key and certificates.
-    func createFolder(_ folder: String, key: NodeKey = NodeKey(), issuedBy authority: ClusterAuthority) throws {
+    /// Creates the node's folder with its keys and certificates.
+    func createFolder(_ folder: String, key: NodeKey = NodeKey(), issuedBy authority: ClusterAuthority, keyring: Keyring) throws {
         let certificate = try authority.issueNodeCertificate(
             node: NodeID(UInt16(number)),
             hosts: certificateHosts,
@@ -42,5 +43,6 @@ extension ClusterPlan.Node {
         try SecretFile.createPublic(authority.certificatePEM, at: folder + "/ca.pem")
         try SecretFile.createPublic(certificate.certificatePEM, at: folder + "/node.pem")
         try SecretFile.create(certificate.privateKeyPEM, at: folder + "/node.key")
+        try CompanyKeyFile(in: folder).add(keyring)
     }
 }

@@ -10,6 +10,7 @@ import Replication
 ///     DIR/request.txt                 the join request, until the node is admitted
 ///     DIR/request.key, .secret        the node's key and the administrator's credentials, as long as the request
 ///     DIR/ca.pem, ca.key              the company's CA, which later nodes of the company reuse
+///     DIR/company.key                 the key to the company's private data, which each of its nodes gets
 ///     DIR/node-4/                     the node's folder
 ///     DIR/before-restore-1a2b3c4d/    the nodes' folders and the ca.pem of a cluster that a restore has replaced
 package struct JoiningDirectory {
@@ -104,8 +105,9 @@ package struct JoiningDirectory {
         return aside
     }
 
-    /// Creates the admitted node's folder, and returns the path of its configuration file.
-    package func finish(cluster: String, epoch: Int, members: [NodeConfiguration.Member]) throws -> String {
+    /// Creates the admitted node's folder, and returns the path of its configuration file. `keys` names the company's
+    /// keys in the charter.
+    package func finish(cluster: String, epoch: Int, members: [NodeConfiguration.Member], keys: [String]) throws -> String {
         let key = try NodeKey(pem: String(decoding: PEMFile.read(keyFile), as: UTF8.self))
         let store = try earlierRequest()?.store.description
         guard let own = members.first(where: { $0.key == key.fingerprint }), own.store == store else {
@@ -127,10 +129,14 @@ package struct JoiningDirectory {
         try configuration.check()
         let folder = NodeFolders(in: directory).folder(of: own.node)
         let authority = try authority(of: cluster)
+        let file = CompanyKeyFile(in: directory)
+        // Only a new company gets a key. One that returns may have data under a key that is elsewhere.
+        if !file.exists, keys.isEmpty, try earlierRequest()?.administrator != nil { try file.add(Keyring([.make()])) }
+        let keyring = try file.read(needing: keys)
         // The configuration is written last, so a folder without one is left from an interrupted run and has never voted.
         if !FileManager.default.fileExists(atPath: folder + "/node.yaml") {
             try? FileManager.default.removeItem(atPath: folder)
-            try node.createFolder(folder, key: key, issuedBy: authority)
+            try node.createFolder(folder, key: key, issuedBy: authority, keyring: keyring)
             try configuration.formatStore(in: folder)
             try SecretFile.createPublic(configuration.text, at: folder + "/node.yaml")
         }

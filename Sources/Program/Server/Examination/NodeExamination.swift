@@ -1,3 +1,4 @@
+import Registry
 import Foundation
 import Node
 import Paxos
@@ -71,6 +72,14 @@ public struct NodeExamination: Sendable {
             findings.append(.wrong("configuration", "\(error)"))
         }
         findings += secretFiles(of: node) + certificates(of: node) + store(of: node)
+        // The configuration check has reported a file that is damaged or lacks a key.
+        if membership.isShared, let keys = try? NeededKeys(node, beside: path).keyring().keys {
+            findings.append(
+                keys.isEmpty
+                    ? .notable("company key", "none, so this node can't seal private data", "e164 company key --help")
+                    : .fine("company key", keys.map(\.description).joined(separator: ", "))
+            )
+        }
         if let backup = node.backup {
             findings.append(Self.backups(ScheduledBackups(node, beside: path), every: backup.everyHours))
         }
@@ -80,7 +89,7 @@ public struct NodeExamination: Sendable {
     /// Checks that other users on the machine can't read the node's credentials.
     private func secretFiles(of node: NodeConfiguration) -> [Finding] {
         let files =
-            [path, node.resolve(node.peer.privateKey, beside: path)]
+            [path, CompanyKeyFile(beside: path).path, node.resolve(node.peer.privateKey, beside: path)]
             + [node.api.privateKey].compactMap(\.self).map { node.resolve($0, beside: path) }
         let open = Set(files).sorted().filter { file in
             let mode = (try? FileManager.default.attributesOfItem(atPath: file))?[.posixPermissions] as? NSNumber

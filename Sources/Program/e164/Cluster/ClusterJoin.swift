@@ -112,7 +112,8 @@ struct ClusterJoin: AsyncParsableCommand {
             let configuration = try files.finish(
                 cluster: admission.cluster,
                 epoch: admission.membership.epoch,
-                members: admission.membership.configuredMembers
+                members: admission.membership.configuredMembers,
+keys: admission.companyKeys ?? []
             )
             for member in admission.membership.configuredMembers
             where member.company == company.name && member.key != request.nodeKey {
@@ -123,6 +124,15 @@ struct ClusterJoin: AsyncParsableCommand {
             Terminal.say("The node was admitted, and becomes a voter once it has caught up. Start it on its machine:")
             NodeArrival.sayHowToStart(configuration)
             Terminal.say("Log in only at your own nodes, and give your clients \(directory)/ca.pem.")
+            let keys = CompanyKeyFile(in: directory)
+            Terminal.say(
+                keys.exists
+                    ? keys.reminder
+                    : """
+                    Warning: \(keys.path) is missing, so this node can't seal or read private data. Put your copy \
+                    there if you have one, and run `e164 company key \(directory.shellWord)` before you start the node.
+                    """
+            )
         }
     }
 

@@ -65,7 +65,7 @@ struct ClusterRestore: ParsableCommand {
     @Option(
         name: .customLong("keep-ca"),
         help: ArgumentHelp(
-            "Keep the CA whose ca.pem and ca.key are in this directory, so that clients need no new ca.pem.",
+            "Keep the CA whose ca.pem and ca.key are in this directory, so that clients need no new ca.pem. Its company.key is kept too.",
             valueName: "directory"
         )
     )
@@ -147,6 +147,15 @@ struct ClusterRestore: ParsableCommand {
     private static func say(_ companies: BackupCompanies, restoredBy company: String?) {
         guard !companies.names.isEmpty else { return }
         guard let company else {
+            if !companies.sealing.isEmpty {
+                Terminal.say(
+                    """
+                    Warning: the new nodes can't read the private data of \(companies.sealing.joined(separator: ", ")). \
+                    To read a company's, append its company.key to the one in the new directory, and run `e164 company \
+                    key` with that directory.
+                    """
+                )
+            }
             return Terminal.say(
                 """
                 Warning: the new cluster has one operator. It has no member companies and no approvals, so the \

@@ -1,0 +1,44 @@
+import Foundation
+import Logging
+import Node
+import Registry
+import Storage
+
+/// Keeps the names of the company's keys in the data directory, so that `company.key` can be checked without the store.
+///
+/// `e164 doctor` can't open a running node's store. And opening one after a crash indexes its last changes, which must not
+/// happen with the wrong keys.
+struct NeededKeys: Sendable {
+    let file: CompanyKeyFile
+    private let path: String
+
+    init(_ configuration: NodeConfiguration, beside path: String) {
+        file = CompanyKeyFile(beside: path)
+        self.path = configuration.resolve(configuration.data, beside: path) + "/company-key-names"
+    }
+
+    private var names: [String] {
+        ((try? String(contentsOfFile: path, encoding: .utf8)) ?? "").split(separator: "\n").map(String.init)
+    }
+
+    func keyring() throws -> Keyring { try file.read(needing: names) }
+
+    /// Follows the charter until it is canceled. A node that has joined learns only here that it lacks a key.
+    func follow(_ records: Records, logger: Logger) async {
+        var known: [String] = []
+        repeat {
+            guard let names = records.knownCharter?.keyNames(of: records.nodeCompany), let key = names.last,
+                names != known
+            else { continue }
+            known = names
+            // If this fails, the next start checks the store and repeats it.
+            try? DurableFile.write(names.map { $0 + "\n" }.joined(), to: path)
+            do {
+                try file.check(records.keyring, has: names)
+                logger.notice("the company's new private data is sealed", metadata: ["key.name": "\(key)"])
+            } catch {
+                logger.error("this node lacks a company key, and won't restart without it", metadata: ["reason": "\(error)"])
+            }
+        } while (try? await Task.sleep(for: .seconds(1))) != nil
+    }
+}
