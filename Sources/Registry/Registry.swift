@@ -297,7 +297,9 @@ public final class Registry: Sendable {
         await withTaskGroup { group in
             group.addTask {
                 await self.scheduler.run(
-                    self.tasks + [self.nodes.announcement(file), self.nodes.authorityAnnouncement, self.records.keyAdoption]
+                    self.tasks + [
+                        self.nodes.announcement(file), self.nodes.authorityAnnouncement, self.records.keyAdoption,
+                    ]
                 )
             }
             // These begin at each start and have no items that become due, so they are not background tasks.

@@ -1,5 +1,6 @@
 """A company with a directory and a network namespace of its own, which shares files only through `hand_over`."""
 
+import functools
 import json
 import os
 import re
@@ -24,6 +25,7 @@ def wait_for(what, condition, seconds=90):
     return result
 
 
+@functools.cache
 def open_network():
     """Joins the companies with a bridge. Routing needs a setting in /proc/sys, which Docker mounts read-only."""
     shell("ip link set lo up && mount -t tmpfs tmpfs /run && ip link add companies up type bridge")
@@ -39,6 +41,7 @@ class Company:
         self.prefix = ["nsenter", f"--net=/run/netns/{name}"] if subnet else []
         self.processes, self.received, self.secrets = {}, [], []
         self.key = self.url = None
+        self.program = PROGRAM
         if subnet:
             inside = " ".join(self.prefix)
             shell(
@@ -65,7 +68,7 @@ class Company:
         )
 
     def attempt(self, line, stdin=""):
-        return self.execute(PROGRAM, *line.split(), stdin=stdin)
+        return self.execute(self.program, *line.split(), stdin=stdin)
 
     def run(self, line, stdin=""):
         result = self.attempt(line, stdin)
@@ -75,7 +78,8 @@ class Company:
     def json(self, line):
         return json.loads(self.run(line + " --format json").stdout)
 
-    def launch(self, label, line, program=PROGRAM):
+    def launch(self, label, line, program=None):
+        program = program or self.program
         with open(self.folder / f"{label}.out", "a") as out, open(self.folder / f"{label}.log", "a") as log:
             self.processes[label] = subprocess.Popen(
                 [*self.prefix, program, *line.split()], cwd=self.folder, env=self.environment(), stdout=out, stderr=log
@@ -89,7 +93,11 @@ class Company:
         process.terminate()
         process.wait()
 
-    def start(self, node, program=PROGRAM):
+    def kill(self, label):
+        self.processes[label].kill()
+        self.stop(label)
+
+    def start(self, node, program=None):
         self.launch(f"node-{node}", f"node --config cluster/node-{node}/node.yaml", program)
 
     def log_in(self, url):

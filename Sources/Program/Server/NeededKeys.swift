@@ -37,7 +37,10 @@ struct NeededKeys: Sendable {
                 try file.check(records.keyring, has: names)
                 logger.notice("the company's new private data is sealed", metadata: ["key.name": "\(key)"])
             } catch {
-                logger.error("this node lacks a company key, and won't restart without it", metadata: ["reason": "\(error)"])
+                logger.error(
+                    "this node lacks a company key, and won't restart without it",
+                    metadata: ["reason": "\(error)"]
+                )
             }
         } while (try? await Task.sleep(for: .seconds(1))) != nil
     }

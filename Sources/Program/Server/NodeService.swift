@@ -108,7 +108,14 @@ public struct NodeService {
             logger: logger
         )
         let programs = ConnectedPrograms(peers: peers, admission: admission, replica: replica)
-        let registry = try openRegistry(replica, keyring, programs, audit, backup, messenger: post?.messenger ?? NoMessenger())
+        let registry = try openRegistry(
+            replica,
+            keyring,
+            programs,
+            audit,
+            backup,
+            messenger: post?.messenger ?? NoMessenger()
+        )
         // Use one client thread per core, in addition to the replica's thread. With 256 connections on two cores, using
         // one thread fewer was slower.
         let clientThreads = MultiThreadedEventLoopGroup(numberOfThreads: System.coreCount)

@@ -11,12 +11,14 @@ package final class Keyring: Sendable {
 
     /// Oldest first.
     package let keys: [CompanyKey]
+    /// The names of the keys that the company has given up, and that its nodes therefore start without.
+    package let lost: [String]
     private let own: [SealingKey]
     /// By header, because an agreement takes far longer than sealing a value.
     private let pairs: Mutex<[[UInt8]: SealingKey]> = Mutex([:])
 
-    package init(_ keys: [CompanyKey]) {
-        self.keys = keys
+    package init(_ keys: [CompanyKey], lost: [String] = []) {
+        (self.keys, self.lost) = (keys, lost)
         own = keys.compactMap { SealingKey($0, $0.publicKey) }
     }
 

@@ -32,8 +32,12 @@ struct CompanyKeyTests {
 
     @discardableResult
     private func restart(
-        _ node: UInt16, of cluster: SharedCluster, _ keys: [CompanyKey], lost: [CompanyKey] = [],
-        programs: any NodePrograms = SameProgram(), adopts: Bool = true
+        _ node: UInt16,
+        of cluster: SharedCluster,
+        _ keys: [CompanyKey],
+        lost: [CompanyKey] = [],
+        programs: any NodePrograms = SameProgram(),
+        adopts: Bool = true
     ) async -> Registry {
         let registry = Registry(
             registers: MemoryRegisters(beside: cluster.fixture.registers, node: NodeID(node)),
@@ -52,7 +56,8 @@ struct CompanyKeyTests {
     private func addNode(of name: String, to cluster: inout SharedCluster, replacing old: NodeID? = nil) async throws {
         let (applicant, alpha) = (cluster.applicant(name, mail: "second@\(name).example"), cluster.alpha)
         let join = applicant.request
-        _ = try await alpha.registry.proposals.admit(join, fingerprint: join.fingerprint, replacing: old, alpha.request).done()
+        _ = try await alpha.registry.proposals.admit(join, fingerprint: join.fingerprint, replacing: old, alpha.request)
+            .done()
         try await cluster.start(applicant)
         await alpha.registry.runDueWork()
     }

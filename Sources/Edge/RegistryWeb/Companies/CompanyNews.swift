@@ -13,10 +13,20 @@ struct CompanyNews: Sendable {
     private static let namedCredentials: Int = 20
 
     private let log: AdministrationLog
+    private let cluster: Cluster
     private let searches: CountCache<Reader, AdministrationLog.Interventions> = CountCache()
 
-    init(log: AdministrationLog) {
-        self.log = log
+    init(log: AdministrationLog, cluster: Cluster) {
+        (self.log, self.cluster) = (log, cluster)
+    }
+
+    /// What is wrong with the sealing of an administrator's company, or `nil` if nothing is.
+    func sealingAlert(_ caller: Caller, _ request: PageRequest) -> String? {
+        guard caller.role == .systemAdministrator, let charter = request.records.knownCharter,
+            let company = charter.company(of: caller)
+        else { return nil }
+        let state = cluster.sealingState(of: company, under: charter)
+        return state.problem == nil ? nil : "Your company's private data: " + state.text
     }
 
     /// The proposals that wait for the answer of the caller's company, or `nil` if there are none.

@@ -45,7 +45,7 @@ struct CompanyPages: Sendable {
             "companies": try companies.list(for: caller).value(site).map { overview -> Model in
                 [
                     "name": overview.company.name, "isOwn": overview.company.name == own,
-"privateData": overview.sealing.text,
+                    "privateData": overview.sealing.text,
                     "carriers": overview.company.carriers.map { ["text": site.carrier($0)] as Model },
                     "nodes": overview.nodes.map { member -> Model in
                         [

@@ -115,6 +115,7 @@ struct DashboardPages: Sendable {
             if !attempts.isEmpty { alerts.append((attempts, "/help#pin", "About \(PageCountry.pin)s")) }
         }
         alerts += companies.unconfirmedCredentials(caller, request)
+        if let text = companies.sealingAlert(caller, request) { alerts.append((text, "/companies", "View companies")) }
         if case .done(let listed, _) = hooks.list(visibleTo: caller) {
             let all = listed.map(\.record)
             if caller.ocn != nil, all.contains(where: { $0.state == .gone }) {

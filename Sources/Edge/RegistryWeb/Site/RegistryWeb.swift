@@ -63,7 +63,7 @@ public enum RegistryWeb {
                 hooks: registry.hooks,
                 changes: registry.changes,
                 blocks: registry.blocks,
-                companies: CompanyNews(log: registry.administration)
+                companies: CompanyNews(log: registry.administration, cluster: registry.cluster)
             ).routes,
             PasskeyPages(sessions: registry.sessions, profile: profile).routes,
             ProgramPages(sessions: registry.sessions).routes,

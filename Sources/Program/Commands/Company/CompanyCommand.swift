@@ -85,7 +85,13 @@ struct CompanyList: AsyncParsableCommand {
 
     @OptionGroup var list: PagedListOptions
 
-    func run() async throws { try await list.run(\.companies.list, id: "name", columns: ["name", "nodes", "carriers", "administrators", "privateData"]) }
+    func run() async throws {
+        try await list.run(
+            \.companies.list,
+            id: "name",
+            columns: ["name", "nodes", "carriers", "administrators", "privateData"]
+        )
+    }
 }
 
 struct CompanyUpdate: AsyncParsableCommand {

@@ -31,7 +31,12 @@ extension ClusterPlan.Node {
     }
 
     /// Creates the node's folder with its keys and certificates.
-    func createFolder(_ folder: String, key: NodeKey = NodeKey(), issuedBy authority: ClusterAuthority, keyring: Keyring) throws {
+    func createFolder(
+        _ folder: String,
+        key: NodeKey = NodeKey(),
+        issuedBy authority: ClusterAuthority,
+        keyring: Keyring
+    ) throws {
         let certificate = try authority.issueNodeCertificate(
             node: NodeID(UInt16(number)),
             hosts: certificateHosts,

@@ -44,7 +44,9 @@ package struct CompanyKeyFile: Sendable {
     func add(_ keyring: Keyring) throws -> Bool {
         let old = try read()
         let new = Keyring(
-            keyring.keys.filter { !old.has($0.publicKey) }, lost: keyring.lost.filter { !old.lost.contains($0) })
+            keyring.keys.filter { !old.has($0.publicKey) },
+            lost: keyring.lost.filter { !old.lost.contains($0) }
+        )
         guard !new.keys.isEmpty || !new.lost.isEmpty else { return false }
         let text = (exists ? try text() + "\n" : "") + new.text
         _ = try parse(text)
@@ -54,7 +56,11 @@ package struct CompanyKeyFile: Sendable {
 
     /// Gives a company's directory a key, and its node folders all of its keys. Returns the files that changed.
     package func provide(addingKey: Bool, losing names: [String]) throws -> [String] {
-        guard exists || ["/ca.pem", "/request.txt"].contains(where: { FileManager.default.fileExists(atPath: directory + $0) })
+        guard
+            exists
+                || ["/ca.pem", "/request.txt"].contains(where: {
+                    FileManager.default.fileExists(atPath: directory + $0)
+                })
         else {
             throw ConfigurationError("\(directory) is not a directory that `e164 cluster create` or `join` wrote")
         }

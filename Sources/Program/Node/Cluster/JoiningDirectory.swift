@@ -107,7 +107,9 @@ package struct JoiningDirectory {
 
     /// Creates the admitted node's folder, and returns the path of its configuration file. `keys` names the company's
     /// keys in the charter.
-    package func finish(cluster: String, epoch: Int, members: [NodeConfiguration.Member], keys: [String]) throws -> String {
+    package func finish(cluster: String, epoch: Int, members: [NodeConfiguration.Member], keys: [String]) throws
+        -> String
+    {
         let key = try NodeKey(pem: String(decoding: PEMFile.read(keyFile), as: UTF8.self))
         let store = try earlierRequest()?.store.description
         guard let own = members.first(where: { $0.key == key.fingerprint }), own.store == store else {

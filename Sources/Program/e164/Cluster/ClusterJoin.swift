@@ -113,7 +113,7 @@ struct ClusterJoin: AsyncParsableCommand {
                 cluster: admission.cluster,
                 epoch: admission.membership.epoch,
                 members: admission.membership.configuredMembers,
-keys: admission.companyKeys ?? []
+                keys: admission.companyKeys ?? []
             )
             for member in admission.membership.configuredMembers
             where member.company == company.name && member.key != request.nodeKey {

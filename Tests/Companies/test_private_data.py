@@ -1,0 +1,232 @@
+"""Follows "Private data" in docs/operating/COMPANIES.md with real nodes."""
+
+import json
+import os
+import re
+import shutil
+import tempfile
+import unittest
+
+from company import PROGRAM, Company, open_network, wait_for
+
+CARRIERS = {"alpha": "9104", "beta": "073H", "gamma": "6529"}
+NUMBER, PORTED = "+12127361000", "+12127361001"
+BILLING = f"""number,Account Name,Account No,notes,tags,reference
+{NUMBER},Quokka Dental,quokka-4711,quokka note,quokkatag,quokka-line
+{PORTED},Quokka Dental,quokka-4711,,,
+"""
+JOB_SIZE = 12_000
+
+
+def setUpModule():
+    open_network()
+
+
+class SealingTest(unittest.TestCase):
+    def setUp(self):
+        root = self.enterContext(tempfile.TemporaryDirectory())
+        self.alpha, self.beta, self.gamma = self.companies = [Company(self, root, name) for name in CARRIERS]
+
+    def place(self, node):
+        return f"127.0.0.1:745{node}:845{node} --plain-http"
+
+    def start(self, company, node):
+        company.start(node)
+        company.log_in(f"http://127.0.0.1:845{node}")
+        wait_for(f"node {node} to vote", lambda: node in company.voters())
+
+    def found(self):
+        alpha = self.alpha
+        created = alpha.run(f"cluster create cluster --node {self.place(1)}")
+        alpha.note_secrets(created.stdout + created.stderr)
+        self.start(alpha, 1)
+        for ocn in CARRIERS.values():
+            alpha.run(f"ocn add {ocn} --company Carrier{ocn}")
+        return wait_for("the founding", lambda: alpha.attempt("company add alpha --ocn 9104 --yes").stdout)
+
+    def admit(self, company, node, options="", replace=""):
+        fingerprint = company.ask_to_join(self.alpha, self.place(node), options + replace)
+        self.alpha.run(f"cluster admit request.txt --fingerprint {fingerprint} {replace}")
+
+    def join(self, company, node):
+        self.admit(company, node, f"--ocn {CARRIERS[company.name]} --administrator ops@{company.name}.example")
+        company.finish_joining()
+        self.start(company, node)
+
+    def carrier_key(self, company):
+        added = company.run(f"key add --name billing --ocn {CARRIERS[company.name]}")
+        return "--api-key " + re.search(r"e164_\w+", added.stdout)[0]
+
+    def import_billing(self):
+        self.billing = self.carrier_key(self.beta)
+        (self.beta.folder / "billing.csv").write_text(BILLING)
+        self.beta.run(f"number import billing.csv --add-customers {self.billing}")
+
+    def beta_reads_everything(self):
+        searches = ["--tag quokkatag", "--text quokkatag", "--reference quokka-line", "--customer quokka-4711"]
+        for search in searches:
+            wait_for(search, lambda s=search: NUMBER in self.beta.attempt(f"number list {s} --quiet {self.billing}").stdout)
+        self.assertEqual(self.beta.json(f"number show {NUMBER} {self.billing}")["notes"], "quokka note")
+        self.assertIn("Quokka Dental", self.beta.run(f"customer list --text quokka {self.billing}").stdout)
+
+    def backup_without_markers(self, company):
+        """Unlike a store, a backup is not compressed."""
+        backup = company.folder / company.json("cluster backup")["file"]
+        self.assertIn(b"Carrier073H", backup.read_bytes())
+        for file in [backup, *company.folder.glob("*.log")]:
+            self.assertEqual(re.findall(rb"(?i)quokka.{0,12}", file.read_bytes()), [], file)
+        return backup
+
+    def wait_for_state(self, company, text):
+        def states():
+            return json.loads(company.attempt("company list --format json").stdout or "[]")
+
+        wait_for(text, lambda: any(row["name"] == company.name and text in row["privateData"] for row in states()))
+
+
+class PrivateData(SealingTest):
+    def test_a_lost_node_a_restore_and_a_lost_key(self):
+        self.assertIn("Sealed", self.found())
+        self.join(self.beta, 2)
+        self.assertIn("Keep a copy of cluster/company.key", self.beta.log("join"))
+        self.import_billing()
+        self.join(self.gamma, 3)
+        self.assertNotIn("peer's store", self.gamma.log("node-3"))
+        self.wrong_key()
+        self.lost_node()
+        self.backup_without_markers(self.alpha)
+        self.restore(self.backup_without_markers(self.gamma))
+        self.lost_key()
+
+    def wrong_key(self):
+        beta, folder = self.beta, self.beta.folder / "cluster/node-2"
+        file, config = folder / "company.key", "--config cluster/node-2/node.yaml"
+        right = file.read_text()
+        self.assertEqual(file.stat().st_mode & 0o777, 0o600)
+        wait_for("the log line", lambda: "private data is sealed" in beta.log("node-2"))
+        file.chmod(0o644)
+        self.assertRegex(beta.attempt(f"doctor {config}").stdout, r"WRONG.*can read .*company.key")
+        file.unlink()
+        self.assertRegex(beta.attempt(f"doctor {config}").stdout, r"WRONG.*company.key is missing")
+        beta.kill("node-2")
+        before = {path: path.stat().st_mtime_ns for path in folder.glob("data/**/*")}
+        other = (self.alpha.folder / "cluster/company.key").read_text()
+        for text, error in [(right[:-5], "is damaged in line 2"), (other, "has only other keys")]:
+            file.write_text(text)
+            self.assertIn(error, beta.attempt(f"node {config}").stderr)
+        self.assertEqual({path: path.stat().st_mtime_ns for path in folder.glob("data/**/*")}, before)
+        (folder / "data/company-key-names").unlink()
+        self.assertIn("has only other keys", beta.attempt(f"node {config}").stderr)
+        file.unlink()
+        beta.run("company key cluster")
+        self.assertEqual(file.read_text(), right)
+        self.start(beta, 2)
+        self.beta_reads_everything()
+
+    def lost_node(self):
+        alpha, beta = self.alpha, self.beta
+        alpha.run(f"port request {PORTED} --without-pin --name Quokka --account quokka-4711 {self.carrier_key(alpha)}")
+        order = f"order place allocate --count {JOB_SIZE} --area-code 312 --set tags=quokkajob --yes"
+        beta.launch("order", f"{order} {self.billing}")
+        wait_for("the job", lambda: "running" in beta.run(f"order list {self.billing}").stdout)
+        beta.kill("node-2")
+        beta.stop("order")
+        shutil.rmtree(beta.folder / "cluster/node-2")
+
+        file = beta.folder / "cluster/company.key"
+        kept = file.rename(beta.folder / "kept.key")
+        self.admit(beta, 4, replace="--replace 2")
+        self.assertNotEqual(beta.processes.pop("join").wait(60), 0)
+        self.assertIn("company.key is missing", beta.log("join"))
+        self.assertFalse(file.exists())
+        shutil.copy(kept, file)
+        beta.run(f"cluster join cluster {self.place(4)} --company beta --node {alpha.url} --replace 2")
+        self.start(beta, 4)
+        self.beta_has_its_port_and_job()
+
+    def beta_has_its_port_and_job(self):
+        self.beta_reads_everything()
+        self.assertIn("quokka-4711", self.beta.run(f"port show {PORTED} {self.billing}").stdout)
+        wait_for("the job's end", lambda: "running" not in self.beta.run(f"order list {self.billing}").stdout)
+        tagged = f"number list --tag quokkajob --all --quiet {self.billing}"
+        wait_for("the job's numbers", lambda: len(self.beta.run(tagged).stdout.split()) == JOB_SIZE)
+
+    def restore(self, backup):
+        alpha, beta = self.alpha, self.beta
+        for company in self.companies:
+            for label in list(company.processes):
+                company.stop(label)
+        restore = f"cluster restore {backup} --node {self.place(1)}"
+        self.assertIn("can't read the private data of alpha, beta, gamma", alpha.run(f"{restore} alone").stderr)
+
+        # Beta restores it, so the stores are filled with its key.
+        (beta.folder / "cluster").rename(beta.folder / "old")
+        (beta.folder / "old/company.key").unlink()
+        self.assertIn("company.key is missing", beta.attempt(f"{restore} cluster --keep-ca old").stderr)
+        self.assertFalse((beta.folder / "cluster").exists())
+        shutil.copy(beta.folder / "kept.key", beta.folder / "old/company.key")
+        beta.run(f"{restore} cluster --keep-ca old")
+        self.start(beta, 1)
+        self.beta_has_its_port_and_job()
+        beta.stop("node-1")
+        shutil.rmtree(beta.folder / "cluster")
+        (beta.folder / "old").rename(beta.folder / "cluster")
+
+        # Alpha restores it, and beta returns.
+        (alpha.folder / "cluster").rename(alpha.folder / "old")
+        alpha.run(f"{restore} cluster --keep-ca old")
+        self.start(alpha, 1)
+        self.admit(beta, 2)
+        beta.finish_joining()
+        self.start(beta, 2)
+        self.beta_has_its_port_and_job()
+
+    def lost_key(self):
+        beta = self.beta
+        beta.stop("node-2")
+        (beta.folder / "cluster/node-2/company.key").unlink()
+        lost = re.search(r"--lost \w+", beta.attempt("node --config cluster/node-2/node.yaml").stderr)[0]
+        self.assertIn("is not lost", beta.attempt(f"company key cluster {lost} --yes").stderr)
+        (beta.folder / "cluster/company.key").unlink()
+        self.assertIn("pass --yes", beta.attempt(f"company key cluster {lost}").stderr)
+        beta.run(f"company key cluster {lost} --yes")
+        self.assertIn("Nothing was changed", beta.run(f"company key cluster {lost} --yes").stderr)
+        self.start(beta, 2)
+        self.assertIsNone(beta.json(f"number show {NUMBER} {self.billing}").get("notes"))
+        self.assertEqual(beta.json(f"number update {NUMBER} --set notes=quokka {self.billing}")["notes"], "quokka")
+        self.backup_without_markers(self.alpha)
+
+
+class KeyAdoption(SealingTest):
+    def test_a_cluster_that_was_shared_without_keys(self):
+        released = os.environ.get("E164_RELEASED_PROGRAM", PROGRAM)
+        # Releases before 0.5.0 can't share a cluster.
+        if self.alpha.execute(released, "company", "list", "--help").returncode == 0:
+            for company in self.companies:
+                company.program = released
+        self.has_keys = False
+        self.found()
+        self.join(self.beta, 2)
+        self.join(self.gamma, 3)
+        self.beta.run("number allocate +12127362000 --ocn 073H --set notes=wombat")
+
+        self.has_keys = True
+        for node, company in [(2, self.beta), (1, self.alpha), (3, self.gamma)]:
+            company.program = PROGRAM
+            if company is self.beta:
+                company.run("company key cluster")
+                self.assertIn("Nothing was changed", company.run("company key cluster").stderr)
+            elif re.match(r"0\.5\.", self.alpha.execute(released, "--version").stdout):
+                self.wait_for_state(self.beta, f"Not sealed. Node {node} runs 0.5.0")
+            company.stop(f"node-{node}")
+            self.start(company, node)
+        self.wait_for_state(self.beta, "stored before sealing stays readable")
+        self.wait_for_state(self.alpha, "no company.key")
+        self.import_billing()
+        self.beta_reads_everything()
+        self.assertIn(b"wombat", self.backup_without_markers(self.alpha).read_bytes())
+
+    def start(self, company, node):
+        for file in [] if self.has_keys else list(company.folder.glob("cluster/**/company.key")):
+            file.unlink()
+        super().start(company, node)
