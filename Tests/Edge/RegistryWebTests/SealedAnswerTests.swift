@@ -47,7 +47,7 @@ struct SealedAnswerTests {
     /// Alpha's node, after every copy of its key was lost.
     private func nodeWithNewKey() async -> WebFixture {
         let (core, records) = (own.core, own.core.registry.records)
-        let keyring = Keyring([.make(identifiers: records.identifiers)])
+        let keyring = Keyring([.make(identifiers: records.identifiers)], lost: records.keyring.keys.map(\.description))
         let registers = MemoryRegisters(beside: core.registers, node: NodeID(1))
         registers.index(with: keyring)
         let registry = Registry(

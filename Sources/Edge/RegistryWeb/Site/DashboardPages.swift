@@ -64,7 +64,7 @@ struct DashboardPages: Sendable {
         totals.append(("Blocks", "/blocks", await blocks.count(BlockQuery(ocn: caller.carrier, limit: 1))))
         if caller.carrier == nil {
             totals.append(("Carriers", "/ocns", ListTotal(count: request.records.tables.ocns.count)))
-        } else {
+        } else if request.records.refusalOfPrivateData(of: caller.carrier) == nil {
             totals.append(
                 ("Customers", "/customers", await request.site.customers.count(containing: nil, caller: caller))
             )
