@@ -52,6 +52,7 @@ public final class Registry: Sendable {
 
     private let scheduler: Scheduler
     private let secrets: Secrets
+    private let handover: Handover
 
     /// Creates a registry on top of a node's `registers`.
     ///
@@ -191,6 +192,7 @@ public final class Registry: Sendable {
         cluster = Cluster(records: records, audit: audit, backup: backup)
         nodes = Nodes(records: records, scheduler: scheduler)
         forks = Forks(records: records, logger: scheduler.logger)
+        handover = Handover(records: records, logger: scheduler.logger)
         policies = Policies(records: records)
         companies = Companies(records: records, cluster: cluster, apiKeys: apiKeys, accounts: accounts)
         admissions = Admissions(records: records, cluster: cluster, apiKeys: apiKeys)
@@ -287,7 +289,7 @@ public final class Registry: Sendable {
         [
             deactivations.steps, orders.jobs, mergers.progress, portReversals.completion, ports.completion,
             portOrders.progress, numbers.expiration, numbers.unindexedExpiration, erasures.retention, erasures.oldJobs,
-            certificates.expiration, customers.removals, forks.reports, proposals.progress,
+            certificates.expiration, customers.removals, forks.reports, proposals.progress, handover.task,
         ]
     }
 

@@ -69,6 +69,7 @@ package struct Companies: Sendable {
             let owned = records.tables.apiKeys.map(\.record).filter { key in
                 key.ocn != nil && key.revokedAt == nil && people.contains { $0.mail == key.owner }
             }
+            let notes = records.notes(onRemoving: name)
             let allowed = try await records.approved(
                 command,
                 or: .removeCompany(name),
@@ -78,7 +79,7 @@ package struct Companies: Sendable {
                         "carriers' API keys that end with them",
                         new: owned.isEmpty ? "none" : owned.map(\.id).listed
                     ),
-                ] + (charter.companies.count == 3 ? [.init("warning", new: Charter.warningForTwo)] : []),
+                ] + (charter.companies.count == 3 ? [.init("warning", new: Charter.warningForTwo)] : []) + notes,
                 request
             )
             try await shutOut(keys, people)
@@ -94,7 +95,9 @@ package struct Companies: Sendable {
         let change = ChangeCharter(context: records.context(request), change: change)
         let command = Command(key: RegisterKeys.charter, decide: change.decide)
         let notes: [Proposal.Difference] =
-            if case .updateCompany(let company)? = proposed { records.inheritance(of: company) } else { [] }
+            if case .updateCompany(let company)? = proposed {
+                records.inheritance(of: company) + records.notes(onUpdating: company)
+            } else { [] }
         return try await records.run(command, orPropose: proposed, noting: notes, request).value().record
     }
 

@@ -94,7 +94,9 @@ extension Hooks {
             let page = await records.registers.changes(after: position, limit: 64)
             for entry in page.entries where entry.position <= end {
                 guard RegisterKeys.kind(of: entry.register.key) == .number,
-                    let record = NumberRecord(content: entry.register.accepted.version.content)
+                    let record = NumberRecord(content: entry.register.accepted.version.content),
+                    // A resealed version has the time of an earlier one.
+                    !record.provenance.isResealed
                 else { continue }
                 return (entry.position, record.provenance.time)
             }

@@ -196,7 +196,7 @@ extension NumberPort {
             let party = state == .completed || isReversed || isMerged ? nil : changedBy
             events.append(PortEvent(kind: isMerged ? .merged : kind, time: changedAt, party: party, cause: cause))
         }
-        if let provenance, provenance.operation == .setRouting {
+        if let provenance, provenance.operation == .setRouting, !provenance.isResealed {
             events.append(PortEvent(kind: .rerouted, time: provenance.time, party: provenance.party(.gaining)))
         }
         if isDismissed, !former.isDismissed, let provenance {
@@ -247,7 +247,9 @@ extension PortOrderRecord {
                 add(.approved, isByUser ? provenance.time : former.respondBy, party, count: approved)
             }
             if dueAt != former.dueAt { add(.rescheduled(to: dueAt), provenance.time, changedBy) }
-            if provenance.operation == .setRouting { add(.rerouted, provenance.time, provenance.party(.gaining)) }
+            if provenance.operation == .setRouting, !provenance.isResealed {
+                add(.rerouted, provenance.time, provenance.party(.gaining))
+            }
             if state == .completed, former.state != .completed { add(.completed, dueAt, nil, count: count) }
             if isDismissed, !former.isDismissed { add(.dismissed, provenance.time, provenance.party(.gaining)) }
         }

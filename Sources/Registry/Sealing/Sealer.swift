@@ -66,5 +66,7 @@ struct Sealer: Sendable {
 }
 
 extension NumberRecord {
-    fileprivate var startsPort: Bool { provenance.operation == .requestPort && port?.requestedAt == updatedAt }
+    fileprivate var startsPort: Bool {
+        provenance.operation == .requestPort && !provenance.isResealed && port?.requestedAt == updatedAt
+    }
 }

@@ -171,6 +171,7 @@ extension ProtobufWriter {
         }
         optionalString(8, provenance.source)
         varint(9, provenance.trailingAttempts)
+        flag(10, provenance.isResealed)
     }
 
     private mutating func write(_ entry: RequestRing.Entry, before present: Timestamp) {
