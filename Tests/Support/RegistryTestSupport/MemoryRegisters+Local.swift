@@ -5,7 +5,7 @@ import Replication
 /// Searches of what one node knows.
 extension MemoryRegisters {
     public func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
-        let rows = localStore.index.rows(prefix: prefix, after: after, limit: limit)
+        let rows = localStore.index(of: node).rows(prefix: prefix, after: after, limit: limit)
         state.withLock { $0.indexRows += rows.count }
         return rows
     }
@@ -18,8 +18,8 @@ extension MemoryRegisters {
     public func addIndex(_ rows: [[UInt8]]) async {
         state.withLock { state in
             for row in rows {
-                state.store.index.insert(row)
-                state.behind[node]?.index.insert(row)
+                state.store.updateIndexes { $0.rows.insert(row) }
+                state.behind[node]?.updateIndexes { $0.rows.insert(row) }
             }
         }
     }
@@ -40,7 +40,7 @@ extension MemoryRegisters {
     }
 
     func lastRows(ofIndex: Bool, prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
-        let rows = (ofIndex ? localStore.index : localStore.keys).rows(prefix: prefix, from: prefix)
+        let rows = (ofIndex ? localStore.index(of: node) : localStore.keys).rows(prefix: prefix, from: prefix)
         return rows.prefix { $0.lexicographicallyPrecedes(end) }.suffix(limit).reversed()
     }
 
@@ -51,7 +51,7 @@ extension MemoryRegisters {
     }
 
     func index(prefix: [UInt8], from first: [UInt8]) -> MemoryRows {
-        MemoryRows(localStore.index.rows(prefix: prefix, from: first))
+        MemoryRows(localStore.index(of: node).rows(prefix: prefix, from: first))
     }
 
     public func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {

@@ -414,8 +414,8 @@ public final class MemoryRegisters: Registers {
     public func forgetIndex(_ rows: [[UInt8]]) async {
         state.withLock { state in
             for row in rows {
-                state.store.index.remove(row)
-                state.behind[node]?.index.remove(row)
+                state.store.updateIndexes { $0.rows.remove(row) }
+                state.behind[node]?.updateIndexes { $0.rows.remove(row) }
             }
         }
     }

@@ -5,10 +5,10 @@ import Replication
 /// One node's registers, with their history, index and feed. A copy is a snapshot.
 public struct MemoryStore: Sendable {
     public internal(set) var registers: [RegisterKey: [Version]] = [:]
-    var index = SortedRows()
+    /// The index of the nodes without a company key, and those of the others.
+    fileprivate var keylessIndex: MemoryIndex = MemoryIndex()
+    fileprivate var indexes: [NodeID: MemoryIndex] = [:]
     var keys = SortedRows()
-    /// The keys of all nodes that share this store, and so its index.
-    var keyring = Keyring.empty
     /// Each register's place in the feed.
     var positions: [RegisterKey: UInt64] = [:]
     /// Grows with every write.
@@ -20,24 +20,25 @@ public struct MemoryStore: Sendable {
         lastPosition += 1
         positions[key] = lastPosition
         if base == nil { keys.insert(Array(key.text.utf8)) }
-        let (old, rows) = (self.rows(of: key, base), self.rows(of: key, history.last))
-        let obsolete = old.filter { !rows.contains($0) }
-        for row in obsolete { index.remove(row) }
-        for row in rows + RegistryIndex.lastingRows(of: obsolete) { index.insert(row) }
+        updateIndexes { $0.replace(base, with: history.last, of: key) }
     }
 
-    private func rows(of key: RegisterKey, _ version: Version?) -> [[UInt8]] {
-        guard let version else { return [] }
-        var rows = keyring.indexRows(of: key, version)
-        keyring.forEachWordRow(of: key, version) { rows.append($0) }
-        return rows
+    func index(of node: NodeID) -> SortedRows { (indexes[node] ?? keylessIndex).rows }
+
+    mutating func updateIndexes(_ update: (inout MemoryIndex) -> Void) {
+        update(&keylessIndex)
+        for node in Array(indexes.keys) { update(&indexes[node, default: MemoryIndex()]) }
     }
 }
 
 extension MemoryRegisters {
-    /// Indexes the values that a node's keys open, from now on.
+    /// Gives this node an index of the values that its keys open.
     package func index(with keyring: Keyring) {
-        state.withLock { $0.store.keyring = Keyring($0.store.keyring.keys + keyring.keys) }
+        state.withLock { state in
+            let store = state.store
+            state.store.indexes[node] =
+                keyring.keys.isEmpty ? nil : store.keylessIndex.rebuilt(with: keyring, from: store.registers)
+        }
     }
 }
 

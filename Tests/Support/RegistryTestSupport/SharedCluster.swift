@@ -106,12 +106,12 @@ package struct SharedCluster: Sendable {
     }
 
     /// Admits a company at once, and waits until its node is a voter.
-    package mutating func admit(_ name: String, carriers: [OCN]) async throws {
+    package mutating func admit(_ name: String, carriers: [OCN], keyring: Keyring? = nil) async throws {
         let applicant = applicant(name, carriers: carriers)
         let join = applicant.request
         _ = try await alpha.registry.proposals.admit(join, fingerprint: join.fingerprint, replacing: nil, alpha.request)
             .done()
-        try await start(applicant)
+        try await start(applicant, keyring: keyring)
         await alpha.registry.runDueWork()
     }
 
