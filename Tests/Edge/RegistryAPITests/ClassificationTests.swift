@@ -4,16 +4,16 @@ import Testing
 
 @Suite("The classification of fields")
 struct ClassificationTests {
-    /// The stored properties of every record type in the module's source, by type name.
-    private static func storedProperties() throws -> [String: Set<String>] {
+    /// The stored properties of the types in the module's source whose declarations match, by type name.
+    static func storedProperties(of declaration: Regex<(Substring, Substring)>) throws -> [String: Set<String>] {
         let folder = GeneratedDocs.root.appendingPathComponent("Sources/Core/Numbering")
         var types: [String: Set<String>] = [:]
         for path in try FileManager.default.subpathsOfDirectory(atPath: folder.path) where path.hasSuffix(".swift") {
             var type: String?
             let text = try String(contentsOf: folder.appendingPathComponent(path), encoding: .utf8)
             for line in text.split(separator: "\n") {
-                if line.hasPrefix("public struct ") {
-                    type = line.prefixMatch(of: /public struct (\w+): \w+Record\b/).map { String($0.1) }
+                if line.hasPrefix("public struct ") || line.hasPrefix("package struct ") {
+                    type = line.prefixMatch(of: declaration).map { String($0.1) }
                 } else if line == "}" {
                     type = nil
                 } else if let type, !line.contains("{"), !line.contains("static "),
@@ -28,7 +28,7 @@ struct ClassificationTests {
 
     @Test("Every stored property of every record is classified exactly once")
     func complete() throws {
-        var stored = try Self.storedProperties()
+        var stored = try Self.storedProperties(of: /public struct (\w+): \w+Record\b/)
         #expect(stored.removeValue(forKey: "NumberRecord") == Set(NumberProperty.allCases.map(\.rawValue)))
         #expect(Set(stored.keys) == Set(PrivacyTables.records.map(\.type)))
         for record in PrivacyTables.records {

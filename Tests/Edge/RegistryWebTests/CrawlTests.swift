@@ -1,3 +1,4 @@
+import Foundation
 import HTTPTypes
 import Numbering
 import Registry
@@ -104,6 +105,52 @@ struct CrawlTests {
         for (path, reply) in pages where !starts.contains(path) {
             #expect([200, 303].contains(reply.status), "\(path) as \(visitor): \(reply.status)")
             #expect(reply.text.utf8.count < Self.weight, "\(path) as \(visitor) has \(reply.text.utf8.count) bytes")
+        }
+    }
+
+    @Test(
+        "At a node without the carrier's key, no page or form shows sealed text",
+        arguments: WebFixture.Visitor.allCases.filter { Budget.isDeep || [.ocnManager, .customer].contains($0) }
+    )
+    func keyless(visitor: WebFixture.Visitor) async throws {
+        let web = try await WebFixture()
+        let core = web.core
+        var cluster = try await SharedCluster(core)
+        for name in ["alpha", "beta"] {
+            _ = try await core.registry.companies.update(MemberCompany(name: name, carriers: []), cluster.alpha.request)
+                .done()
+        }
+        let keyring = Keyring([.make(identifiers: core.registry.records.identifiers)])
+        try await cluster.admit("delta", carriers: [RegistryFixture.verizon, RegistryFixture.telnyx], keyring: keyring)
+        let owner = cluster.companies[3].registry
+        await owner.records.adoptCompanyKeys()
+        _ = try await PrivateRecords(at: owner, of: core)
+        // The subscriber and the customer see only their own number.
+        let (word, request) = (PrivateRecords.word, RegistryFixture.request("seal", core.verizonCaller))
+        let number = try await owner.numbers.update(WebFixture.number, changes: NumberChanges(["notes": word]), request)
+            .done()
+        var draft = CustomerDraft()
+        draft.name = word
+        _ = try await owner.customers.change(#require(number.record.customer), draft, request).done()
+        var order = PortOrderDraft(numbers: [WebFixture.number], dueAt: nil)
+        order.reference = word
+        _ = try await owner.portOrders.place(order, RegistryFixture.request("order", core.telnyxCaller)).done()
+
+        let starts = core.registers.store.ciphertextStarts
+        try #require(!starts.isEmpty)
+        var pages = try await crawl(web, as: visitor)
+        var sent: Set<String> = ["/logout"]
+        for (path, page) in pages {
+            for form in PageForm.all(in: page.text, at: path)
+            where form.isPost && !form.action.hasPrefix("/me/") && sent.insert(kind(form.action)).inserted {
+                pages.append(("POST " + form.action, try await web.post(form.action, as: visitor, form.values)))
+            }
+        }
+        for (path, page) in pages {
+            let text = (page.text + (page.location ?? "")).lowercased()
+            let found = starts.union([SealedText.mark, word.lowercased()]).filter { strstr(text, $0) != nil }
+            let status = page.status
+            #expect(found.isEmpty && status != 500, "\(path): \(status), \(found)")
         }
     }
 

@@ -23,8 +23,8 @@ final class Estate {
     static let wrongGuess: String = "guesswrong"
     static let rivalURL: String = "https://rival.example/events"
 
-    let cluster: SharedCluster
-    let servers: [TestServer]
+    private(set) var cluster: SharedCluster
+    private(set) var servers: [TestServer]
     let own: Carrier
     let victim: Carrier
     /// The third company's carrier, which the victim ports with.
@@ -48,8 +48,8 @@ final class Estate {
     var now: Timestamp { cluster.fixture.clock.now }
 
     /// The seed gives each company its part.
-    init(seed: UInt64) async throws {
-        cluster = try await SharedCluster(RegistryFixture())
+    init(seed: UInt64, isSealed: Bool) async throws {
+        cluster = try await SharedCluster(RegistryFixture(hasCompanyKey: isSealed))
         servers = cluster.companies.map { TestServer($0.registry) }
         let members = ["9104", "073H", "6529"].enumerated().map { Carrier(ocn: $1, node: $0, digit: $0) }
         let (first, step) = (Int(seed % 3), Int(seed / 3 % 2) + 1)
@@ -84,16 +84,30 @@ final class Estate {
             let body: Fields = ["name": "all_" + privacy, "privacy": privacy]
             try await administer(victim, Request("POST /v1/fields", body: body))
         }
-        for carrier in [own, victim, partner, outsider] {
-            let key: Fields = ["name": mark("key", of: carrier), "role": "ocnManager", "ocn": carrier.ocn]
-            managers[carrier.ocn] = try await administer(carrier, Request("POST /v1/api-keys", body: key))["token"]
-            for block in [carrier.block, carrier.britishBlock] { try await grant(block, to: carrier) }
-            let desk = ["name": mark("desk", of: carrier), "mail": mark("desk", of: carrier) + "@example.net"]
-            let settings: Fields = ["routingNumber": "+1212738000\(carrier.digit)", "contacts": [desk]]
-            try await administer(carrier, Request("PATCH /v1/ocns/{ocn}", carrier.ocn, body: settings))
-            let field: Fields = ["name": "plan", "privacy": "private", "description": mark("field", of: carrier)]
-            try await manage(carrier, Request("POST /v1/fields", body: field))
-        }
+        for carrier in [own, victim, partner, outsider] { try await equip(carrier) }
+    }
+
+    /// Admits a fourth company, and returns its carrier.
+    func admitLatecomer(keyring: Keyring? = nil) async throws -> Carrier {
+        let carrier = Carrier(ocn: "8100", node: servers.count, digit: 4)
+        try await administer(victim, Request("POST /v1/ocns", body: ["ocn": carrier.ocn, "company": "Latecomer"]))
+        try await cluster.admit("omega", carriers: [RegistryFixture.ocn(carrier.ocn)], keyring: keyring)
+        let registry = cluster.companies[carrier.node].registry
+        await registry.records.adoptCompanyKeys()
+        servers.append(TestServer(registry))
+        return carrier
+    }
+
+    /// Gives a carrier a manager, blocks and settings.
+    func equip(_ carrier: Carrier) async throws {
+        let key: Fields = ["name": mark("key", of: carrier), "role": "ocnManager", "ocn": carrier.ocn]
+        managers[carrier.ocn] = try await administer(carrier, Request("POST /v1/api-keys", body: key))["token"]
+        for block in [carrier.block, carrier.britishBlock] { try await grant(block, to: carrier) }
+        let desk = ["name": mark("desk", of: carrier), "mail": mark("desk", of: carrier) + "@example.net"]
+        let settings: Fields = ["routingNumber": "+1212738000\(carrier.digit)", "contacts": [desk]]
+        try await administer(carrier, Request("PATCH /v1/ocns/{ocn}", carrier.ocn, body: settings))
+        let field: Fields = ["name": "plan", "privacy": "private", "description": mark("field", of: carrier)]
+        try await manage(carrier, Request("POST /v1/fields", body: field))
     }
 
     // MARK: - Building

@@ -15,10 +15,11 @@ struct EveryEndpointTests {
 
     @Test(
         "Without a vote, it changes nothing of another member's except as any carrier could, and learns no marked value",
-        arguments: Budget.seeds(brief: 1, deep: 12)
+        arguments: Budget.seeds(brief: 2, deep: 12)
     )
     func withApprovals(seed: UInt64) async throws {
-        let estate = try await Estate(seed: seed)
+        // Sealing would hide a hole in the boundary, so every other seed goes without.
+        let estate = try await Estate(seed: seed, isSealed: (seed + seed / 6) % 2 == 1)
         // The founder's node turns approvals on, so it can't miss that.
         if estate.own.node != 0 { estate.rival.registers.fallBehind() }
         try await estate.cluster.requireApprovals()
@@ -35,7 +36,7 @@ struct EveryEndpointTests {
 
     @Test("Without approvals, the same requests are well-formed, and each harmful one does its harm")
     func withoutApprovals() async throws {
-        let estate = try await Estate(seed: 2)
+        let estate = try await Estate(seed: 2, isSealed: false)
         let trespasser = try Trespasser(estate, seed: 2)
         let results = try await trespasser.tryInOrder()
         for (attempt, reply, didBreach) in results {
@@ -64,7 +65,7 @@ struct EveryEndpointTests {
         #expect(reply.text.contains("approval-needed"))
     }
 
-    private func report(_ heading: String, _ lines: some Collection<String>) {
+    func report(_ heading: String, _ lines: some Collection<String>) {
         if !lines.isEmpty { Issue.record("\(heading):\n\(lines.sorted().joined(separator: "\n"))") }
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Numbering
 import Replication
 import TestTiers
 import Testing
@@ -158,6 +159,41 @@ struct OwnershipTests {
         try await Cast.$isBritish.withValue(isBritish) { try await walk() }
     }
 
+    @Test("Random walks among companies with keys, in which a node without any does the background work")
+    func sealedWalks() async throws {
+        try await Cast.$isSealed.withValue(true) { try await walk() }
+    }
+
+    @Test(
+        "Sealing changes no outcome",
+        arguments: [
+            "request wait customer", "port customer reversal", "order customer erasure",
+            "partialMerger rename restMerger",
+            "request merger wait", "openOrder rivalMerger wait", "port rivalMerger reversal",
+            "failedPort merger resubmit",
+            "customer release retention wait",
+        ]
+    )
+    func sealed(sequence: String) async throws {
+        var outcomes: [[String?]] = []
+        for isSealed in [false, true] {
+            try await Cast.$isSealed.withValue(isSealed) {
+                var explorer = Explorer()
+                let end = try await explorer.follow(Step.sequence(sequence))
+                explorer.report()
+                let record = try #require(end.ledger.record)
+                let values = [
+                    record.ocn?.description, "\(record.state)", record.notes, record.reference,
+                    record.port?.details.name,
+                ]
+                let names: [String] =
+                    record.tags + end.ledger.customers.values.map { "\($0.id.ocn) \($0.name)" }.sorted()
+                outcomes.append(values + ["\(names)", "\(end.steps)"])
+            }
+        }
+        #expect(outcomes[0] == outcomes[1])
+    }
+
     private func walk() async throws {
         var explorer = Explorer()
         for seed in Budget.seeds(brief: 2, deep: 80) {
@@ -171,7 +207,9 @@ struct OwnershipTests {
                 let race: Step.Trouble? =
                     operation.takesHours || other.takesHours ? nil : .with(other, seed: pick(Array(0..<100)))
                 let death = Step.Trouble.dies(afterWrites: pick([1, 2, 3, 5, 8]))
-                let step = Step(operation, pick([nil, nil, nil, nil, .lagging, .hurried, death, race]))
+                // Where each carrier has one node, no request can go to a lagging or a second one.
+                let troubles: [Step.Trouble?] = Cast.isSealed ? [.hurried, death] : [.lagging, .hurried, death, race]
+                let step = Step(operation, pick([nil, nil, nil, nil] + troubles))
                 situation = try await explorer.take(step, from: situation) ?? situation
             }
             try await explorer.finish(situation)
@@ -184,9 +222,13 @@ struct OwnershipTests {
     func chosenSequence() async throws {
         for text in Self.sequences {
             try await Cast.$isBritish.withValue(text.hasPrefix("GB:")) {
-                var explorer = Explorer()
-                try await explorer.finish(explorer.follow(Step.sequence(String(text.trimmingPrefix("GB:")))))
-                explorer.report()
+                try await Cast.$isSealed.withValue(text.hasPrefix("sealed:")) {
+                    var explorer = Explorer()
+                    try await explorer.finish(
+                        explorer.follow(Step.sequence(String(text.trimmingPrefix(/GB:|sealed:/))))
+                    )
+                    explorer.report()
+                }
             }
         }
     }

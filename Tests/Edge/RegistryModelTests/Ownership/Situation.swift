@@ -1,5 +1,6 @@
 import Numbering
 import Paxos
+import Registry
 import RegistryTestSupport
 import Replication
 
@@ -9,6 +10,8 @@ struct Cast {
     static let carriers = ["9104", "6529", "073H"].map(RegistryFixture.ocn)
     /// Whether the sequence plays in London instead of New York. Its description then starts with `GB:`.
     @TaskLocal static var isBritish = false
+    /// Whether the carriers are companies that seal their private data. The description then starts with `sealed:`.
+    @TaskLocal static var isSealed: Bool = false
     /// The digits before those that tell the blocks apart.
     static var area: String { isBritish ? "+4420713" : "+121273" }
     static var block: String { isBritish ? "442071360000-442071360999" : "1212736-0" }
@@ -23,6 +26,10 @@ struct Cast {
     static func mail(ofManagerAt carrier: OCN) -> String { "manager@\(carrier).example".lowercased() }
 
     var administrator: Client
+    /// Each carrier's company in a sealed sequence.
+    var members: [OCN: (node: NodeID, keyring: Keyring, administrator: Client)] = [:]
+    /// The keys of them all, with which the ledger reads.
+    var keyring: Keyring = .empty
     var managers: [OCN: Client] = [:]
     /// Each customer's user, by the code that a customer keeps in a merger.
     var users: [String: Client] = [:]
@@ -52,23 +59,39 @@ struct Situation {
     var sent: [(event: String, address: String)] = []
     var seenNoticeRows: Set<[UInt8]> = []
 
-    var sequence: String { (Cast.isBritish ? "GB: " : "") + steps.map(\.description).joined(separator: " ") }
+    var sequence: String {
+        (Cast.isSealed ? "sealed: " : Cast.isBritish ? "GB: " : "") + steps.map(\.description).joined(separator: " ")
+    }
 
     /// Whether the records are still right, so that it makes sense to go on.
     var isIntact: Bool { !ledger.breaches.contains { $0.invariant.guardsRecords } }
 
     /// The situation in which every sequence starts.
-    static var start: Situation { get async throws { try await (Cast.isBritish ? british : american).value } }
+    static var start: Situation {
+        get async throws { try await (Cast.isSealed ? sealed : Cast.isBritish ? british : american).value }
+    }
 
     private static let american = Task { try await Cast.$isBritish.withValue(false) { try await prepare() } }
     private static let british = Task { try await Cast.$isBritish.withValue(true) { try await prepare() } }
+    private static let sealed: Task<Situation, any Error> = Task { try await prepare() }
 
     private static func prepare() async throws -> Situation {
-        let fixture = try await RegistryFixture()
+        let fixture = try await RegistryFixture(hasCompanyKey: Cast.isSealed)
+        let administrator = { (token: String) in Client(name: "administrator", token: token, party: .administrator) }
+        var cast = Cast(administrator: administrator(fixture.administratorToken))
+        if Cast.isSealed {
+            var cluster = try await SharedCluster(fixture)
+            try await cluster.admit("delta", carriers: [], keyring: .empty)
+            for (carrier, company) in zip(Cast.carriers, [cluster.alpha, cluster.gamma, cluster.beta]) {
+                cast.members[carrier] = (
+                    company.registers.node, company.registry.records.keyring, administrator(company.token)
+                )
+            }
+            cast.keyring = Keyring(cluster.companies.flatMap(\.registry.records.keyring.keys))
+        }
         let (store, now) = (fixture.registers.store, fixture.clock.now)
-        let administrator = Client(name: "administrator", token: fixture.administratorToken, party: .administrator)
-        let cast = Cast(administrator: administrator)
-        let empty = Situation(store: store, earlierStore: store, ledger: Ledger(now: now), cast: cast)
+        var empty = Situation(store: store, earlierStore: store, ledger: Ledger(now: now), cast: cast)
+        if Cast.isSealed { empty.home = NodeID(4) }
         return try await Stage(empty).setUp()
     }
 }

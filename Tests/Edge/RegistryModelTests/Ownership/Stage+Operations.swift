@@ -56,7 +56,7 @@ extension Stage {
         case .customer, .customerLeaves:
             if operation == .customer || record.customer == nil {
                 guard let next = customers(of: holder).first(where: { $0 != record.customer }) else { return }
-                try await update(["customer": "\(next)", "cnam": unique("name")], as: staff, on: node)
+                try await update(fields(forCustomer: "\(next)"), as: staff, on: node)
             }
             if operation == .customerLeaves { try await update(["customer": JSONValue.null], as: staff, on: node) }
         case .rename:
@@ -107,6 +107,13 @@ extension Stage {
     @discardableResult
     private func post(_ path: String, _ body: Fields = [:], as client: Client?, to node: Node) async throws -> Reply {
         try await send(Request("POST /v1/numbers/{number}/" + path, "\(Cast.number)", body: body), as: client, to: node)
+    }
+
+    func fields(forCustomer id: String) -> Fields {
+        [
+            "customer": id, "cnam": unique("name"), "notes": unique("notes"), "tags": [unique("tag")],
+            "reference": unique("line"),
+        ]
     }
 
     private func update(_ fields: Fields, as client: Client?, on node: Node) async throws {

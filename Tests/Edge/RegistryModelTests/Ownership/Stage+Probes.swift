@@ -4,6 +4,7 @@ import Numbering
 /// Checks the invariants that show only in the API's responses, once work has settled.
 extension Stage {
     func probe(on node: Node) async throws {
+        if Cast.isSealed { try await probeSealedValues(on: node) }
         try await probeRetry(on: node)
         try await probeOrder(on: node)
         try await probeReversals(on: node)

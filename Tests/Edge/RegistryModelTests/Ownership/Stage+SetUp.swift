@@ -9,11 +9,12 @@ extension Stage {
     /// two caller names, and has a subscriber with a verified contact.
     func setUp() async throws -> Situation {
         // Granting a block takes every node, and so does the first change of the policy.
-        for id in [1, 2, 3] as [UInt16] {
+        for id in 1...max(3, situation.home.rawValue) {
             await self.node(NodeID(id)).server.registry.nodes.announce(NodeFile(policy: Self.policy.settings))
         }
-        let node = await node(situation.home)
-        let (administrator, first) = (cast.administrator, Cast.carriers[0])
+        var node = await node(situation.home)
+        var administrator = cast.administrator
+        let first = Cast.carriers[0]
         @discardableResult
         func prepare(_ request: Request, as client: Client?) async throws -> Reply {
             let reply = try await send(request, as: client, to: node)
@@ -35,6 +36,12 @@ extension Stage {
             Request("POST /v1/ocns", body: ["ocn": "\(Cast.carriers[1])", "company": "T-Mobile"]),
             as: administrator
         )
+        if Cast.isSealed {
+            try await prepare(
+                Request("PATCH /v1/companies/{name}", "gamma", body: ["carriers": ["\(Cast.carriers[1])"]]),
+                as: administrator
+            )
+        }
         if Cast.isBritish {
             try await prepare(World.britishPlan(agingDays: 30), as: administrator)
             try await prepare(
@@ -48,6 +55,9 @@ extension Stage {
         )
 
         for carrier in Cast.carriers {
+            if let member = cast.members[carrier] {
+                (node, administrator) = (await self.node(member.node), member.administrator)
+            }
             let role: Fields = ["role": "ocnManager", "ocn": "\(carrier)"]
             let manager = try await enroll(Cast.mail(ofManagerAt: carrier), role, as: .carrier("\(carrier)"))
             situation.cast.managers[carrier] = manager
@@ -64,7 +74,7 @@ extension Stage {
             }
         }
         for number in [Cast.number, Cast.distantNumber] {
-            let fields: Fields = ["cnam": unique("name"), "customer": "\(first)-\(cast.firstCustomer)"]
+            let fields = self.fields(forCustomer: "\(first)-\(cast.firstCustomer)")
             let request = Request("POST /v1/numbers/{number}/allocate", "\(number)", body: fields)
             try await prepare(request, as: cast.managers[first])
         }

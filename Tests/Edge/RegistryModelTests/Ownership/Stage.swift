@@ -29,6 +29,7 @@ actor Stage {
         self.situation = situation
         registers = MemoryRegisters(store: situation.store, supervisor: supervisor)
         clock = TestClock(now: situation.ledger.now)
+        if Cast.isSealed { registers.followMemberships() }
     }
 
     var ledger: Ledger {
@@ -42,7 +43,8 @@ actor Stage {
     /// none if the node finishes first.
     func perform(_ step: Step) async throws -> (situation: Situation, hadEffect: Bool) {
         let (before, writeCount, home) = (situation.store, ledger.writeCount, situation.home)
-        let (other, erasures) = (NodeID(3 - home.rawValue), ledger.erasureCount)
+        let (other, erasures) = (Cast.isSealed ? home : NodeID(3 - home.rawValue), ledger.erasureCount)
+        for member in cast.members.values { _ = await node(member.node) }
         situation.steps.append(step)
         situation.trace.append("\(step)")
         ledger.isTroubled = step.trouble != nil || !situation.isSettled
@@ -96,13 +98,19 @@ actor Stage {
         let node = await node(situation.home)
         try await work(on: node)
         // Another node takes over a job after half a minute.
-        for _ in 0..<5 {
+        for _ in 0..<(Cast.isSealed ? 10 : 5) {
             await pass(seconds: 40)
             let writes = ledger.writeCount
             try await work(on: node)
-            if let straggler = nodes[Self.straggler] {
+            if let straggler = nodes[Self.straggler], !straggler.isCurrent {
                 straggler.registers.catchUp()
                 try await work(on: straggler)
+            }
+            // The nodes with keys get only what the home node leaves.
+            if ledger.writeCount == writes {
+                for member in Cast.carriers.compactMap({ cast.members[$0] }) {
+                    try await work(on: self.node(member.node))
+                }
             }
             if ledger.writeCount == writes { break }
         }
@@ -142,7 +150,8 @@ actor Stage {
         if let store { registers.fallBehind(to: store) }
         let random = SeededRandom(seed: SplitMix64.mixed(situation.store.lastPosition << 8 | UInt64(id.rawValue)))
         let identifiers = IdentifierSource { random.next() }
-        let outbox = DevelopmentOutbox { [clock] in clock.now }
+        // In a sealed sequence, any node may send the code that an operation waits for.
+        let outbox = (Cast.isSealed ? nodes.values.first?.outbox : nil) ?? DevelopmentOutbox { [clock] in clock.now }
         // Only one node looks for due work, so it is always that node's turn.
         var limits = RegistryFixture.limits
         limits.takeoverDelay = 0
@@ -150,6 +159,7 @@ actor Stage {
         limits.busyJobSilence = limits.jobSilence
         let registry = Registry(
             registers: registers,
+            keyring: cast.members.values.first { $0.node == id }?.keyring ?? .empty,
             policy: Self.policy,
             limits: limits,
             clock: { [clock] in clock.now },
@@ -174,6 +184,7 @@ actor Stage {
 
     @discardableResult
     func send(_ request: Request, as client: Client?, to node: Node) async throws -> Reply {
+        let node = await ownNode(of: client, or: node)
         // Real requests that follow each other are never decided in the same millisecond.
         clock.advance(milliseconds: 5)
         ledger.now = clock.now
@@ -236,7 +247,11 @@ actor Stage {
 
     private func observeWrites() throws {
         for write in supervisor.takeWrites() {
-            if let line = try ledger.observe(write) { situation.trace.append("        " + line) }
+            let opened = Supervisor.Write(
+                key: write.key,
+                history: write.history.map { cast.keyring.opened(write.key, $0) }
+            )
+            if let line = try ledger.observe(opened) { situation.trace.append("        " + line) }
         }
     }
 
