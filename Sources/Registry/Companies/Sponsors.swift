@@ -110,7 +110,8 @@ package struct Sponsors: Sendable {
             // The owner's invitation confirms the account, so no earlier way to log in may remain.
             (next.password, next.passkeys, next.recoveryCode, next.providerName) = (nil, [], nil, nil)
             (next.sponsor, next.passwordResetAt) = (author, next.updatedAt)
-            next.accessCode?.expiresAt = next.updatedAt.adding(milliseconds: OneTimeCode.firstInvitationLifetime)
+            let end = next.updatedAt.adding(milliseconds: OneTimeCode.firstInvitationLifetime)
+            next.accessCode?.expiresAt = end
             next.sessionGeneration &+= 1
         }
     }
