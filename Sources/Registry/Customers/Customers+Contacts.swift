@@ -50,7 +50,7 @@ extension Customers {
 extension CustomerRecord {
     /// A node without the key can't tell which field was changed, and must assume the worst.
     fileprivate func mayLoseMail(in next: CustomerRecord) -> Bool {
-        name.isSealed ? name != next.name && !next.provenance.isByNode : mail(replacedIn: next) != nil
+        name.isSealed ? name != next.name && !next.provenance.isResealed : mail(replacedIn: next) != nil
     }
 
     fileprivate func mail(replacedIn next: CustomerRecord) -> MailAddress? {

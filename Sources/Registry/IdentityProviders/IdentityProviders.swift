@@ -48,7 +48,6 @@ public final class IdentityProviders: Sendable {
         edit.acceptsUnverifiedEmail = draft.acceptsUnverifiedEmail
         switch draft.clientSecret {
         case .some(let secret?):
-            if let refusal = records.refusalOfPrivateData(of: ocn) { return .rejected(refusal) }
             let sealed = await seal.seal(Array(secret.utf8), of: Self.owner(ocn))
             do { edit.clientSecret = try sealed.value() } catch { return Answer(error) }
         case .some(nil): edit.clientSecret = .some(nil)
@@ -72,10 +71,8 @@ public final class IdentityProviders: Sendable {
     ) async -> Answer<Versioned<IdentityProviderRecord>> {
         let put = PutIdentityProvider(context: records.context(request.proposing), ocn: ocn, edit: edit)
         let command = Command(key: RegisterKeys.key(identityProviderOf: ocn), decide: put.decide)
-        // Every company reads a proposal, and has the key of `SecretSeal`.
-        let isPrivate = edit.clientSecret??.isEmpty == false && records.tables.companies.keys?.holder(of: ocn) != nil
         let sponsored = Sponsors(records)?.noting(command, of: put) ?? command
-        return await records.run(sponsored, orPropose: isPrivate ? nil : .updateIdentityProvider(ocn, edit), request)
+        return await records.run(sponsored, orPropose: .updateIdentityProvider(ocn, edit), request)
     }
 
     private func refusal(of draft: IdentityProviderDraft, _ ocn: OCN, _ caller: Caller) -> Refusal? {
