@@ -12,22 +12,23 @@ extension Stage {
         for id in 1...max(3, situation.home.rawValue) {
             await self.node(NodeID(id)).server.registry.nodes.announce(NodeFile(policy: Self.policy.settings))
         }
-        var node = await node(situation.home)
-        var administrator = cast.administrator
-        let first = Cast.carriers[0]
+        let node = await node(situation.home)
+        let (administrator, first) = (cast.administrator, Cast.carriers[0])
         @discardableResult
-        func prepare(_ request: Request, as client: Client?) async throws -> Reply {
-            let reply = try await send(request, as: client, to: node)
+        func prepare(_ request: Request, as client: Client?, at own: Node? = nil) async throws -> Reply {
+            let reply = try await send(request, as: client, to: own ?? node)
             try #require(reply.isSuccess, "Setting up failed at \(request.route): \(reply.text)")
             return reply
         }
-        func enroll(_ mail: String, _ fields: Fields, as party: Party) async throws -> Client {
+        func enroll(_ mail: String, _ fields: Fields, as party: Party, of carrier: OCN) async throws -> Client {
+            let member = cast.members[carrier]
+            let (own, inviter) = (await self.node(member?.node ?? node.id), member?.administrator ?? administrator)
             let account = fields.merging(["mail": mail, "name": mail]) { first, _ in first }
             try await prepare(Request("POST /v1/accounts", body: account), as: administrator)
-            try await prepare(Request("POST /v1/accounts/{mail}/invite", mail), as: administrator)
+            try await prepare(Request("POST /v1/accounts/{mail}/invite", mail), as: inviter, at: own)
             let password = unique("a long password")
             let acceptance: Fields = ["code": lastCode(on: node), "password": password]
-            try await prepare(Request("POST /v1/accounts/{mail}/reset", mail, body: acceptance), as: nil)
+            try await prepare(Request("POST /v1/accounts/{mail}/reset", mail, body: acceptance), as: nil, at: own)
             let login = Request("POST /v1/session", body: ["mail": mail, "password": password])
             return Client(name: mail, token: try await logIn(mail, with: login, on: node), party: party)
         }
@@ -55,11 +56,13 @@ extension Stage {
         )
 
         for carrier in Cast.carriers {
-            if let member = cast.members[carrier] {
-                (node, administrator) = (await self.node(member.node), member.administrator)
-            }
             let role: Fields = ["role": "ocnManager", "ocn": "\(carrier)"]
-            let manager = try await enroll(Cast.mail(ofManagerAt: carrier), role, as: .carrier("\(carrier)"))
+            let manager = try await enroll(
+                Cast.mail(ofManagerAt: carrier),
+                role,
+                as: .carrier("\(carrier)"),
+                of: carrier
+            )
             situation.cast.managers[carrier] = manager
             for _ in 0..<2 {
                 let reply = try await prepare(
@@ -68,7 +71,7 @@ extension Stage {
                 )
                 let id = try #require(CustomerID(reply["id"] ?? ""))
                 let role: Fields = ["role": "customer", "customer": "\(id)"]
-                let user = try await enroll(unique("user") + "@example.net", role, as: .customer("\(id)"))
+                let user = try await enroll(unique("user") + "@example.net", role, as: .customer("\(id)"), of: carrier)
                 situation.cast.users[id.code] = user
                 if cast.firstCustomer.isEmpty { situation.cast.firstCustomer = id.code }
             }
