@@ -38,7 +38,7 @@ struct BlindedDigestTests {
         digests.append(
             try digest(await node.ports.request(of: numbers[1], to: nil, pin: nil, details: details, ask("port")))
         )
-        var row = NumberImportRow(line: 1, number: numbers[2], ocn: nil, changes: .none)
+        var row = NumberImportRow(line: 1, number: numbers[2], ocn: nil, changes: try NumberChanges(["customer": "A2"]))
         row.customer = ListedCustomer(name: "Globex", reference: "A2")
         _ = try await node.orders.importNumbers([row], ask("import")).done()
         let stored = try #require(fixture.registers.local(RegisterKeys.key(numbers[2]))).version.content
