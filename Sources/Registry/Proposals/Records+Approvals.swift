@@ -44,6 +44,13 @@ extension Records {
             let rule = "belongs to another member company, which must do this itself"
             throw .rejected(.field(FieldError(field: "account", value: "", rule: rule)))
         }
+        if case .updateIdentityProvider(let ocn, let edit) = change, case .some(.some) = edit.clientSecret,
+            let owner = tables.companies.keys?.holder(of: ocn)
+        {
+            let rule =
+                "can't be in a proposal, which every company can read; leave it out, and let \(owner.company) set it"
+            throw .rejected(.field(FieldError(field: "clientSecret", value: "", rule: rule)))
+        }
         var preview = Self.preview(from: current?.record, to: next, isHidden: isHidden) + notes
         if let keys = RecordFact.text(ended.map(\.id)) { preview.append(.init("keys that may end with it", new: keys)) }
         throw try await awaitingVote(on: change.pinned(to: next).stored(with: preview), under: charter, request)

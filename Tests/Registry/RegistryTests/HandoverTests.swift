@@ -214,8 +214,8 @@ struct HandoverTests {
         try await cluster.requireApprovals()
         var draft = IdentityProviderDraft()
         (draft.issuer, draft.clientID, draft.clientSecret) = ("https://id.example", "client", "SECRET")
-        let answer = try await beta.registry.identityProviders.put(buyer, draft, alpha.request)
-        #expect("\(answer)".contains("must do this itself"), "\(answer)")
+        let answer = try await alpha.registry.identityProviders.put(buyer, draft, alpha.request)
+        #expect("\(answer)".contains("clientSecret"), "\(answer)")
     }
 
     @Test("Retention erases the same with and without the key", arguments: 0..<2)
