@@ -105,7 +105,7 @@ struct SealedAnswerTests {
             number + "/notes",
         ]
         let writes: [(HTTPRequest.Method, String, String?)] = [
-            (.post, "/customers", #"{"name": "New"}"#), (.post, "/customers/hush-1/erase", nil),
+            (.post, "/customers", #"{"name": "New"}"#),
             (.post, "/numbers/+12122200773/allocate", #"{"customer": "hush-1"}"#),
             (.patch, number, #"{"notes": null}"#),
             (.post, "/orders", #"{"operation": "release", "where": {"tag": "hush"}}"#),
@@ -117,6 +117,8 @@ struct SealedAnswerTests {
         for path in ["/numbers?customer=Hush", "/customers", "/customers/hush-1"] {
             #expect(try await rival.ask(.get, path, as: .carrier).text.contains("private data of alpha"), "\(path)")
         }
+        let erasure = try await rival.post("/erase/review", as: .ocnManager, ["kind": "customer", "record": "hush-1"])
+        #expect(erasure.text.contains("private data of alpha"))
         for edit in ["addTags", "removeTags"] {
             #expect(
                 try await rival.call(.patch, "/v1" + number, #"{"\#(edit)": ["hush"]}"#).text.contains("lacks the key")
@@ -260,7 +262,7 @@ struct SealedAnswerTests {
                 )
             }
         }
-        for column in fields + ["customer_name", "account_number"] {
+        for column in fields {
             let reply = try await own.call(.post, Self.load, "number,\(column)\n+12122200773,\(text)\n")
             #expect(
                 try await own.must(.get, "/v1/numbers/+12122200773")["state"]?.string == "available",
@@ -275,6 +277,9 @@ struct SealedAnswerTests {
             let form = [name: text, "cause": "not-authorised", "all": "1"]
             #expect(try await own.post(path, as: .carrier, form).text.contains("must not contain control"), "\(path)")
         }
+        // A file's customer cells lose the control character, which leaves plain text.
+        try await own.must(.post, Self.load, "number,customer_name,account_number\n+12122200773,\(text),\(text)\n")
+        #expect(try await own.must(.get, "/v1/customers/sl1AAAA")["name"]?.string == "sl1AAAA")
     }
 }
 
