@@ -222,7 +222,7 @@ struct HandoverTests {
     func retention(node: Int) async throws {
         let registry = cluster.companies[node].registry
         _ = try await registry.numbers.release(number, staff(seller)).done()
-        _ = try await registry.customers.remove(customer, staff(seller)).done()
+        _ = try await alpha.registry.customers.remove(customer, staff(seller)).done()
         cluster.fixture.clock.advance(days: 400)
         #expect(await registry.erasures.applyRetention(days: 30))
         let left = await alpha.registers.keys(withContent: { PrivateValue.mayBeSealed(in: $0) })
