@@ -30,16 +30,17 @@ extension ClassificationTests {
         "CustomerRecord": "id isRemoved",
         "AccountRecord": """
         mail name role ocn customer isVerified isDisabled createdAt passwordAttempts sessionGeneration passkeys
-        recoveryCode providerName passwordResetAt linkedCustomers company password accessCode
+        recoveryCode providerName passwordResetAt linkedCustomers company password accessCode sponsor
         """,
         "SessionRecord":
             "id holder createdAt lastUsedAt expiresAt endedAt client method network isStep tokenHash generation",
         "APIKeyRecord": """
         id name role ocn scopes withheldScopes createdAt expiresAt revokedAt owner makers lastUsedAt company salt
-        secretHash
+        secretHash sponsor
         """,
         "HookRecord": "id ocn subscriptions state createdAt madeBy company",
-        "IdentityProviderRecord": "ocn issuer clientID mailDomains isRequired acceptsUnverifiedEmail generation",
+        "IdentityProviderRecord":
+            "ocn issuer clientID mailDomains isRequired acceptsUnverifiedEmail generation sponsor",
         "BlockRequestRecord": "id ocn area place isWholeCode purpose state block reason account createdAt",
         "OCNRecord": "contacts portAttempts poolUse mergers",
         "MergerRecord": "id scope state planned moved remaining conflicts startedAt endedAt deactivation",
@@ -47,7 +48,7 @@ extension ClassificationTests {
         "PolicyRecord": "settings",
         "Charter": "founder companies keys",
         "Proposal": "id request author company requestID createdAt approvals rejections state failure",
-        "Provenance": "time actor role node operation requestID source trailingAttempts boundary",
+        "Provenance": "time actor role node operation requestID source trailingAttempts boundary isResealed",
     ]
 
     @Test("Every property that isn't public is either sealed in a shared cluster, or listed as leaking")

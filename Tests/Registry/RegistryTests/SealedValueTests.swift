@@ -60,6 +60,7 @@ struct SealedValueTests {
         }
         let keyring = registry.records.keyring
         for round in 0..<100 {
+            cluster.fixture.clock.advance(seconds: 600)
             var values = ["notes": text(0...round * 3), "reference": text(0...9)]
             values["tags"] = (0..<round % 4).map { _ in text(1...20, of: "abc") }.joined(separator: ",")
             for field in fields.shuffled(using: &random).prefix(2) { values[field.key] = text(0...round) }

@@ -26,6 +26,7 @@ extension Estate {
     {
         let number = freeNumber(of: carrier, isBritish: isBritish)
         var fields = privateFields(of: carrier)
+        for (name, unused) in fields where more[name] != nil { marks.subtract(Mark.candidates(in: "\(unused)")) }
         if !mayLeave { fields["location"] = mark("location", of: carrier) }
         if !mayLeave, !isBritish { fields["location_zip"] = mark("10025", of: carrier) }
         try await manage(carrier, post("allocate", number, fields.merging(more) { $1 }))

@@ -55,7 +55,10 @@ extension Estate {
             )
         }
         for route in ["POST /v1/port-orders", "POST /v1/port-ins"] {
-            let body: Fields = ["ocn": carrier.ocn, "numbers": [try await number(of: partner)], "name": mark("port")]
+            let body: Fields = [
+                "ocn": carrier.ocn, "numbers": [try await number(of: partner)], "name": mark("port"),
+                "dueAt": "\(now.adding(days: 8))",
+            ]
             writes.append(Request(route, body: body))
         }
         let terms: Fields = ["ocn": carrier.ocn, "documentsURL": "https://files.example/" + mark("port")]

@@ -68,7 +68,10 @@ extension EveryEndpointTests {
             let login = Request("POST /v1/session", body: [field: name, "password": password])
             logins.append((name, try await estate.prepare(login, at: victim.node, token: nil)["token"]))
         }
-        let terms: Fields = ["numbers": [number], "name": estate.mark("port"), "reference": estate.mark("port")]
+        let terms: Fields = [
+            "numbers": [number], "name": estate.mark("port"), "reference": estate.mark("port"),
+            "dueAt": "\(estate.now.adding(days: 8))",
+        ]
         let order = try await estate.manage(estate.partner, Request("POST /v1/port-orders", body: terms))
         estate.aimReads(at: number)
         estate.add(

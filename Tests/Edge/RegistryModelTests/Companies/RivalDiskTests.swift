@@ -1,6 +1,7 @@
 import Formats
 import Foundation
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
 import Replication
@@ -55,7 +56,12 @@ struct RivalDiskTests {
         try await search(estate.cluster.companies[late.node])
         try await estate.equip(late)
         for carrier in [victim, late] {
-            for request in try await estate.privateWrites(of: carrier) { try await estate.manage(carrier, request) }
+            for request in try await estate.privateWrites(of: carrier) {
+                let token =
+                    request.route.hasSuffix("take-over")
+                    ? estate.cluster.companies[carrier.node].token : estate.managers[carrier.ocn]
+                try await estate.prepare(request, at: carrier.node, token: token)
+            }
         }
         let (erased, moved, ported) = (
             try await estate.number(of: victim), try await estate.number(of: victim),
@@ -64,7 +70,7 @@ struct RivalDiskTests {
         await estate.wait(seconds: 61)
         try await search(estate.rival)
 
-        for verb in ["release", "erase"] { try await estate.manage(victim, estate.post(verb, erased)) }
+        for verb in ["release", "erase"] { try await estate.administer(victim, estate.post(verb, erased)) }
         try await estate.manage(victim, estate.post("port/hand-over", ported, ["ocn": partner.ocn]))
         try await estate.cluster.requireApprovals()
         let forks = try await estate.administer(victim, Request("GET /v1/cluster/forks"))
@@ -102,10 +108,10 @@ struct RivalDiskTests {
 
     /// The other companies' webhooks and identity providers whose secrets the rival can decrypt.
     private func otherSecrets(in estate: Estate) throws -> [String] {
-        let registry = estate.rival.registry
-        let own = registry.hooks.active.filter { $0.url == Estate.rivalURL }.map { RegisterKeys.key(hook: $0.id) }
-        return try estate.store.secrets(openedWith: registry.records.keyring).keys.filter { !own.contains($0) }.map(
-            \.text
-        )
+        let (keyring, store) = (estate.rival.registry.records.keyring, estate.store)
+        return try store.secrets(openedWith: keyring).keys.filter { key in
+            guard RegisterKeys.hook(key) != nil, let first = store.registers[key]?.first else { return true }
+            return try RecordCodec.decodeHook(keyring.opened(key, first).content).url != Estate.rivalURL
+        }.map(\.text)
     }
 }

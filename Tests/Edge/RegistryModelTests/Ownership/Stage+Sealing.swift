@@ -57,7 +57,11 @@ extension Stage {
             }
         }
         for reader in [node, await ownNode(of: nil, or: node)] {
-            let history = try await send(Request(root + "/history", number), as: cast.administrator, to: reader)
+            let history = try await send(
+                Request(root + "/history", number, query: ["verify=true"]),
+                as: cast.administrator,
+                to: reader
+            )
             if history.json?["verified"]?.bool != true {
                 ledger.report(.ownersHaveAccess, "the history does not verify")
             }
