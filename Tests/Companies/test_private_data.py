@@ -42,6 +42,8 @@ class SealingTest(unittest.TestCase):
         self.start(alpha, 1)
         for ocn in CARRIERS.values():
             alpha.run(f"ocn add {ocn} --company Carrier{ocn}")
+        for code in (212, 312):
+            alpha.run(f"area add {code}")
         return wait_for("the founding", lambda: alpha.attempt("company add alpha --ocn 9104 --yes").stdout)
 
     def admit(self, company, node, options="", replace=""):
@@ -125,7 +127,8 @@ class PrivateData(SealingTest):
 
     def lost_node(self):
         alpha, beta = self.alpha, self.beta
-        alpha.run(f"port request {PORTED} --without-pin --name Quokka --account quokka-4711 {self.carrier_key(alpha)}")
+        details = "--name Quokka --account quokka-4711"
+        alpha.run(f"port request {PORTED} --without-pin --yes {details} {self.carrier_key(alpha)}")
         order = f"order place allocate --count {JOB_SIZE} --area-code 312 --set tags=quokkajob --yes"
         beta.launch("order", f"{order} {self.billing}")
         wait_for("the job", lambda: "running" in beta.run(f"order list {self.billing}").stdout)
@@ -172,12 +175,18 @@ class PrivateData(SealingTest):
         shutil.rmtree(beta.folder / "cluster")
         (beta.folder / "old").rename(beta.folder / "cluster")
 
-        # Alpha restores it, and beta returns.
+        # Alpha restores it, and beta returns with a node whose key was left behind.
         (alpha.folder / "cluster").rename(alpha.folder / "old")
         alpha.run(f"{restore} cluster --keep-ca old")
         self.start(alpha, 1)
         self.admit(beta, 2)
         beta.finish_joining()
+        (beta.folder / "cluster/node-2/company.key").unlink()
+        self.start(beta, 2)
+        wait_for("the error", lambda: "this node lacks a company key" in beta.log("node-2"))
+        self.wait_for_state(beta, "Node 2 lacks the key")
+        beta.stop("node-2")
+        beta.run("company key cluster")
         self.start(beta, 2)
         self.beta_has_its_port_and_job()
 

@@ -18,10 +18,10 @@ struct CompanyPageTests {
 
     @Test("Home and the list of companies say that private data is not sealed")
     func unsealed() async throws {
-        for path in ["/", "/companies"] {
+        for path in ["/home", "/companies"] {
             #expect(try await web.ask(.get, path, as: .systemAdministrator).text.contains("Not sealed."))
         }
-        #expect(try await !web.ask(.get, "/", as: .carrier).text.contains("Not sealed."))
+        #expect(try await !web.ask(.get, "/home", as: .carrier).text.contains("Not sealed."))
     }
 
     @Test("An administrator sees a proposal's preview and approves it, and a carrier sees only the companies")
