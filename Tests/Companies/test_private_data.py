@@ -131,7 +131,9 @@ class PrivateData(SealingTest):
         alpha.run(f"port request {PORTED} --without-pin --yes {details} {self.carrier_key(alpha)}")
         order = f"order place allocate --count {JOB_SIZE} --area-code 312 --set tags=quokkajob --yes"
         beta.launch("order", f"{order} {self.billing}")
-        wait_for("the job", lambda: "running" in beta.run(f"order list {self.billing}").stdout)
+        client = beta.processes["order"]
+        wait_for("the job", lambda: client.poll() is not None or self.job_is_running())
+        self.assertIsNone(client.poll(), beta.log("order"))
         beta.kill("node-2")
         beta.stop("order")
         shutil.rmtree(beta.folder / "cluster/node-2")
@@ -147,10 +149,13 @@ class PrivateData(SealingTest):
         self.start(beta, 4)
         self.beta_has_its_port_and_job()
 
+    def job_is_running(self):
+        return "working" in self.beta.run(f"order list {self.billing}").stdout
+
     def beta_has_its_port_and_job(self):
         self.beta_reads_everything()
         self.assertIn("quokka-4711", self.beta.run(f"port show {PORTED} {self.billing}").stdout)
-        wait_for("the job's end", lambda: "running" not in self.beta.run(f"order list {self.billing}").stdout)
+        wait_for("the job's end", lambda: not self.job_is_running())
         tagged = f"number list --tag quokkajob --all --quiet {self.billing}"
         wait_for("the job's numbers", lambda: len(self.beta.run(tagged).stdout.split()) == JOB_SIZE)
 
