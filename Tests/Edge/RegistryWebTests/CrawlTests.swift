@@ -110,7 +110,7 @@ struct CrawlTests {
 
     @Test(
         "At a node without the carrier's key, no page or form shows sealed text",
-        arguments: WebFixture.Visitor.allCases.filter { Budget.isDeep || [.ocnManager, .customer].contains($0) }
+        arguments: visitors
     )
     func keyless(visitor: WebFixture.Visitor) async throws {
         let web = try await WebFixture()

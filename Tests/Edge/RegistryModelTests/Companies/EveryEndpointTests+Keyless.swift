@@ -111,8 +111,11 @@ extension EveryEndpointTests {
             return reply.isSuccess
         }
         let requests = try await estate.privateWrites(of: estate.victim) + estate.attempts.map(\.request)
-        for request in requests.filter({ !$0.isWrite }) + requests.filter(\.isWrite) {
-            for login in logins {
+        for (index, request) in (requests.filter { !$0.isWrite } + requests.filter(\.isWrite)).enumerated() {
+            // In a brief run, the logins take turns at writing, except the manager.
+            let isForAll = Budget.isDeep || !request.isWrite
+            for (place, login) in logins.enumerated()
+            where isForAll || login.name == "manager" || place == index % logins.count {
                 if request.isWrite, !request.isDryRun, !request.route.contains("/v1/session") {
                     if try await send(request.asDryRun, as: login) { try await send(request.asPreview, as: login) }
                 }

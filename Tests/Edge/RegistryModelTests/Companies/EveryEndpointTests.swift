@@ -15,7 +15,7 @@ struct EveryEndpointTests {
 
     @Test(
         "Without a vote, it changes nothing of another member's except as any carrier could, and learns no marked value",
-        arguments: Budget.seeds(brief: 2, deep: 12)
+        arguments: Budget.seeds(brief: 1, deep: 12)
     )
     func withApprovals(seed: UInt64) async throws {
         // Sealing would hide a hole in the boundary, so every other seed goes without.

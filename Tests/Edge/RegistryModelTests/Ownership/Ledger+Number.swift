@@ -15,6 +15,13 @@ extension Ledger {
 
     mutating func observe(_ new: NumberRecord, _ write: Supervisor.Write) throws {
         let old = numbers.updateValue(new, forKey: new.number) ?? new
+        if new.provenance.isResealed {
+            var same = new
+            same.provenance = old.provenance
+            if same != old { report(.changesLast, "handing private values over changed the number") }
+            if new.number == Cast.number { holders.append((tenure, new.ocn)) }
+            return
+        }
         let operation = new.provenance.operation
         // Any command first completes a port that is due.
         let isPort =

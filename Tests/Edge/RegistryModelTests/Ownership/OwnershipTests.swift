@@ -167,12 +167,12 @@ struct OwnershipTests {
     @Test(
         "Sealing changes no outcome",
         arguments: [
-            "request wait customer", "port customer reversal", "order customer erasure",
-            "partialMerger rename restMerger",
-            "request merger wait", "openOrder rivalMerger wait", "port rivalMerger reversal",
-            "failedPort merger resubmit",
+            "request merger wait", "port rivalMerger reversal", "order customer erasure",
             "customer release retention wait",
-        ]
+            "request wait customer", "port customer reversal", "partialMerger rename restMerger",
+            "openOrder rivalMerger wait",
+            "failedPort merger resubmit",
+        ].prefix(Budget.isDeep ? .max : 4)
     )
     func sealed(sequence: String) async throws {
         var outcomes: [[String?]] = []
@@ -192,6 +192,21 @@ struct OwnershipTests {
             }
         }
         #expect(outcomes[0] == outcomes[1])
+    }
+
+    @Test(
+        "Every pair of operations after private values were handed over",
+        .deep,
+        arguments: ["request merger", "port rivalMerger reversal"]
+    )
+    func afterHandover(sequence: String) async throws {
+        try await Cast.$isSealed.withValue(true) {
+            var explorer = Explorer()
+            let start = try await explorer.follow(Step.sequence(sequence))
+            #expect(start.ledger.record?.provenance.isResealed == true)
+            try await explorer.explore(OwnershipOperation.main, from: start, depth: Self.depth - 1)
+            explorer.report()
+        }
     }
 
     private func walk() async throws {
