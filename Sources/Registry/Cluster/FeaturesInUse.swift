@@ -37,6 +37,9 @@ public struct FeaturesInUse: Hashable, Sendable {
         if hasRows(IndexPrefix.resolvedFork.bytes) { found.append(("resolved forks", .fifth)) }
         if has(RegisterKeys.prefix(.fieldCatalog)) { found.append(("custom fields", .fifth)) }
         if has(RegisterKeys.prefix(.charter)) { found.append(("member companies", .fifth)) }
+        if !has(RegisterKeys.prefix(.charter)), has(RegisterKeys.restoreSourcePrefix) {
+            found.append(("a shared cluster's data, which may be sealed", .sixth))
+        }
         found.append(
             (
                 "sealed private data",

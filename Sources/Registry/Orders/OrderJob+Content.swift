@@ -12,7 +12,7 @@ extension OrderJob {
     /// The prefix of all job keys.
     static let keyPrefix = "j"
 
-    static func isKey(_ key: RegisterKey) -> Bool { key.text.hasPrefix(keyPrefix) }
+    static func isKey(_ key: RegisterKey) -> Bool { key.kindByte == keyPrefix.utf8.first }
 
     /// Returns the key of a job. `owner` is a `Caller.principal`.
     static func key(_ id: RequestID, owner: String) -> RegisterKey {

@@ -102,7 +102,7 @@ extension Records {
     /// refuse to process expirations. While a member runs an older release, they refuse to write what it can't read.
     /// They never change a forked record or private data that this node can't read, or cross a company's boundary.
     private func restricted<Record>(_ asked: [Command<Record>]) -> [Command<Record>] {
-        let bounded = tables.companies.isShared ? asked.map { [sealer] in sealer.guarding($0.withinBoundary) } : asked
+        let bounded = mayHaveSealedValues ? asked.map { [sealer] in sealer.guarding($0.withinBoundary) } : asked
         let commands = forks.isEmpty ? bounded : bounded.map { forks.guarding($0) }
         let timely = isTimeCertain ? commands : commands.map(untimely)
         let older = roster.recentOlderMembers
@@ -110,7 +110,7 @@ extension Records {
     }
 
     private func restricted<Record>(_ asked: Command<Record>) -> Command<Record> {
-        let command = tables.companies.isShared ? sealer.guarding(asked.withinBoundary) : asked
+        let command = mayHaveSealedValues ? sealer.guarding(asked.withinBoundary) : asked
         let timely = forks.guarding(isTimeCertain ? command : untimely(command))
         let older = roster.recentOlderMembers
         return older.levels.isEmpty ? timely : timely.readable(by: older)

@@ -19,7 +19,7 @@ public final class Records: Sendable {
     let roster: Roster
     let newerData: NewerData
     let forks: ForkTable
-    package let restores = Restores()
+    package let restores: Restores
     /// The commands in progress, which deactivations wait for.
     let inFlight = CommandsInFlight()
     let majority: MajorityReads
@@ -44,6 +44,7 @@ public final class Records: Sendable {
         roster = Roster(registers: registers, programs: programs)
         newerData = NewerData()
         forks = ForkTable()
+        restores = Restores()
         self.tables = tables
         self.limits = limits
         majority = MajorityReads(lifetime: limits.quorumReadLifetime)
@@ -60,6 +61,7 @@ public final class Records: Sendable {
         roster = records.roster
         newerData = records.newerData
         forks = records.forks
+        restores = records.restores
         tables = records.tables
         identifiers = records.identifiers
         clock = records.clock

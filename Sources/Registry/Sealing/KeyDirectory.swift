@@ -27,6 +27,9 @@ final class KeyDirectory: Sendable {
         byCarrier = charter.owners.compactMapValues { name in holders.first { $0.company == name } }
     }
 
+    /// Whether a member seals its new values under a key.
+    func isCurrent(_ key: CompanyPublicKey) -> Bool { holders.contains { $0.key == key } }
+
     func holder(named company: String?) -> Holder? { holders.first { $0.company == company } }
 
     func holder(of carrier: OCN?) -> Holder? { carrier.flatMap { byCarrier[$0] } }

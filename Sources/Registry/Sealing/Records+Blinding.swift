@@ -3,7 +3,7 @@ import Numbering
 extension Records {
     /// Returns how this node blinds the digests of a caller's private values.
     func blinding(for caller: Caller) -> DigestBlinding? {
-        guard !keyring.keys.isEmpty else { return nil }
+        guard mayHaveSealedValues, !keyring.keys.isEmpty else { return nil }
         let directory = tables.companies.keys
         // The values of a carrier without a key are stored in plain text, and it can retry at any company's node.
         let isPlain = (caller.customer?.ocn ?? caller.carrier).map { directory?.holder(of: $0) == nil } ?? false

@@ -8,14 +8,13 @@ extension Sealer {
 
     /// A variant of a command that neither sets nor clears a value that this node can't read.
     func guarding<Record>(_ command: Command<Record>) -> Command<Record> {
-        guard directory != nil, let layout = PrivateLayout.of(command.key) else { return command }
+        guard let layout = PrivateLayout.of(command.key) else { return command }
         return command.refusing { current, next in
             // These only move values that are stored already.
             guard let parties = next.parties, !next.provenance.isByNode,
                 ![.mergeCarriers, .reversePort, .resolveFork].contains(next.provenance.operation)
             else { return nil }
-            return otherCompany(from: current, to: next, parties, layout).map { .sealed(company: $0) }
-                ?? Self.refusalOfSize(from: current, to: next)
+            return refusal(from: current, to: next, parties, layout) ?? refusalOfSize(from: current, to: next)
         }
     }
 
@@ -25,37 +24,41 @@ extension Sealer {
         return keyring.key(between: one.key, and: other.key) == nil ? one.company : nil
     }
 
-    private func otherCompany<Record: StoredRecord>(
+    private func refusal<Record: StoredRecord>(
         from current: Record?,
         to next: Record,
         _ parties: Parties,
         _ layout: PrivateLayout
-    ) -> String? {
+    ) -> Refusal? {
         let (owner, porter) = (otherCompany(among: parties, ofPort: false), otherCompany(among: parties, ofPort: true))
         let isEdit =
             current?.parties?.carrier == parties.carrier
             && [.updateNumber, .takeOverNumber, .manageCustomers].contains(next.provenance.operation)
         guard isEdit || owner != nil || porter != nil else { return nil }
-        let (old, new) = (
-            layout.values(in: current?.content(over: nil) ?? []), layout.values(in: next.content(over: nil))
-        )
+        let former = current?.content(over: nil) ?? []
+        guard owner != nil || porter != nil || former.withUnsafeBytes(PrivateValue.mayBeSealed) else { return nil }
+        let (old, new) = (layout.values(in: former), layout.values(in: next.content(over: nil)))
         for value in new where value.sealedText == nil && !old.contains(value) {
-            if let company = value.slot.isPorts ? porter : owner { return company }
+            if let company = value.slot.isPorts ? porter : owner { return .sealed(company: company) }
         }
-        // A value that nobody can read any more may be overwritten.
-        for value in old where isEdit && !value.slot.isPorts && !new.contains(value) {
-            if let envelope = Envelope(value), let holder = directory?.holder(reading: envelope) {
-                return holder.company
-            }
-        }
-        return nil
+        return isEdit
+            ? old.filter { !$0.slot.isPorts && !new.contains($0) }.compactMap { Envelope($0) }.compactMap(refusal).first
+            : nil
     }
 
-    private static func refusalOfSize<Record: StoredRecord>(from current: Record?, to next: Record) -> Refusal? {
-        guard let number = next as? NumberRecord, !number.custom.isEmpty,
-            next.content(over: nil).count > numberByteLimit,
-            case let old = current as? NumberRecord,
-            !number.custom.allSatisfy({ old?.custom.contains($0) == true })
+    /// A key that no member lists may still turn up, so only one that was given up can have its values overwritten.
+    private func refusal(ofOverwriting envelope: Envelope) -> Refusal? {
+        let names = envelope.readers.map(\.description)
+        if names.contains(where: keyring.lost.contains) { return nil }
+        if let holder = directory?.holder(reading: envelope) { return .sealed(company: holder.company) }
+        let rule =
+            "would overwrite a value that is sealed under the key \(names.joined(separator: " or ")); the node's operator must add that key to company.key, or declare it lost"
+        return .field(FieldError(field: "change", value: "", rule: rule))
+    }
+
+    private func refusalOfSize<Record: StoredRecord>(from current: Record?, to next: Record) -> Refusal? {
+        guard directory != nil, let number = next as? NumberRecord, !number.custom.isEmpty,
+            next.content(over: nil).count > Self.numberByteLimit, number.addsLongValue(to: current as? NumberRecord)
         else { return nil }
         return .field(
             FieldError(
@@ -67,7 +70,18 @@ extension Sealer {
     }
 }
 
+extension NumberRecord {
+    /// The limit leaves room for all other values. It must not stop a port from completing.
+    fileprivate func addsLongValue(to old: NumberRecord?) -> Bool {
+        !custom.allSatisfy { old?.custom.contains($0) == true } || ![nil, old?.certificate].contains(certificate)
+            || ocn == old?.ocn && !reachability.allSatisfy { old?.reachability.contains($0) == true }
+    }
+}
+
 extension Records {
+    /// One operator has sealed values only after restoring a shared cluster's backup.
+    var mayHaveSealedValues: Bool { tables.companies.isShared || !restores.sources.isEmpty }
+
     var sealer: Sealer { Sealer(keyring: keyring, directory: tables.companies.keys) }
 
     /// Returns the refusal of a request that needs a carrier's private data, unless this node can read that.

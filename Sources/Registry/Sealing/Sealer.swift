@@ -59,9 +59,11 @@ struct Sealer: Sendable {
         guard let (one, other) = directory?.readers(among: parties, ofPort: value.slot.isPorts) else { return nil }
         if let envelope = Envelope(value), one.reads(envelope), other.reads(envelope) { return nil }
         if let key = keyring.key(between: one.key, and: other.key) { return key }
-        // This node hands a value over to another company, as in a merger.
-        guard one.key == other.key, let own = keyring.keys.last else { return nil }
-        return keyring.key(between: own.publicKey, and: one.key)
+        // This node hands a value over to another company, as in a merger. A replaced key may be in other hands.
+        let held = keyring.keys.map(\.publicKey)
+        guard one.key == other.key, let own = held.first(where: { directory?.isCurrent($0) == true }) ?? held.last
+        else { return nil }
+        return keyring.key(between: own, and: one.key)
     }
 }
 

@@ -46,6 +46,9 @@ struct ThreatModelTests {
             "RegistryModelTests/Companies/EveryEndpointTests.swift withApprovals",
             "RefereeTests.swift refused transfer imposed",
         ],
+        "read another member's sealed data, or confirm a guess at it": [
+            "RegistryModelTests/Companies/RivalDiskTests.swift sealed", "RegistryTests/BlindedDigestTests.swift keyed",
+        ],
         "change the members, add an administrator or turn approvals off": [
             "RegistryModelTests/Companies/CompanyModelTests.swift oneCompany"
         ],

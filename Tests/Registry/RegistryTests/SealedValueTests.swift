@@ -203,4 +203,22 @@ struct SealedValueTests {
         }
         #expect(Set(stores.flatMap(\.keys)).filter { stores[0][$0] != stores[1][$0] }.map(\.text) == [])
     }
+
+    @Test("A value that no member can read is overwritten only once its key is given up", arguments: [false, true])
+    func overwriting(isGivenUp: Bool) async throws {
+        _ = try await update(["notes": "Gate 4"]).done()
+        let (old, new) = (registry.records.keyring.keys.map(\.description), CompanyKey.make())
+        try await cluster.setKeys([new], of: cluster.alpha)
+        let node = await cluster.node(4, with: [new], lost: isGivenUp ? old : [])
+        let answer = try await node.numbers.update(number, changes: NumberChanges(["notes": ""]), verizon)
+        #expect(String(describing: answer.refusal).contains(old[0]) != isGivenUp)
+        #expect((try stored().notes == nil) == isGivenUp)
+    }
+
+    @Test("Two custom fields don't show that they have the same text")
+    func equalCustomValues() async throws {
+        let fields = ["one", "two"].map { CustomField(name: $0, kind: .text, handling: FieldHandling(.private)) }
+        for field in fields { _ = try await update([field.key: "same"], fields: fields).done() }
+        #expect(Set(try stored().custom.map(\.text)).count == 2)
+    }
 }

@@ -8,6 +8,8 @@ package struct PrivateLayout: Sendable {
     package struct Slot: Hashable, Sendable {
         /// The fields of the enclosing messages, as digits to the base 1,000.
         fileprivate var path: UInt32 = 0
+        /// The name of a custom field.
+        fileprivate var name: String?
         fileprivate let fields: ClosedRange<UInt32>
         /// Whether the value is for both carriers of a port, instead of the record's own.
         package var isPorts: Bool = false
@@ -98,8 +100,13 @@ package struct PrivateLayout: Sendable {
     ) throws(WireError) -> [UInt8]? {
         if let index = messages.firstIndex(where: { tag == .bytes($0.field) }) {
             var custom = reader
-            let (layout, bytes) = (messages[index].layout, try reader.bytes())
-            if layout.isCustomValue, try !custom.customValue().handling.isSealable { return nil }
+            var layout = messages[index].layout
+            let bytes = try reader.bytes()
+            if layout.isCustomValue {
+                let value = try custom.customValue()
+                guard value.handling.isSealable else { return nil }
+                layout.slots[0].name = value.name
+            }
             return try layout.rewriting(bytes, path: path * 1_000 + tag.field, replacement).map {
                 PrivateValue.field(tag.field, $0)
             }
