@@ -485,6 +485,9 @@ nonisolated struct WireProvenance: Sendable {
   /// How many versions in a row, ending with this one, only counted attempts such as wrong passwords.
   var trailingAttempts: UInt64 = 0
 
+  /// The version only seals private values for another company. It repeats the provenance before it, as one more attempt.
+  var resealed: Bool = false
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -2550,6 +2553,8 @@ nonisolated struct WireCharter: Sendable {
 
   var companies: [WireCharter.Company] = []
 
+  var keys: [WireCharter.Keys] = []
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated struct Company: Sendable {
@@ -2560,6 +2565,21 @@ nonisolated struct WireCharter: Sendable {
     var name: String = String()
 
     var carriers: [UInt32] = []
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
+  }
+
+  /// The X25519 public keys of a company that seals its private data, oldest first.
+  nonisolated struct Keys: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var company: String = String()
+
+    var keys: [Data] = []
 
     var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -3748,6 +3768,16 @@ nonisolated struct WireAPIKey: @unchecked Sendable {
   /// Clears the value of `company`. Subsequent reads from it will return its default value.
   mutating func clearCompany() {_uniqueStorage()._company = nil}
 
+  /// As in Account.
+  var sponsor: String {
+    get {_storage._sponsor ?? String()}
+    set {_uniqueStorage()._sponsor = newValue}
+  }
+  /// Returns true if `sponsor` has been explicitly set.
+  var hasSponsor: Bool {_storage._sponsor != nil}
+  /// Clears the value of `sponsor`. Subsequent reads from it will return its default value.
+  mutating func clearSponsor() {_uniqueStorage()._sponsor = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -3902,6 +3932,16 @@ nonisolated struct WireAccount: @unchecked Sendable {
   /// Clears the value of `company`. Subsequent reads from it will return its default value.
   mutating func clearCompany() {_uniqueStorage()._company = nil}
 
+  /// The only member company that has had a way to get this credential. Empty if several have.
+  var sponsor: String {
+    get {_storage._sponsor ?? String()}
+    set {_uniqueStorage()._sponsor = newValue}
+  }
+  /// Returns true if `sponsor` has been explicitly set.
+  var hasSponsor: Bool {_storage._sponsor != nil}
+  /// Clears the value of `sponsor`. Subsequent reads from it will return its default value.
+  mutating func clearSponsor() {_uniqueStorage()._sponsor = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -3993,6 +4033,16 @@ nonisolated struct WireIdentityProvider: @unchecked Sendable {
     get {_storage._acceptsUnverifiedEmail}
     set {_uniqueStorage()._acceptsUnverifiedEmail = newValue}
   }
+
+  /// As in Account.
+  var sponsor: String {
+    get {_storage._sponsor ?? String()}
+    set {_uniqueStorage()._sponsor = newValue}
+  }
+  /// Returns true if `sponsor` has been explicitly set.
+  var hasSponsor: Bool {_storage._sponsor != nil}
+  /// Clears the value of `sponsor`. Subsequent reads from it will return its default value.
+  mutating func clearSponsor() {_uniqueStorage()._sponsor = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -4511,6 +4561,11 @@ nonisolated struct WireNode: Sendable {
   /// Clears the value of `publicKey`. Subsequent reads from it will return its default value.
   mutating func clearPublicKey() {self._publicKey = nil}
 
+  /// The public halves of the keys in the node's company.key, and the names of those that it declares lost.
+  var companyKeys: [Data] = []
+
+  var lostKeys: [String] = []
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   init() {}
@@ -4559,7 +4614,7 @@ nonisolated extension WireCompanyType: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Provenance"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}time\0\u{1}actor\0\u{1}role\0\u{1}node\0\u{1}operation\0\u{3}request_uuid\0\u{3}request_id\0\u{1}source\0\u{3}trailing_attempts\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}time\0\u{1}actor\0\u{1}role\0\u{1}node\0\u{1}operation\0\u{3}request_uuid\0\u{3}request_id\0\u{1}source\0\u{3}trailing_attempts\0\u{1}resealed\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -4576,6 +4631,7 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
       case 7: try { try decoder.decodeSingularStringField(value: &self.requestID) }()
       case 8: try { try decoder.decodeSingularStringField(value: &self._source) }()
       case 9: try { try decoder.decodeSingularUInt64Field(value: &self.trailingAttempts) }()
+      case 10: try { try decoder.decodeSingularBoolField(value: &self.resealed) }()
       default: break
       }
     }
@@ -4613,6 +4669,9 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if self.trailingAttempts != 0 {
       try visitor.visitSingularUInt64Field(value: self.trailingAttempts, fieldNumber: 9)
     }
+    if self.resealed != false {
+      try visitor.visitSingularBoolField(value: self.resealed, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -4626,6 +4685,7 @@ nonisolated extension WireProvenance: SwiftProtobuf.Message, SwiftProtobuf._Mess
     if lhs.requestID != rhs.requestID {return false}
     if lhs._source != rhs._source {return false}
     if lhs.trailingAttempts != rhs.trailingAttempts {return false}
+    if lhs.resealed != rhs.resealed {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -6830,7 +6890,7 @@ nonisolated extension WireFieldCatalog.Field: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension WireCharter: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Charter"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}founder\0\u{1}companies\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}founder\0\u{1}companies\0\u{1}keys\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -6842,6 +6902,7 @@ nonisolated extension WireCharter: SwiftProtobuf.Message, SwiftProtobuf._Message
       case 2: try { try decoder.decodeRepeatedMessageField(value: &self.requests) }()
       case 3: try { try decoder.decodeSingularStringField(value: &self.founder) }()
       case 4: try { try decoder.decodeRepeatedMessageField(value: &self.companies) }()
+      case 5: try { try decoder.decodeRepeatedMessageField(value: &self.keys) }()
       default: break
       }
     }
@@ -6864,6 +6925,9 @@ nonisolated extension WireCharter: SwiftProtobuf.Message, SwiftProtobuf._Message
     if !self.companies.isEmpty {
       try visitor.visitRepeatedMessageField(value: self.companies, fieldNumber: 4)
     }
+    if !self.keys.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.keys, fieldNumber: 5)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -6872,6 +6936,7 @@ nonisolated extension WireCharter: SwiftProtobuf.Message, SwiftProtobuf._Message
     if lhs.requests != rhs.requests {return false}
     if lhs.founder != rhs.founder {return false}
     if lhs.companies != rhs.companies {return false}
+    if lhs.keys != rhs.keys {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -6907,6 +6972,41 @@ nonisolated extension WireCharter.Company: SwiftProtobuf.Message, SwiftProtobuf.
   static func ==(lhs: WireCharter.Company, rhs: WireCharter.Company) -> Bool {
     if lhs.name != rhs.name {return false}
     if lhs.carriers != rhs.carriers {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireCharter.Keys: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireCharter.protoMessageName + ".Keys"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}company\0\u{1}keys\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularStringField(value: &self.company) }()
+      case 2: try { try decoder.decodeRepeatedBytesField(value: &self.keys) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if !self.company.isEmpty {
+      try visitor.visitSingularStringField(value: self.company, fieldNumber: 1)
+    }
+    if !self.keys.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.keys, fieldNumber: 2)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireCharter.Keys, rhs: WireCharter.Keys) -> Bool {
+    if lhs.company != rhs.company {return false}
+    if lhs.keys != rhs.keys {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -8505,7 +8605,7 @@ nonisolated extension WireContact: SwiftProtobuf.Message, SwiftProtobuf._Message
 
 nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".APIKey"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{1}salt\0\u{3}secret_hash\0\u{1}scopes\0\u{3}created_at\0\u{3}expires_at\0\u{3}revoked_at\0\u{1}owner\0\u{3}last_used_at\0\u{1}makers\0\u{3}withheld_scopes\0\u{1}company\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{1}salt\0\u{3}secret_hash\0\u{1}scopes\0\u{3}created_at\0\u{3}expires_at\0\u{3}revoked_at\0\u{1}owner\0\u{3}last_used_at\0\u{1}makers\0\u{3}withheld_scopes\0\u{1}company\0\u{1}sponsor\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -8525,6 +8625,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
     var _makers: [String] = []
     var _withheldScopes: [WireOperation] = []
     var _company: String? = nil
+    var _sponsor: String? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -8552,6 +8653,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       _makers = source._makers
       _withheldScopes = source._withheldScopes
       _company = source._company
+      _sponsor = source._sponsor
     }
   }
 
@@ -8587,6 +8689,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         case 15: try { try decoder.decodeRepeatedStringField(value: &_storage._makers) }()
         case 16: try { try decoder.decodeRepeatedEnumField(value: &_storage._withheldScopes) }()
         case 17: try { try decoder.decodeSingularStringField(value: &_storage._company) }()
+        case 18: try { try decoder.decodeSingularStringField(value: &_storage._sponsor) }()
         default: break
         }
       }
@@ -8650,6 +8753,9 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
       try { if let v = _storage._company {
         try visitor.visitSingularStringField(value: v, fieldNumber: 17)
       } }()
+      try { if let v = _storage._sponsor {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 18)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -8676,6 +8782,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
         if _storage._makers != rhs_storage._makers {return false}
         if _storage._withheldScopes != rhs_storage._withheldScopes {return false}
         if _storage._company != rhs_storage._company {return false}
+        if _storage._sponsor != rhs_storage._sponsor {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -8687,7 +8794,7 @@ nonisolated extension WireAPIKey: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Account"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0\u{3}recovery_code\0\u{3}linked_customers\0\u{1}company\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}mail\0\u{1}name\0\u{1}role\0\u{1}ocn\0\u{3}is_verified\0\u{3}is_disabled\0\u{3}created_at\0\u{1}password\0\u{3}password_attempts\0\u{3}access_code\0\u{3}session_generation\0\u{1}passkeys\0\u{1}customer\0\u{3}provider_name\0\u{3}password_reset_at\0\u{3}recovery_code\0\u{3}linked_customers\0\u{1}company\0\u{1}sponsor\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -8710,6 +8817,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
     var _recoveryCode: Data? = nil
     var _linkedCustomers: [String] = []
     var _company: String? = nil
+    var _sponsor: String? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -8740,6 +8848,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       _recoveryCode = source._recoveryCode
       _linkedCustomers = source._linkedCustomers
       _company = source._company
+      _sponsor = source._sponsor
     }
   }
 
@@ -8778,6 +8887,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         case 18: try { try decoder.decodeSingularBytesField(value: &_storage._recoveryCode) }()
         case 19: try { try decoder.decodeRepeatedStringField(value: &_storage._linkedCustomers) }()
         case 20: try { try decoder.decodeSingularStringField(value: &_storage._company) }()
+        case 21: try { try decoder.decodeSingularStringField(value: &_storage._sponsor) }()
         default: break
         }
       }
@@ -8850,6 +8960,9 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
       try { if let v = _storage._company {
         try visitor.visitSingularStringField(value: v, fieldNumber: 20)
       } }()
+      try { if let v = _storage._sponsor {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 21)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -8879,6 +8992,7 @@ nonisolated extension WireAccount: SwiftProtobuf.Message, SwiftProtobuf._Message
         if _storage._recoveryCode != rhs_storage._recoveryCode {return false}
         if _storage._linkedCustomers != rhs_storage._linkedCustomers {return false}
         if _storage._company != rhs_storage._company {return false}
+        if _storage._sponsor != rhs_storage._sponsor {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -8925,7 +9039,7 @@ nonisolated extension WireProviderName: SwiftProtobuf.Message, SwiftProtobuf._Me
 
 nonisolated extension WireIdentityProvider: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".IdentityProvider"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}issuer\0\u{3}client_id\0\u{3}client_secret\0\u{3}mail_domains\0\u{3}is_required\0\u{1}generation\0\u{3}accepts_unverified_email\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}ocn\0\u{1}issuer\0\u{3}client_id\0\u{3}client_secret\0\u{3}mail_domains\0\u{3}is_required\0\u{1}generation\0\u{3}accepts_unverified_email\0\u{1}sponsor\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -8938,6 +9052,7 @@ nonisolated extension WireIdentityProvider: SwiftProtobuf.Message, SwiftProtobuf
     var _isRequired: Bool = false
     var _generation: UInt32 = 0
     var _acceptsUnverifiedEmail: Bool = false
+    var _sponsor: String? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -8958,6 +9073,7 @@ nonisolated extension WireIdentityProvider: SwiftProtobuf.Message, SwiftProtobuf
       _isRequired = source._isRequired
       _generation = source._generation
       _acceptsUnverifiedEmail = source._acceptsUnverifiedEmail
+      _sponsor = source._sponsor
     }
   }
 
@@ -8986,6 +9102,7 @@ nonisolated extension WireIdentityProvider: SwiftProtobuf.Message, SwiftProtobuf
         case 8: try { try decoder.decodeSingularBoolField(value: &_storage._isRequired) }()
         case 9: try { try decoder.decodeSingularUInt32Field(value: &_storage._generation) }()
         case 10: try { try decoder.decodeSingularBoolField(value: &_storage._acceptsUnverifiedEmail) }()
+        case 11: try { try decoder.decodeSingularStringField(value: &_storage._sponsor) }()
         default: break
         }
       }
@@ -9028,6 +9145,9 @@ nonisolated extension WireIdentityProvider: SwiftProtobuf.Message, SwiftProtobuf
       if _storage._acceptsUnverifiedEmail != false {
         try visitor.visitSingularBoolField(value: _storage._acceptsUnverifiedEmail, fieldNumber: 10)
       }
+      try { if let v = _storage._sponsor {
+        try visitor.visitSingularStringField(value: v, fieldNumber: 11)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -9047,6 +9167,7 @@ nonisolated extension WireIdentityProvider: SwiftProtobuf.Message, SwiftProtobuf
         if _storage._isRequired != rhs_storage._isRequired {return false}
         if _storage._generation != rhs_storage._generation {return false}
         if _storage._acceptsUnverifiedEmail != rhs_storage._acceptsUnverifiedEmail {return false}
+        if _storage._sponsor != rhs_storage._sponsor {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -9682,7 +9803,7 @@ nonisolated extension WirePolicy: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Node"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}node\0\u{1}store\0\u{1}version\0\u{3}feature_level\0\u{3}has_file\0\u{1}policy\0\u{1}settings\0\u{3}public_key\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}node\0\u{1}store\0\u{1}version\0\u{3}feature_level\0\u{3}has_file\0\u{1}policy\0\u{1}settings\0\u{3}public_key\0\u{3}company_keys\0\u{3}lost_keys\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -9698,6 +9819,8 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       case 6: try { try decoder.decodeRepeatedMessageField(value: &self.policy) }()
       case 7: try { try decoder.decodeRepeatedMessageField(value: &self.settings) }()
       case 8: try { try decoder.decodeSingularStringField(value: &self._publicKey) }()
+      case 9: try { try decoder.decodeRepeatedBytesField(value: &self.companyKeys) }()
+      case 10: try { try decoder.decodeRepeatedStringField(value: &self.lostKeys) }()
       default: break
       }
     }
@@ -9732,6 +9855,12 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     try { if let v = self._publicKey {
       try visitor.visitSingularStringField(value: v, fieldNumber: 8)
     } }()
+    if !self.companyKeys.isEmpty {
+      try visitor.visitRepeatedBytesField(value: self.companyKeys, fieldNumber: 9)
+    }
+    if !self.lostKeys.isEmpty {
+      try visitor.visitRepeatedStringField(value: self.lostKeys, fieldNumber: 10)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -9744,6 +9873,8 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     if lhs.policy != rhs.policy {return false}
     if lhs.settings != rhs.settings {return false}
     if lhs._publicKey != rhs._publicKey {return false}
+    if lhs.companyKeys != rhs.companyKeys {return false}
+    if lhs.lostKeys != rhs.lostKeys {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
