@@ -137,6 +137,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case unindexedKey = "eK"
     /// `node " " keys " " position`: how much of this store's replication log `Handover` has covered.
     case handedOver = "eO"
+    /// `position`: how much of this store's replication log has no webhook event left to send.
+    case finishedEvents = "eW"
 }
 
 extension IndexPrefix {

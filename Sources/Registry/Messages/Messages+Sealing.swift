@@ -20,10 +20,13 @@ extension Records {
 }
 
 extension Messages {
-    /// Whether a node that has just started can derive messages. One with a company key waits for what it missed, because
-    /// no other company's node would send a message whose recipient it doesn't know yet.
+    /// Whether this node may have messages that no other company's node would send.
+    package var sendsPrivately: Bool { !records.keyring.keys.isEmpty && records.isShared }
+
+    /// Whether a node that has just started can derive messages. One that sends privately waits for what it missed, or
+    /// it would skip a message whose recipient it doesn't know yet.
     package var hasCaughtUp: Bool {
-        records.keyring.keys.isEmpty
+        !sendsPrivately
             || records.tables.isLoaded && records.status.isQuorumReachable && records.status.isCaughtUp
     }
 

@@ -210,6 +210,51 @@ struct HookPostTests {
         }
     }
 
+    @Test("Events that arrived before older changes survive a restart, and are not read again once sent")
+    func missed() async throws {
+        let cluster = try await Cluster(hasCompanyKey: true)
+        let shared = try await SharedCluster(cluster.fixture)
+        let (node, clock) = (shared.alpha.registry, cluster.fixture.clock)
+        let server = LocalServer { _, _ in .init(200, "") }
+        try await server.run { address in
+            clock.advance(days: 1)
+            try await cluster.addHook(address, cluster.fixture.verizonCaller)
+            let first = try cluster.post(node)
+            try await cluster.port(at: shared.beta.registry)
+            let port = node.hooks.head
+            clock.advance(days: -1)
+            for line in 1000...1000 + port {
+                let number = RegistryFixture.number("+1212736\(line)")
+                let request = RegistryFixture.request("old-\(line)", cluster.fixture.verizonCaller)
+                _ = try await node.numbers.allocate(number, to: nil, changes: .none, request).done()
+            }
+            clock.advance(days: 1)
+            try #require(await node.hooks.position(of: clock.now) > port)
+            // Progress is checked in every 40th round, and stored at the check after that.
+            for _ in 0...80 { await first.feed.step() }
+            #expect(await first.sender.unfinished.count == 2)
+
+            let second = try cluster.post(node)
+            for _ in 0...80 { await Self.work(second) }
+            #expect(server.asked.count == 2)
+
+            let third = try cluster.post(node)
+            await Self.work(third)
+            #expect(await third.sender.messages.isEmpty)
+        }
+    }
+
+    @Test("One operator's node with a company key neither waits to catch up nor stores its progress")
+    func oneOperator() async throws {
+        let cluster = try await Cluster(hasCompanyKey: true)
+        let node = cluster.fixture.registry
+        cluster.fixture.registers.setBehind(true)
+        #expect(node.messages.hasCaughtUp)
+        let post = try cluster.post(node)
+        for _ in 0...40 { await post.feed.step() }
+        #expect(await node.hooks.finishedPosition() == nil)
+    }
+
     @Test("The events that a rival's node had queued go to the company that starts sealing")
     func adoption() async throws {
         let cluster = try await Cluster(hasCompanyKey: true)

@@ -20,9 +20,13 @@ package actor HookFeed {
     private let sender: MessageSender
     private var positions: [Reader: UInt64] = [:]
     private var round = 0
-    /// Where the feed ended when the node started, until the readers have their positions. No other company's node has
+    /// Where the node left off before it started, until the readers have their positions. No other company's node has
     /// sent what this one missed, and that arrives in no order of time.
     private var missedAfter: UInt64?
+    /// The stored position through which every event is finished. A restart resumes no later than there.
+    private var finished: UInt64?
+    /// The next position to store, and the events that were unfinished when all readers had passed it.
+    private var checkpoint: (position: UInt64, events: Set<MessageID>)?
 
     /// How often to poll for new changes, and how often to check which events other nodes have delivered. The second
     /// check runs more often while a webhook's queue is full.
@@ -44,7 +48,7 @@ package actor HookFeed {
         self.registry = registry
         self.sender = sender
         self.room = room
-        missedAfter = registry.records.keyring.keys.isEmpty ? nil : registry.hooks.head
+        missedAfter = registry.messages.sendsPrivately ? registry.hooks.head : nil
     }
 
     /// Runs until the task is canceled.
@@ -60,6 +64,11 @@ package actor HookFeed {
     /// - Returns: Whether more remains to be read.
     @discardableResult
     package func step() async -> Bool {
+        if let missedAfter, finished == nil {
+            finished = await registry.hooks.finishedPosition()
+            if finished == nil { finished = await registry.hooks.finish(through: missedAfter, after: nil) }
+            self.missedAfter = min(missedAfter, finished ?? .max)
+        }
         guard missedAfter == nil || registry.messages.hasCaughtUp else { return false }
         let hooks = registry.hooks.active
         let start = registry.records.now.adding(milliseconds: -Self.period)
@@ -76,6 +85,7 @@ package actor HookFeed {
             for case .webhook(let id) in counts.keys {
                 if let senders = registry.hooks.senders(of: id) { await sender.limit(.webhook(id), to: senders) }
             }
+            if registry.messages.sendsPrivately { await saveProgress() }
         }
         if round % Self.rounds == 0 { await registry.hooks.pauseUntrusted() }
         round += 1
@@ -93,6 +103,16 @@ package actor HookFeed {
             hasMore = hasMore || (page.next > position && page.next < head)
         }
         return hasMore
+    }
+
+    /// Waits only for the checkpoint's own events, because a busy queue is never empty.
+    private func saveProgress() async {
+        let events = Set(await sender.unfinished.map(\.message.id))
+        if let checkpoint {
+            guard checkpoint.events.isDisjoint(with: events) else { return }
+            finished = await registry.hooks.finish(through: checkpoint.position, after: finished)
+        }
+        checkpoint = (positions.values.min() ?? registry.hooks.head, events)
     }
 
     /// Finds starting positions for webhooks that are new to this node or were disabled.
