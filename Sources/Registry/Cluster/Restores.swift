@@ -32,13 +32,25 @@ package struct Restore: Hashable, Sendable {
 package final class Restores: Sendable {
     private let all = Mutex<[Restore]>([])
     private let knownSources: Mutex<[String]> = Mutex([])
+    private let sourceKeys: Mutex<[(company: String, key: CompanyPublicKey)]> = Mutex([])
 
     /// The IDs of the shared clusters that the data comes from.
     package var sources: [String] { knownSources.withLock { $0 } }
 
-    /// The register that names one of `sources`. Its content is no time, so no release takes it for a `Restore`.
-    package static func register(ofSource cluster: String) -> (key: RegisterKey, content: [UInt8])? {
-        RegisterKey(checking: RegisterKeys.restoreSourcePrefix + cluster).map { ($0, Array("source".utf8)) }
+    /// The keys that companies other than this one had in those clusters.
+    func keys(ofOthersThan company: String) -> [CompanyPublicKey] {
+        sourceKeys.withLock { $0.filter { $0.company != company }.map(\.key) }
+    }
+
+    /// The register that names one of `sources`, with a line for each company key. Its content is no time, so no release
+    /// takes it for a `Restore`.
+    package static func register(ofSource cluster: String, keys: [String: [CompanyPublicKey]]) -> (
+        key: RegisterKey, content: [UInt8]
+    )? {
+        let lines = keys.flatMap { company, keys in keys.map { "\n\(company) \(Hexadecimal.encode($0.bytes))" } }
+        return RegisterKey(checking: RegisterKeys.restoreSourcePrefix + cluster).map {
+            ($0, Array(("source" + lines.sorted().joined()).utf8))
+        }
     }
 
     func load(from registers: any Registers) async {
@@ -48,6 +60,13 @@ package final class Restores: Sendable {
         let sources = found.map(\.key.text).filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
         all.withLock { [found] in $0 = found.compactMap(Restore.init) }
         knownSources.withLock { $0 = sources }
+        let lines = found.flatMap {
+            String(decoding: $0.accepted.version.content, as: UTF8.self).split(separator: "\n")
+        }
+        let keys = lines.map { $0.split(separator: " ") }.filter { $0.count == 2 }.compactMap { words in
+            CompanyPublicKey(Hexadecimal.decode(words[1]) ?? []).map { (company: String(words[0]), key: $0) }
+        }
+        sourceKeys.withLock { $0 = keys }
     }
 
     /// Returns the restore that created a cluster, if one did.

@@ -16,8 +16,8 @@ extension Erasures {
             // Wait a day before the first pass, so that an upgrade can still be rolled back.
             .init(every: .seconds(86_400), after: .seconds(86_400), batchSize: WorkList.pageSize),
             list: .sweep { [records] in records.upgradeNeeded(for: .third) == nil ? [OrderJob.keyPrefix] : [] },
-            due: { [self] item in
-                guard let job = item.version.flatMap(endedJob) else { return nil }
+            due: { [records] item in
+                guard let job = item.version.flatMap(records.endedJob) else { return nil }
                 return Due(since: job.updatedAt.adding(days: Self.jobDays), by: .everyNode)
             },
             batch: { [self] items in
@@ -28,14 +28,6 @@ extension Erasures {
         )
     }
 
-    /// A job that no member can open any more would never finish, so it counts as ended.
-    private func endedJob(_ version: Version) -> JobSummary? {
-        guard let job = JobSummary(content: version.content) else { return nil }
-        if job.step.isEnd { return job }
-        guard let sealed = SealedJob(content: version.content) else { return nil }
-        return records.tables.companies.keys?.holder(reading: sealed.envelope) == nil ? job : nil
-    }
-
     /// Erases those of the registers that are finished jobs and meet a condition.
     ///
     /// A finished job never changes, so this node's copy is enough to decide whether to erase the job.
@@ -43,7 +35,7 @@ extension Erasures {
         key: RegisterKey, answer: Answer<Void>
     )] {
         let changes = keys.compactMap { key -> (key: RegisterKey, change: Change)? in
-            guard let version = records.registers.local(key)?.version, let job = endedJob(version), isDue(job)
+            guard let version = records.registers.local(key)?.version, let job = records.endedJob(version), isDue(job)
             else { return nil }
             return (key, Change(remembered: nil) { $0 == version ? Redaction.erasedContent : nil })
         }

@@ -23,6 +23,7 @@ public struct NumberVersionPage: Sendable {
 extension Hooks {
     /// The maximum number of versions of one number that are fetched at once.
     private static let depth = 256
+    private static let historyRetries: Int = 5
 
     /// The active webhooks that this node delivers.
     public var active: [HookRecord] {
@@ -41,7 +42,10 @@ extension Hooks {
         let page = await records.registers.changes(after: position, limit: limit)
         var versions: [NumberVersion] = []
         for entry in page.entries where RegisterKeys.kind(of: entry.register.key) == .number {
-            versions += await self.versions(of: entry.register, since: time)
+            guard let found = await self.versions(of: entry.register, since: time) else {
+                return NumberVersionPage(versions: [], next: position)
+            }
+            versions += found
         }
         await orderBook.fetchReferences(of: versions.map(\.record))
         for index in versions.indices {
@@ -50,8 +54,8 @@ extension Hooks {
         return NumberVersionPage(versions: versions, next: page.next)
     }
 
-    /// Returns a number's versions since the given time, oldest first.
-    private func versions(of register: ScannedRegister, since time: Timestamp) async -> [NumberVersion] {
+    /// Returns a number's versions since the given time, oldest first, or `nil` if they must wait for the peers.
+    private func versions(of register: ScannedRegister, since time: Timestamp) async -> [NumberVersion]? {
         guard var record = NumberRecord(content: register.accepted.version.content) else { return [] }
         var version = register.accepted.version.number
         var found: [NumberVersion] = []
@@ -61,8 +65,12 @@ extension Hooks {
                 break
             }
             // Building a webhook event requires the number's previous version. If this node lacks the previous version,
-            // let a node that has that version send the event.
-            let history = await records.registers.history(register.key, version - 1...version - 1)
+            // let a node that has that version send the event. With sealing, this may be the only node that sends.
+            var history = await records.registers.history(register.key, version - 1...version - 1)
+            for _ in 0..<Self.historyRetries where history.isEmpty && records.tables.companies.keys != nil {
+                guard records.status.isQuorumReachable else { return nil }
+                history = await records.registers.history(register.key, version - 1...version - 1)
+            }
             guard let former = history.first.flatMap({ NumberRecord(content: $0.content) }) else { break }
             found.append(NumberVersion(version: version, record: record, former: former))
             (record, version) = (former, version - 1)
@@ -91,7 +99,7 @@ extension Hooks {
     private func number(after position: UInt64, through end: UInt64) async -> (position: UInt64, time: Timestamp)? {
         var position = position
         while position < end {
-            let page = await records.registers.changes(after: position, limit: 64)
+            let page = await records.stored.changes(after: position, limit: 64)
             for entry in page.entries where entry.position <= end {
                 guard RegisterKeys.kind(of: entry.register.key) == .number,
                     let record = NumberRecord(content: entry.register.accepted.version.content),

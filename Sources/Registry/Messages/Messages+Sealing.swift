@@ -13,9 +13,15 @@ extension Records {
         return owner?.reads(envelope) == true ? owner : directory.holder(reading: envelope)
     }
 
-    /// Returns a company's nodes, in ascending order.
+    /// Returns a company's nodes, in ascending order. One that lacks the key would keep its messages from the others.
     func senders(of holder: KeyDirectory.Holder) -> [UInt16] {
-        status.latest.members.filter { $0.owner?.company == holder.company }.map(\.node.rawValue).sorted()
+        status.latest.members.filter { $0.owner?.company == holder.company && has(holder.key, $0) }.map(\.node.rawValue)
+            .sorted()
+    }
+
+    private func has(_ key: CompanyPublicKey, _ member: Membership.Member) -> Bool {
+        member.node == registers.node
+            ? keyring.has(key) : roster.record(of: member)?.file?.companyKeys.contains(key) != false
     }
 }
 

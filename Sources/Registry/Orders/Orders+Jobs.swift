@@ -58,8 +58,9 @@ extension Orders {
 
     /// A job lists its numbers once, from the local replica, which must therefore have all of a release.
     private func requireEnd(of release: ReleaseFilter, _ caller: Caller) async throws(OrderError) {
-        let job = await latest(ownKey(ofJob: release.id, caller)).flatMap { JobSummary(content: $0.content) }
-        guard job?.step.isEnd != false else {
+        if let job = await latest(ownKey(ofJob: release.id, caller)), JobSummary(content: job.content) != nil,
+            records.endedJob(job) == nil
+        {
             throw .refused(.notYet("releasedBy", "names a job that is still running; cancel it or wait until it ends"))
         }
         guard await records.registers.catchUpWithMajority(timeout: records.limits.commandTimeout) else {

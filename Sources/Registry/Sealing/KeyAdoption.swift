@@ -13,6 +13,8 @@ struct KeyAdoption: Sendable {
     let nodes: [(node: UInt16, file: NodeFile)]
     /// The members of any company that can't read sealed values.
     let olderNodes: [UInt16]
+    /// Other companies' keys from before a restore, which may have dropped the charter.
+    let formerKeys: [CompanyPublicKey]
 
     func keys(in charter: Charter) throws(Obstacle) -> [CompanyPublicKey] {
         if let node = olderNodes.first { throw Obstacle(sentence: "Node \(node) runs 0.5.0 and must be upgraded.") }
@@ -21,7 +23,7 @@ struct KeyAdoption: Sendable {
             !nodes.allSatisfy { $0.file.lostKeys.contains(key.name.description) }
         }
         // A buyer has the seller's keys only to read with.
-        var known = Set(charter.keys.values.joined())
+        var known = Set(charter.keys.values.joined()).union(formerKeys)
         let lost = nodes.flatMap(\.file.lostKeys)
         keys += nodes.flatMap(\.file.companyKeys).filter {
             !lost.contains($0.name.description) && known.insert($0).inserted

@@ -20,9 +20,12 @@ extension Records {
     /// Comes before each change, because a client may be quicker than the background task or than replication.
     func startSealing() async {
         guard !keyring.keys.isEmpty, let company = nodeCompany,
-            tables.companies.keys?.holder(named: company).map({ keyring.has($0.key) }) != true
+            tables.companies.keys?.holder(named: company).map({ keyring.has($0.key) }) != true,
+            !hasMembers(below: .sixth)
         else { return }
-        if status.isQuorumReachable { _ = await ask(for: [RegisterKeys.charter], isUrgent: true) }
+        if status.isQuorumReachable {
+            _ = await ask(for: [RegisterKeys.charter], isUrgent: knownCharter?[company] == nil || isBehind)
+        }
         await adoptCompanyKeys()
     }
 
@@ -56,7 +59,8 @@ extension Records {
                 let file = member.node == own ? NodeFile().naming(keyring) : roster.record(of: member)?.file
                 return (member.node.rawValue, file ?? NodeFile())
             },
-            olderNodes: roster.olderMembers().levels.filter { $0.level < .sixth }.map(\.node)
+            olderNodes: roster.olderMembers().levels.filter { $0.level < .sixth }.map(\.node),
+            formerKeys: restores.keys(ofOthersThan: company)
         )
     }
 }

@@ -45,3 +45,13 @@ extension Sealer {
         return sealed.count > RecordCodec.byteLimit ? nil : (content, sealed)
     }
 }
+
+extension Records {
+    /// A job that no member can open any more would never finish, so it counts as ended.
+    func endedJob(_ version: Version) -> JobSummary? {
+        guard let job = JobSummary(content: version.content) else { return nil }
+        if job.step.isEnd { return job }
+        guard let sealed = SealedJob(content: version.content) else { return nil }
+        return tables.companies.keys?.holder(reading: sealed.envelope) == nil ? job : nil
+    }
+}

@@ -141,4 +141,19 @@ struct CompanyKeyTests {
         await restart(2, of: cluster, [first, second])
         #expect(try state(cluster).hasSuffix("stays readable."))
     }
+
+    @Test("A key that another company had before a restore only reads")
+    func restored() async throws {
+        let cluster = try await SharedCluster(RegistryFixture())
+        let source = try #require(
+            Restores.register(ofSource: "old", keys: ["beta": [first.publicKey], "gamma": [second.publicKey]])
+        )
+        _ = await cluster.fixture.registers.propose(
+            source.key,
+            Change(remembered: nil) { _ in source.content },
+            timeout: .zero
+        )
+        await restart(2, of: cluster, [first, second])
+        #expect(keys(cluster) == ["\(first)"])
+    }
 }

@@ -2,6 +2,7 @@ import Numbering
 import Registry
 import RegistryTestSupport
 import Testing
+import Wire
 
 @Suite("Webhooks, single sign-on and notices with sealed recipients")
 struct SealedMessageTests {
@@ -181,5 +182,16 @@ struct SealedMessageTests {
         let pin = try await own.ports.setPIN(ofCustomer: id, [number], verizon).done().pin
         let port = try await rival.ports.request(of: number, to: nil, pin: pin, telnyx).done().record.port
         #expect(port?.state == (isChanged ? .cooling : .completed))
+    }
+
+    @Test("An event waits while its node lacks the version before, and can't ask its peers")
+    func missingVersion() async throws {
+        try await addCustomer()
+        _ = try await own.numbers.lock(number, nil, verizon).done()
+        fixture.registers.forget(RegisterKeys.key(number), version: 1)
+        for isReachable in [false, true] {
+            fixture.registers.setQuorumReachable(isReachable)
+            #expect((await own.hooks.versions(after: 0, since: .epoch, limit: 1_000).next > 0) == isReachable)
+        }
     }
 }

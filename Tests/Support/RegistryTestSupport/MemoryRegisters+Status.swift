@@ -24,7 +24,7 @@ extension MemoryRegisters {
         let known = state.withLock { state -> (store: MemoryStore, moment: UInt64, started: [NodeID])? in
             guard let moment = state.moment else { return nil }
             state.moment = moment + 1
-            return (state.behind[node] ?? state.store, moment, state.voters)
+            return (state.behind[node] ?? state.store, moment, state.isQuorumReachable ? state.voters : [node])
         }
         return known.map { ReplicaStatus.of(node, following: $0.store, started: $0.started, at: $0.moment) }
     }

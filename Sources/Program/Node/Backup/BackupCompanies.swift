@@ -11,6 +11,7 @@ package struct BackupCompanies: Sendable {
     package var names: [String] { charter?.companies.map(\.name) ?? [] }
     /// The companies whose private data needs their keys.
     package var sealing: [String] { names.filter { charter?.keys[$0] != nil } }
+    var keys: [String: [CompanyPublicKey]] { charter?.keys ?? [:] }
     var founder: String? { charter?.founder }
     private var charter: Charter?
     private var authorities: [RegisterKey: CompanyAuthorities] = [:]

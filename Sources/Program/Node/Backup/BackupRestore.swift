@@ -77,7 +77,7 @@ public enum BackupRestore {
         let unsharing =
             plan.company == nil ? companies.founder.map { Unsharing(founder: $0, time: WallClock.now) } : nil
         let wasShared = companies.founder != nil || companies.areLost
-        let source = wasShared ? Restores.register(ofSource: summary.head.cluster) : nil
+        let source = wasShared ? Restores.register(ofSource: summary.head.cluster, keys: companies.keys) : nil
         let leftover = RestoredFiles(directory: directory)
         try checkRoom(for: path, in: directory, nodes: plan.nodes.count)
         let failure: @Sendable (String) -> BackupError = { cause in
