@@ -19,14 +19,16 @@ extension Records {
 
     /// Comes before each change, because a client may be quicker than the background task or than replication.
     func startSealing() async {
-        guard !keyring.keys.isEmpty, let company = nodeCompany,
-            tables.companies.keys?.holder(named: company).map({ keyring.has($0.key) }) != true,
-            !hasMembers(below: .sixth)
-        else { return }
+        guard !keyring.keys.isEmpty, let company = nodeCompany, !hasMembers(below: .sixth) else { return }
+        let isSealing = tables.companies.keys?.holder(named: company).map { keyring.has($0.key) } == true
+        guard !isSealing || isBehind else { return }
         if status.isQuorumReachable {
-            _ = await ask(for: [RegisterKeys.charter], isUrgent: knownCharter?[company] == nil || isBehind)
+            _ = await ask(
+                for: [RegisterKeys.charter],
+                isUrgent: !isSealing && (knownCharter?[company] == nil || isBehind)
+            )
         }
-        await adoptCompanyKeys()
+        if !isSealing { await adoptCompanyKeys() }
     }
 
     var keyAdoption: BackgroundTask {

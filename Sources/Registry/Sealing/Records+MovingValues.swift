@@ -31,7 +31,7 @@ extension Records {
         let lost = RecordFact.text(former.filter { !company.carriers.contains($0) }.map(\.description)).map {
             """
             The private data of \($0) stays readable only at the nodes of \(company.name). They hand it over once a company \
-            with a key lists the carrier. Until then, every company can read what is added or changed.
+            with a key lists the carrier. While no member lists it, every company administers it and can read that data there.
             """
         }
         let gained = RecordFact.text(company.carriers.filter { !former.contains($0) }.map(\.description)).map {

@@ -28,7 +28,8 @@ struct Sealer: Sendable {
         return sealed?.count ?? 0 > RecordCodec.byteLimit ? nil : (content, sealed)
     }
 
-    /// A value that hasn't changed keeps its stored bytes, unless a company that must now read it can't.
+    /// A value that hasn't changed keeps its stored bytes, unless a merger or `Handover` gives it to a company that can't
+    /// read it. Any other write may rest on an old charter.
     private func sealing(
         _ content: [UInt8],
         of key: RegisterKey,
@@ -45,6 +46,9 @@ struct Sealer: Sendable {
             let isNew = value.slot.isPorts && (record as? NumberRecord)?.startsPort == true
             let stored = isNew ? nil : former.first { $0.seen == value }?.stored
             guard stored != value else { return nil }
+            if let stored, record?.provenance.isResealed != true, record?.provenance.operation != .mergeCarriers {
+                return stored
+            }
             guard let parties = record?.parties, let secret = self.key(for: stored ?? value, of: parties) else {
                 return stored
             }

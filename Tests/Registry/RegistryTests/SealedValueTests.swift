@@ -221,4 +221,13 @@ struct SealedValueTests {
         for field in fields { _ = try await update([field.key: "same"], fields: fields).done() }
         #expect(Set(try stored().custom.map(\.text)).count == 2)
     }
+
+    @Test("An ordinary write hands nothing over, because its node's charter may be old")
+    func oldCharter() async throws {
+        _ = try await update(["notes": "Gate 4"]).done()
+        let notes = try stored().notes
+        try await cluster.setKeys([.make()], of: cluster.alpha)
+        _ = try await update(["cnam": "ACME"]).done()
+        #expect(try stored().notes == notes)
+    }
 }

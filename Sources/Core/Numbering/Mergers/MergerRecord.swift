@@ -117,7 +117,7 @@ public struct MergerConflict: Hashable, Sendable {
                     + "new company can read it, and keep the former company's key."
             case .privateDataStays:
                 "No company key takes over, so the private data stays readable only at the former company's nodes. Every "
-                    + "company can read what is added or changed afterward."
+                    + "company can read what is added or changed afterward, and all of it there if no member has the new carrier."
             case .blockNotHeld:
                 "Neither carrier holds a chosen block. Only the old carrier's numbers in it are moved."
             case .inheritedLRN:
