@@ -1,4 +1,6 @@
 import Numbering
+import Paxos
+import Replication
 import Wire
 
 /// The customers that the rows of an import name.
@@ -56,6 +58,13 @@ struct ImportedCustomers {
             }
         }
         self.intake = intake
+        guard let ocn = intake.missing.keys.first?.ocn, records.tables.companies.keys != nil else { return }
+        // A new customer may be one that is yet to be handed over. IDs are random, so the first ones are a fair sample.
+        let prefix = RegisterKeys.prefix(.customer) + "\(ocn)-"
+        let sample = await records.registers.scan(prefix: prefix, after: nil, limit: 1_000)
+            .compactMap { CustomerRecord(content: $0.accepted.version.content) }.filter { !$0.isRemoved }
+        guard let refusal = sample.compactMap({ customers.records.refusal(ofReading: $0.name) }).first else { return }
+        for case (let line, .success(let id)) in described where intake.missing[id] != nil { refused[line] = refusal }
     }
 
     private var records: Records { customers.records }

@@ -15,6 +15,7 @@ final class ImportedRow: Sendable {
     private let sync: SyncNumber
     /// The version that the row was exported from, if the number has changed since.
     private let exported: NumberRecord?
+    private let doubtfulBlank: FieldError?
     /// A dry run stores no step for the next one to follow, so it decides them as one.
     private let isDryRun: Bool
     private let progress = Mutex(Progress())
@@ -37,6 +38,7 @@ final class ImportedRow: Sendable {
             disconnectedAt: row.disconnectedAt,
             aging: aging ?? allocate.policy.aging
         )
+        doubtfulBlank = await Self.doubtfulBlank(in: row, records)
         guard let version = row.version, case let key = RegisterKeys.key(row.number),
             version < records.registers.local(key)?.version.number ?? 0
         else {
@@ -46,6 +48,29 @@ final class ImportedRow: Sendable {
         exported = await records.registers.history(key, version...version).first.flatMap {
             NumberRecord(content: $0.content)
         }
+    }
+
+    /// Finds a cell that may have been exported before its value was handed over. Without a version, any may have been.
+    private static func doubtfulBlank(in row: NumberImportRow, _ records: Records) async -> FieldError? {
+        guard let keys = records.tables.companies.keys, row.state != .aging else { return nil }
+        let rule = "may be blank because of a handover; keep blank cells, or export again with the version column"
+        for (name, cell) in row.changes.texts where cell.isEmpty {
+            let (key, field) = (RegisterKeys.key(row.number), NumberField.sealable.first { $0.name == name })
+            let text = { (it: NumberRecord?) in
+                field.flatMap { it?.text(of: $0) } ?? it?.custom.first { $0.key == name }?.text
+            }
+            guard field != nil || name.hasPrefix(CustomField.keyPrefix),
+                let now = records.local(key, as: NumberRecord.self), let owner = keys.holder(of: now.record.ocn),
+                let value = text(now.record), !value.isSealed || records.refusal(ofReading: value) != nil
+            else { continue }
+            let first = min(row.version ?? now.version - min(now.version - 1, 1_000), now.version)
+            for stored in await records.stored.history(key, first...now.version).reversed() {
+                let envelope = text(NumberRecord(content: stored.content)).flatMap(Envelope.init(text:))
+                if let envelope, !owner.reads(envelope) { return FieldError(field: name, value: "", rule: rule) }
+                if text(NumberRecord(content: records.keyring.opened(key, stored).content)) != value { break }
+            }
+        }
+        return nil
     }
 
     var line: Int { row.line }
@@ -88,6 +113,7 @@ final class ImportedRow: Sendable {
 
     /// Returns the error for a cell that is acceptable only if the number already has its value.
     private func flaw(from held: NumberRecord?, to last: NumberRecord?) -> FieldError? {
+        if held != nil, last != nil, let doubtfulBlank { return doubtfulBlank }
         for cell in row.unsettable {
             let stored =
                 cell.name == NumberField.certificate.name

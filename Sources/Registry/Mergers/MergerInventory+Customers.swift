@@ -6,7 +6,7 @@ import Wire
 /// Finds the old carrier's customers, and gives the receiving carrier a record of them.
 extension MergerInventory {
     /// How many of a customer's versions are read to find out which carrier changed a field last.
-    private static let historyDepth: UInt64 = 1_000
+    static let historyDepth: UInt64 = 1_000
 
     /// Returns all of the old carrier's customers, including removed ones.
     func customers() async throws -> [CustomerRecord] {
@@ -65,7 +65,7 @@ extension MergerInventory {
     /// - Returns: The versions that the receiving carrier now has. `known` is the result of earlier calls.
     func copy(_ ids: Set<CustomerID>, known: [CustomerID: Provenance]) async throws -> [CustomerID: Provenance] {
         let keys = ids.sorted { $0.code < $1.code }.map { RegisterKeys.key($0) }
-        let step = step
+        let (step, seals) = (step, records.tables.companies.keys != nil)
         var copied: [CustomerID: Provenance] = [:]
         var copies: [Command<CustomerRecord>] = []
         for case let customer? in try await records.source(ofValuesFor: scope.target).read(
@@ -78,7 +78,14 @@ extension MergerInventory {
             let earlier = self.customer(successor) == nil ? [] : await versions(of: [customer.id, successor])
             copies.append(
                 Command(key: RegisterKeys.key(successor)) { current, _ in
-                    step.copy(customer, over: current, earlier: earlier)
+                    let decision = step.copy(customer, over: current, earlier: earlier)
+                    guard seals, let current, !current.isRemoved, case .write(var copy) = decision,
+                        (earlier + [customer, current]).contains(where: { $0.name.isSealed || $0.isWholeCopy })
+                    else { return decision }
+                    // This node can't compare the fields. The buyer's history gets both records, for `Handover` to merge.
+                    (copy.name, copy.reference, copy.contact) = (customer.name, customer.reference, customer.contact)
+                    copy.provenance.source?.append(CustomerRecord.wholeMark)
+                    return .write(copy)
                 }
             )
         }
@@ -106,4 +113,9 @@ extension MergerInventory {
         }
         return found
     }
+}
+
+extension CustomerRecord {
+    fileprivate static let wholeMark: String = ", split customer"
+    var isWholeCopy: Bool { provenance.source?.hasSuffix(Self.wholeMark) == true }
 }

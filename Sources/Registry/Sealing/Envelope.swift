@@ -20,6 +20,12 @@ struct Envelope {
         self.init(bytes: bytes)
     }
 
+    /// Returns `nil` unless the text is `SealedText`.
+    init?(text: String) {
+        guard text.isSealed, let bytes = URLSafeBase64.decode(text.dropFirst(SealedText.mark.count)) else { return nil }
+        self.init(bytes: bytes)
+    }
+
     static func header(_ one: CompanyPublicKey, _ other: CompanyPublicKey) -> [UInt8] {
         if one == other { return [0] + one.bytes.prefix(CompanyKeyName.byteCount) }
         return [1] + [one.bytes, other.bytes].sorted { $0.lexicographicallyPrecedes($1) }.joined()

@@ -69,6 +69,7 @@ final class Handover: Sendable {
             let position = await position(under: prefix)
             let page = await records.stored.changes(after: position, limit: Records.batchSize)
             count += try await reseal(page.entries.map(\.register), under: charter)
+            for entry in page.entries { try await restoreEdits(entry.register.key, entry.register.accepted.version) }
             if page.next > position {
                 await records.stored.addIndex([prefix + "\(page.next)".utf8])
                 await records.stored.forgetIndex([prefix + "\(position)".utf8])
@@ -108,6 +109,33 @@ final class Handover: Sendable {
             record.provenance.trailingAttempts += 1
             return record.content(over: base.content)
         }
+    }
+
+    /// Puts back a buyer's edits of a split customer where the seller's record only repeats a value that they replaced.
+    private func restoreEdits(_ key: RegisterKey, _ version: Version) async throws {
+        guard version.number > 2, Redaction.recordType(of: key) == CustomerRecord.self, !records.forks.freezes(key),
+            let seen = CustomerRecord(content: records.keyring.opened(key, version).content), !seen.isRemoved,
+            !seen.name.isSealed, records.refusalOfPrivateData(of: seen.id.ocn) == nil
+        else { return }
+        let numbers = version.number - min(version.number - 1, MergerInventory.historyDepth)...version.number - 1
+        let earlier = await records.registers.history(key, numbers).compactMap { CustomerRecord(content: $0.content) }
+        if seen.isWholeCopy, earlier.count < numbers.count { throw Setback.temporary("\(seen.id) lacks its history") }
+        let known = earlier.filter { !$0.name.isSealed && !$0.isErased } + [seen]
+        func merged<Value: Hashable>(_ field: (CustomerRecord) -> Value) -> Value {
+            var (value, replaced) = (field(known[0]), Set<Value>())
+            for (old, new) in zip(known, known.dropFirst()) where field(old) != field(new) {
+                if new.provenance.operation != .mergeCarriers { replaced.insert(field(old)) }
+                if !new.isWholeCopy || !replaced.contains(field(new)) { value = field(new) }
+            }
+            return value
+        }
+        var next = seen
+        (next.name, next.reference, next.contact) = (merged(\.name), merged(\.reference), merged(\.contact))
+        guard next != seen, var author = known.last(where: \.isWholeCopy)?.provenance else { return }
+        (author.time, author.isResealed, author.trailingAttempts) = (max(records.now, seen.updatedAt), false, 0)
+        next.provenance = author
+        let write = Command<CustomerRecord>(key: key) { [next] _, _ in .write(next) }
+        _ = try await records.run(write.ifUnchanged(since: seen.provenance)).finalRefusal()
     }
 
     // MARK: - The mark

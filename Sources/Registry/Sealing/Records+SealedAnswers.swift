@@ -1,4 +1,3 @@
-import Formats
 import Numbering
 
 /// What a node tells its clients about the private data that it can't read.
@@ -13,10 +12,7 @@ extension Records {
 
     /// Names the company that can read a `SealedText`. Returns `nil` if its key is lost.
     package func refusal(ofReading text: String) -> Refusal? {
-        guard text.isSealed, let bytes = URLSafeBase64.decode(text.dropFirst(SealedText.mark.count)),
-            let holder = Envelope(bytes: bytes).flatMap({ tables.companies.keys?.holder(reading: $0) })
-        else { return nil }
-        return .sealed(company: holder.company)
+        Envelope(text: text).flatMap { tables.companies.keys?.holder(reading: $0) }.map { .sealed(company: $0.company) }
     }
 
     /// Returns the refusal of a lookup by name or reference, which this node's index would answer with nothing.

@@ -178,6 +178,37 @@ struct SealedAnswerTests {
         #expect(saved["cnam"]?.string == "DESK" && saved["notes"]?.string == "hush note")
     }
 
+    @Test("A file from the time of a handover clears nothing, and adds no customer twice")
+    func pendingHandover() async throws {
+        let (buyer, token) = (WebFixture(own, at: cluster.beta.registry), own.core.telnyxToken)
+        func load(_ file: String) async throws -> String {
+            try await buyer.call(.post, Self.load, file, as: token).text
+        }
+        try await rival.must(.post, "/v1/mergers", #"{"from": "9104", "to": "073H"}"#, as: cluster.gamma.token)
+        await cluster.gamma.registry.mergers.workOnce()
+        let export = try await buyer.call(.get, "/v1/numbers/export", as: token).text
+        let chosen = ["notes", "tags", "reference", "plan"].map { "number,\($0)\n+12122200771,\n" }
+        let line = "number,customer_name,account_number\n+12122200773,Hush Corp,hush-1\n"
+        #expect(try await load(line).contains("member company alpha"))
+
+        await cluster.alpha.registry.runDueWork()
+        try await buyer.must(.patch, "/v1" + number, #"{"cnam": "DESK"}"#, as: token)
+        let before = try await buyer.must(.get, "/v1" + number, as: token)
+        for file in [export] + chosen { #expect(try await load(file).contains("because of a handover"), "\(file)") }
+        #expect(try await buyer.must(.get, "/v1" + number, as: token) == before)
+        _ = try await load(line)
+        #expect(try await buyer.must(.get, "/v1/numbers/+12122200773", as: token)["customer"] == before["customer"])
+
+        // A later export can clear a value, and any file can clear one that the buyer has set.
+        _ = try await load(buyer.call(.get, "/v1/numbers/export", as: token).text.replacing("hush note", with: ""))
+        try await buyer.must(.patch, "/v1" + number, #"{"reference": "own"}"#, as: token)
+        _ = try await load(chosen[2])
+        let after = try await buyer.must(.get, "/v1" + number, as: token)
+        #expect(
+            before["notes"]?.string == "hush note" && after["notes"]?.string == nil && after["reference"]?.string == nil
+        )
+    }
+
     @Test("An import rejects only the rows that need the key, and warns of values that stay readable")
     func imports() async throws {
         let file = "number,customer_name,notes\n+12122200781,,\n+12122200782,New,\n+12122200783,,note\n"

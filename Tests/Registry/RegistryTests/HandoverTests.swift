@@ -117,6 +117,104 @@ struct HandoverTests {
         #expect(copy?.name == expected.name && copy?.reference == expected.reference)
     }
 
+    @Test("Both carriers' changes to a split customer survive", arguments: 0..<3, [true, false])
+    func splitEdits(node: Int, isSellerLater: Bool) async throws {
+        let changes = try NumberChanges(anywhere: ["customer": "\(customer)"])
+        let other = RegistryFixture.number("+12122202000")
+        _ = try await alpha.registry.numbers.allocate(other, to: seller, changes: changes, staff(seller)).done()
+        let part = MergerScope(source: seller, target: buyer, blocks: [RegistryFixture.block("1212220-2")])
+        _ = try await alpha.registry.mergers.start(part, alpha.request).done()
+        await alpha.registry.mergers.workOnce()
+        await work()
+        let successor = part.successor(of: customer)
+        var (sellers, buyers) = (CustomerDraft(), CustomerDraft())
+        (sellers.name, buyers.reference) = ("SECRET renamed", "SECRET-2")
+        let edits = [(alpha, customer, sellers), (beta, successor, buyers)]
+        for (company, id, draft) in isSellerLater ? edits.reversed() : edits {
+            cluster.fixture.clock.advance(seconds: 60)
+            _ = try await company.registry.customers.change(id, draft, staff(id.ocn)).done()
+        }
+        try await merge(into: buyer, at: cluster.companies[node])
+        let merged = try await beta.registry.customers.show(successor, caller: staff(buyer).caller).done()
+        #expect(merged.record.name == "SECRET renamed" && merged.record.reference == "SECRET-2")
+        #expect(try readers(of: RegisterKeys.key(successor)) == ["beta"] && !leaks)
+
+        buyers.reference = "SECRET-1"
+        _ = try await beta.registry.customers.change(successor, buyers, staff(buyer)).done()
+        await work()
+        #expect(beta.registers.local(RegisterKeys.key(successor))?.version.number == merged.version + 1)
+    }
+
+    private func expectMoved(to target: OCN, readers names: [String]) throws {
+        let record = try RecordCodec.decodeNumber(content(key, at: alpha))
+        let owner = try #require(record.customer)
+        #expect(record.ocn == target && owner.ocn == target && !leaks)
+        for key in [key, RegisterKeys.key(owner)] { #expect(try readers(of: key) == names) }
+    }
+
+    @Test("Another company's node can finish a merger", arguments: [(0, 2), (2, 0), (2, 1)])
+    func changeOfNode(from: Int, to: Int) async throws {
+        let (first, second) = (cluster.companies[from], cluster.companies[to])
+        first.registers.pause(key)
+        let id = try await first.registry.mergers.start(MergerScope(source: seller, target: buyer), first.request)
+            .done().record.id
+        await first.registers.arrival(key)
+        first.registers.admitNewChanges(of: key)
+        cluster.fixture.clock.advance(seconds: 600)
+        await second.registry.mergers.workOnce()
+        let state = try await second.registry.mergers.show(id, caller: second.caller).done().record.state
+        first.registers.resume(key)
+        await work()
+        #expect(state == .completed)
+        try expectMoved(to: buyer, readers: ["alpha", "beta"])
+    }
+
+    @Test("A merger within a company gives nobody else its values", arguments: 0..<2)
+    func withinCompany(node: Int) async throws {
+        try await give([seller, guest], to: "alpha")
+        let kinds = try await merge(into: guest, at: cluster.companies[node]).conflicts.map(\.kind)
+        #expect(!kinds.contains(.privateDataMoves) && !kinds.contains(.privateDataStays))
+        try expectMoved(to: guest, readers: ["alpha"])
+    }
+
+    @Test("The buyer of a carrier of no member reads its values, and seals later ones", arguments: 1..<3)
+    func fromGuest(node: Int) async throws {
+        let (company, other) = (cluster.companies[node], RegistryFixture.number("+12122202000"))
+        let id = try await gamma.registry.customers.add(CustomerDraft(name: "Open"), staff(guest)).done().record.id
+        var changes = try NumberChanges(anywhere: ["notes": "open", "customer": "\(id)"])
+        _ = try await gamma.registry.numbers.allocate(other, to: guest, changes: changes, staff(guest)).done()
+        let scope = MergerScope(source: guest, target: buyer)
+        _ = try await company.registry.mergers.start(scope, company.request).done()
+        await company.registry.mergers.workOnce()
+        await work()
+        #expect(beta.registry.customers.known(scope.successor(of: id), caller: staff(buyer).caller)?.name == "Open")
+        changes = try NumberChanges(anywhere: ["reference": "SECRET"])
+        _ = try await beta.registry.numbers.update(other, changes: changes, staff(buyer)).done()
+        #expect(try RecordCodec.decodeNumber(content(RegisterKeys.key(other), at: beta)).notes == "open")
+        #expect(try readers(of: RegisterKeys.key(other)) == ["beta"] && !leaks)
+    }
+
+    @Test("A buyer that appends the seller's key needs none of the seller's nodes")
+    func appendedKey() async throws {
+        _ = try await beta.registry.mergers.start(MergerScope(source: seller, target: buyer), beta.request).done()
+        await beta.registry.mergers.workOnce()
+        try expectMoved(to: buyer, readers: ["alpha"])
+        await cluster.node(2, with: [beta, alpha].flatMap(\.registry.records.keyring.keys)).runDueWork()
+        try expectMoved(to: buyer, readers: ["beta"])
+    }
+
+    @Test("An approved merger runs at a node with neither key")
+    func approvedMerger() async throws {
+        try await cluster.requireApprovals()
+        _ = try await beta.registry.mergers.start(MergerScope(source: seller, target: buyer), beta.request)
+        let open = try gamma.registry.proposals.list(for: gamma.caller).done().first { $0.record.state == .open }
+        _ = try await gamma.registry.proposals.answer(#require(open).record.id, approves: true, gamma.request).done()
+        await gamma.registry.mergers.workOnce()
+        try expectMoved(to: buyer, readers: ["alpha"])
+        await work()
+        try expectMoved(to: buyer, readers: ["alpha", "beta"])
+    }
+
     @Test("A carrier's next company gets its values, by a version that changes nothing else")
     func newCompany() async throws {
         _ = try await alpha.registry.numbers.lock(number, .carrierPort, staff(seller)).done()
