@@ -21,10 +21,10 @@ extension MemoryRegisters {
     public func followMemberships() { state.withLock { $0.moment = 0 } }
 
     private var memberStatus: ReplicaStatus? {
-        let known = state.withLock { state -> (store: MemoryStore, moment: UInt64, started: [NodeID])? in
+        let known = state.withLock { state -> (store: MemoryStore, moment: UInt64, started: [NodeID]?)? in
             guard let moment = state.moment else { return nil }
             state.moment = moment + 1
-            return (state.behind[node] ?? state.store, moment, state.isQuorumReachable ? state.voters : [node])
+            return (state.behind[node] ?? state.store, moment, state.isQuorumReachable ? state.voters : nil)
         }
         return known.map { ReplicaStatus.of(node, following: $0.store, started: $0.started, at: $0.moment) }
     }

@@ -3,8 +3,9 @@ import Replication
 import Wire
 
 extension ReplicaStatus {
-    /// Returns the status in the latest membership of a store whose first epoch has only node 1.
-    static func of(_ node: NodeID, following store: MemoryStore, started: [NodeID], at moment: UInt64) -> ReplicaStatus
+    /// Returns the status in the latest membership of a store whose first epoch has only node 1. `started` is `nil` if
+    /// the node hears from no peer.
+    static func of(_ node: NodeID, following store: MemoryStore, started: [NodeID]?, at moment: UInt64) -> ReplicaStatus
     {
         var membership = Membership(of: [NodeID(1)])
         while let version = store.registers[Membership.key(membership.epoch + 1)]?.last,
@@ -15,8 +16,8 @@ extension ReplicaStatus {
         return of(
             node,
             in: membership,
-            peersPosition: 0,
-            readers: Set(membership.members.map(\.node).filter { $0 != node && started.contains($0) }),
+            peersPosition: started == nil ? nil : 0,
+            readers: Set(membership.members.map(\.node).filter { $0 != node && started?.contains($0) == true }),
             at: store.lastPosition,
             Moment(microseconds: moment)
         )
