@@ -211,6 +211,19 @@ class PrivateData(SealingTest):
         self.backup_without_markers(self.alpha)
 
 
+class OneOperator(SealingTest):
+    def test_a_damaged_key_file_stops_no_node_that_seals_nothing(self):
+        alpha, config = self.alpha, "--config cluster/node-1/node.yaml"
+        created = alpha.run(f"cluster create cluster --node {self.place(1)}")
+        alpha.note_secrets(created.stdout + created.stderr)
+        (alpha.folder / "cluster/node-1/company.key").write_text("damaged")
+        self.start(alpha, 1)
+        self.assertIn("is damaged in line 1", alpha.log("node-1"))
+        wait_for("the founding", lambda: alpha.attempt("company add alpha --yes").stdout)
+        self.wait_for_state(alpha, "Not sealed")
+        wait_for("the finding", lambda: re.search("WRONG.*is damaged", alpha.attempt(f"doctor {config}").stdout))
+
+
 class KeyAdoption(SealingTest):
     def test_a_cluster_that_was_shared_without_keys(self):
         released = os.environ.get("E164_RELEASED_PROGRAM", PROGRAM)

@@ -2,6 +2,7 @@ import Foundation
 import Logging
 import Node
 import Registry
+import Replication
 import Storage
 
 /// Keeps the names of the company's keys in the data directory, so that `company.key` can be checked without the store.
@@ -11,17 +12,30 @@ import Storage
 struct NeededKeys: Sendable {
     let file: CompanyKeyFile
     private let path: String
+    private let isShared: Bool
 
     init(_ configuration: NodeConfiguration, beside path: String) {
         file = CompanyKeyFile(beside: path)
         self.path = configuration.resolve(configuration.data, beside: path) + "/company-key-names"
+        isShared = [MembershipFile(configuration, beside: path).read(), try? configuration.membership()].contains {
+            $0?.isShared == true
+        }
     }
 
     private var names: [String] {
         ((try? String(contentsOfFile: path, encoding: .utf8)) ?? "").split(separator: "\n").map(String.init)
     }
 
-    func keyring() throws -> Keyring { try file.read(needing: names) }
+    /// One operator seals nothing, so its node starts even if the file is unusable.
+    func keyring(logger: Logger? = nil) throws -> Keyring {
+        do {
+            return try file.read(needing: names)
+        } catch {
+            guard !isShared, names.isEmpty else { throw error }
+            logger?.warning("starting without company keys", metadata: ["reason": "\(error)"])
+            return .empty
+        }
+    }
 
     /// Follows the charter until it is canceled. A node that has joined learns only here that it lacks a key.
     func follow(_ records: Records, logger: Logger) async {

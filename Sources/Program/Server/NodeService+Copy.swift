@@ -1,8 +1,8 @@
-import Registry
 import Logging
 import Node
 import Paxos
 import PeerTransport
+import Registry
 import Replication
 import Storage
 

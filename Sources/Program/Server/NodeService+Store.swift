@@ -1,11 +1,11 @@
-import Paxos
-import Wire
-import Registry
 import Foundation
 import Logging
 import Node
+import Paxos
+import Registry
 import Replication
 import Storage
+import Wire
 
 extension NodeService {
     /// Opens the data directory, and checks that it belongs to this node.

@@ -79,7 +79,7 @@ public struct NodeService {
     private func run() async throws {
         // Install the signal handler before any slow step, because SIGHUP would otherwise end the process.
         let hangUps = await UnixSignalsSequence(trapping: .sighup)
-        let keyring = try neededKeys.keyring()
+        let keyring = try neededKeys.keyring(logger: logger)
         let (store, recovered) = try await openStore(keyring)
         let gate = openGate()
         let outlet = PeerOutlet()

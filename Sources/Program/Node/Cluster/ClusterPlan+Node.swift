@@ -1,7 +1,7 @@
-import Registry
 import Foundation
 import Paxos
 import PeerTransport
+import Registry
 
 /// What `create`, `add` and `join` write for each new node.
 extension ClusterPlan.Node {

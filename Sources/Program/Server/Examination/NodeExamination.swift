@@ -1,8 +1,8 @@
-import Registry
 import Foundation
 import Node
 import Paxos
 import PeerTransport
+import Registry
 import RegistryHTTP
 import Replication
 import Storage
