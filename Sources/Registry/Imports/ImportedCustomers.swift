@@ -16,7 +16,7 @@ struct ImportedCustomers {
 
     /// What the rows that may change a stored customer say about it, by line.
     private var updates: [Int: ListedCustomer] = [:]
-    /// The rows that describe a customer which only another company's nodes can read, by line.
+    /// The rows that describe a customer which this node can't read yet, by line.
     private var refused: [Int: Refusal] = [:]
 
     init(_ rows: [NumberImportRow], _ customers: Customers, _ request: RegistryRequest) async throws(RequestFailure) {
@@ -58,10 +58,11 @@ struct ImportedCustomers {
             }
         }
         self.intake = intake
-        guard let ocn = intake.missing.keys.first?.ocn, records.tables.companies.keys != nil else { return }
+        guard let ocn = intake.missing.keys.first?.ocn, records.mayHaveSealedValues else { return }
         // A new customer may be one that is yet to be handed over. IDs are random, so the first ones are a fair sample.
         let prefix = RegisterKeys.prefix(.customer) + "\(ocn)-"
-        let sample = await records.registers.scan(prefix: prefix, after: nil, limit: 1_000)
+        let sample = await records.stored.scan(prefix: prefix, after: nil, limit: 1_000)
+            .filter(\.accepted.version.mayHaveSealedValues)
             .compactMap { CustomerRecord(content: $0.accepted.version.content) }.filter { !$0.isRemoved }
         guard let refusal = sample.compactMap({ customers.records.refusal(ofReading: $0.name) }).first else { return }
         for case (let line, .success(let id)) in described where intake.missing[id] != nil { refused[line] = refusal }

@@ -50,23 +50,29 @@ final class ImportedRow: Sendable {
         }
     }
 
-    /// Finds a cell that may have been exported before its value was handed over. Without a version, any may have been.
+    /// Finds a cell that may have been exported by a node that couldn't read it. Without a version, any may have been.
     private static func doubtfulBlank(in row: NumberImportRow, _ records: Records) async -> FieldError? {
-        guard let keys = records.tables.companies.keys, row.state != .aging else { return nil }
-        let rule = "may be blank because of a handover; keep blank cells, or export again with the version column"
+        guard records.mayHaveSealedValues, row.state != .aging else { return nil }
         for (name, cell) in row.changes.texts where cell.isEmpty {
             let (key, field) = (RegisterKeys.key(row.number), NumberField.sealable.first { $0.name == name })
             let text = { (it: NumberRecord?) in
                 field.flatMap { it?.text(of: $0) } ?? it?.custom.first { $0.key == name }?.text
             }
             guard field != nil || name.hasPrefix(CustomField.keyPrefix),
-                let now = records.local(key, as: NumberRecord.self), let owner = keys.holder(of: now.record.ocn),
+                let now = records.local(key, as: NumberRecord.self),
                 let value = text(now.record), !value.isSealed || records.refusal(ofReading: value) != nil
             else { continue }
+            let owner = records.tables.companies.keys?.holder(of: now.record.ocn)
+            let rule =
+                owner == nil
+                ? "may be blank because it was exported without its key; keep blank cells, or clear it in the number's form"
+                : "may be blank because of a handover; keep blank cells, or export again with the version column"
             let first = min(row.version ?? now.version - min(now.version - 1, 1_000), now.version)
             for stored in await records.stored.history(key, first...now.version).reversed() {
                 let envelope = text(NumberRecord(content: stored.content)).flatMap(Envelope.init(text:))
-                if let envelope, !owner.reads(envelope) { return FieldError(field: name, value: "", rule: rule) }
+                if let envelope, owner?.reads(envelope) != true {
+                    return FieldError(field: name, value: "", rule: rule)
+                }
                 if text(NumberRecord(content: records.keyring.opened(key, stored).content)) != value { break }
             }
         }

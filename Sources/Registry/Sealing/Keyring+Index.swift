@@ -28,9 +28,8 @@ extension Keyring {
         guard version.mayHaveSealedValues, let layout = PrivateLayout.of(key) else { return version }
         let content = layout.rewriting(version.content) { value in
             guard value.slot.index != nil, let envelope = Envelope(value) else { return nil }
-            let readers = envelope.readers
-            guard keys.contains(where: { readers.contains($0.publicKey.name) }) else {
-                for name in readers where !lacking.contains(name) { lacking.append(name) }
+            guard reads(envelope) else {
+                for name in envelope.readers where !lacking.contains(name) { lacking.append(name) }
                 return nil
             }
             return value.slot.index == part ? open(envelope).flatMap(value.opened) : nil

@@ -24,6 +24,11 @@ package final class Keyring: Sendable {
 
     package func has(_ key: CompanyPublicKey) -> Bool { keys.contains { $0.publicKey == key } }
 
+    func reads(_ envelope: Envelope) -> Bool {
+        let readers = envelope.readers
+        return keys.contains { readers.contains($0.publicKey.name) }
+    }
+
     /// Returns `nil` unless this node has one of the two keys, which may be the same.
     func key(between one: CompanyPublicKey, and other: CompanyPublicKey) -> SealingKey? {
         guard let index = keys.firstIndex(where: { $0.publicKey == one || $0.publicKey == other }) else { return nil }

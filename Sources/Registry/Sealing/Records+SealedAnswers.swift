@@ -10,10 +10,8 @@ extension Records {
         return (listed ?? []).filter { !caller.isBarred(from: $0) && refusalOfPrivateData(of: $0) != nil }
     }
 
-    /// Names the company that can read a `SealedText`. Returns `nil` if its key is lost.
-    package func refusal(ofReading text: String) -> Refusal? {
-        Envelope(text: text).flatMap { tables.companies.keys?.holder(reading: $0) }.map { .sealed(company: $0.company) }
-    }
+    /// Says who can read a `SealedText`. Returns `nil` if this node can, or has given up its key.
+    package func refusal(ofReading text: String) -> Refusal? { Envelope(text: text).flatMap(sealer.refusal) }
 
     /// Returns the refusal of a lookup by name or reference, which this node's index would answer with nothing.
     package func refusal(ofFinding customer: CustomerName?, at carrier: OCN?) -> Refusal? {

@@ -46,13 +46,15 @@ extension Sealer {
             : nil
     }
 
-    /// A key that no member lists may still turn up, so only one that was given up can have its values overwritten.
-    private func refusal(ofOverwriting envelope: Envelope) -> Refusal? {
+    /// Returns the refusal of a request that needs a value, unless this node has its key or has given that up. A key
+    /// that no member lists may still turn up.
+    func refusal(ofNeeding envelope: Envelope) -> Refusal? {
+        guard !keyring.reads(envelope) else { return nil }
         let names = envelope.readers.map(\.description)
         if names.contains(where: keyring.lost.contains) { return nil }
         if let holder = directory?.holder(reading: envelope) { return .sealed(company: holder.company) }
         let rule =
-            "would overwrite a value that is sealed under the key \(names.joined(separator: " or ")); the node's operator must add that key to company.key, or declare it lost"
+            "needs a value that is sealed under the key \(names.joined(separator: " or ")); the node's operator must add that key to company.key, or declare it lost"
         return .field(FieldError(field: "change", value: "", rule: rule))
     }
 

@@ -46,8 +46,13 @@ struct SealedAnswerTests {
 
     /// Alpha's node, after every copy of its key was lost.
     private func nodeWithNewKey() async -> WebFixture {
+        let records = own.core.registry.records
+        let lost = records.keyring.keys.map(\.description)
+        return await alphasNode(with: Keyring([.make(identifiers: records.identifiers)], lost: lost))
+    }
+
+    private func alphasNode(with keyring: Keyring) async -> WebFixture {
         let (core, records) = (own.core, own.core.registry.records)
-        let keyring = Keyring([.make(identifiers: records.identifiers)], lost: records.keyring.keys.map(\.description))
         let registers = MemoryRegisters(beside: core.registers, node: NodeID(1))
         registers.index(with: keyring)
         let registry = Registry(
@@ -207,6 +212,25 @@ struct SealedAnswerTests {
         #expect(
             before["notes"]?.string == "hush note" && after["notes"]?.string == nil && after["reference"]?.string == nil
         )
+    }
+
+    @Test("A file with a former member's carrier clears nothing at the node that still has the key")
+    func formerCarrier() async throws {
+        let company = MemberCompany(name: "alpha", carriers: [])
+        _ = try await cluster.alpha.registry.companies.update(company, cluster.alpha.request).done()
+        let export = try await rival.call(.get, "/v1/numbers/export").text
+        #expect(try await own.call(.post, Self.load, export).text.contains("exported without its key"))
+        #expect(try await own.must(.get, "/v1" + number)["notes"]?.string == "hush note")
+    }
+
+    @Test("An import adds no customer that may exist under a key that has yet to be appended")
+    func unlistedKey() async throws {
+        let keyring = Keyring([.make()])
+        try await cluster.alpha.listKeys(keyring)
+        let node = await alphasNode(with: keyring)
+        let line = "number,customer_name,account_number\n+12122200773,Hush Corp,hush-1\n"
+        #expect(try await node.call(.post, Self.load, line).text.contains("add that key to company.key"))
+        #expect(try await node.must(.get, "/v1/numbers/+12122200773")["state"]?.string == "available")
     }
 
     @Test("An import rejects only the rows that need the key, and warns of values that stay readable")

@@ -82,11 +82,13 @@ struct NumberController: Controller {
         case .held(let entry):
             guard field.isVisible(to: call.caller, in: entry.record) else {
                 if entry.record.sealedFields(for: call.caller).contains(field.name) {
-                    throw records.refusal(ofReading: entry.record.text(of: field) ?? "").map { Problem(refused: $0) }
-                        ?? Problem(
-                            .forbidden,
-                            "The \(field.name) field is sealed under a key that this node doesn't have."
-                        )
+                    if case .sealed(let company)? = records.refusal(ofReading: entry.record.text(of: field) ?? "") {
+                        throw Problem(refused: .sealed(company: company))
+                    }
+                    throw Problem(
+                        .forbidden,
+                        "The \(field.name) field is sealed under a key that this node doesn't have."
+                    )
                 }
                 // A former subscriber's caller name is returned as empty, as it is in the full record.
                 if field.access == .public { return Reply(raw: .text("", version: entry.version)) }
