@@ -90,6 +90,7 @@ public final class Mergers: Sendable {
                     $0.kind.isBlocking ? $0.shown(to: request.caller, in: scope) : $0
                 }
                 if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
+                start.conflicts.removeAll { records.confirmsGuess($0, in: scope) }
                 let (command, notes) = (
                     Command(key: key, decide: start.decide),
                     RouteImpact(lost: survey.stranded.count).preview + records.notes(onPrivateData: fate?.explanation)

@@ -115,11 +115,18 @@ final class Handover: Sendable {
     private func restoreEdits(_ key: RegisterKey, _ version: Version) async throws {
         guard version.number > 2, Redaction.recordType(of: key) == CustomerRecord.self, !records.forks.freezes(key),
             let seen = CustomerRecord(content: records.keyring.opened(key, version).content), !seen.isRemoved,
-            !seen.name.isSealed, records.refusalOfPrivateData(of: seen.id.ocn) == nil
+            !seen.name.isSealed,
+            // Without the buyer's key, the result would be stored in plain text.
+            let buyer = records.tables.companies.keys?.holder(of: seen.id.ocn), records.keyring.has(buyer.key)
         else { return }
         let numbers = version.number - min(version.number - 1, MergerInventory.historyDepth)...version.number - 1
         let earlier = await records.registers.history(key, numbers).compactMap { CustomerRecord(content: $0.content) }
-        if seen.isWholeCopy, earlier.count < numbers.count { throw Setback.temporary("\(seen.id) lacks its history") }
+        // A version that none of the members has will never arrive.
+        if seen.isWholeCopy, earlier.count < numbers.count, case let status = records.status,
+            !status.memberPeers.keys.allSatisfy(status.reachablePeers.contains)
+        {
+            throw Setback.temporary("\(seen.id) lacks its history")
+        }
         let known = earlier.filter { !$0.name.isSealed && !$0.isErased } + [seen]
         func merged<Value: Hashable>(_ field: (CustomerRecord) -> Value) -> Value {
             var (value, replaced) = (field(known[0]), Set<Value>())

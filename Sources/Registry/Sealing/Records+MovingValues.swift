@@ -3,10 +3,16 @@ import Numbering
 /// What happens to private values that go to another carrier or company.
 extension Records {
     /// Returns the records from which to read values that a carrier is to get. Unless it has a company key, they are not
-    /// opened, because they would then be stored in plain text.
+    /// opened, because they would then be stored in plain text on other companies' disks.
     func source(ofValuesFor carrier: OCN?) -> Records {
-        keyring.keys.isEmpty || tables.companies.keys?.holder(of: carrier) != nil
+        keyring.keys.isEmpty || !tables.companies.isShared || tables.companies.keys?.holder(of: carrier) != nil
             ? self : Records(forDryRunsOf: self, opensValues: false)
+    }
+
+    /// Whether a merger's conflict would tell every company which sealed references equal plain ones.
+    func confirmsGuess(_ conflict: MergerConflict, in scope: MergerScope) -> Bool {
+        conflict.kind == .duplicateReference
+            && [scope.source, scope.target].count { tables.companies.keys?.holder(of: $0) == nil } == 1
     }
 
     /// Returns `nil` if the carrier's data is not sealed, or stays with its company.

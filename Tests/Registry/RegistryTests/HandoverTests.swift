@@ -117,32 +117,100 @@ struct HandoverTests {
         #expect(copy?.name == expected.name && copy?.reference == expected.reference)
     }
 
-    @Test("Both carriers' changes to a split customer survive", arguments: 0..<3, [true, false])
-    func splitEdits(node: Int, isSellerLater: Bool) async throws {
+    /// Splits the customer. The seller renames its record, and the buyer gives its own another reference.
+    private func splitAndEdit(to target: OCN, at editor: SharedCluster.Company, isSellerLater: Bool = true)
+        async throws -> CustomerID
+    {
         let changes = try NumberChanges(anywhere: ["customer": "\(customer)"])
         let other = RegistryFixture.number("+12122202000")
         _ = try await alpha.registry.numbers.allocate(other, to: seller, changes: changes, staff(seller)).done()
-        let part = MergerScope(source: seller, target: buyer, blocks: [RegistryFixture.block("1212220-2")])
+        let part = MergerScope(source: seller, target: target, blocks: [RegistryFixture.block("1212220-2")])
         _ = try await alpha.registry.mergers.start(part, alpha.request).done()
         await alpha.registry.mergers.workOnce()
         await work()
         let successor = part.successor(of: customer)
         var (sellers, buyers) = (CustomerDraft(), CustomerDraft())
         (sellers.name, buyers.reference) = ("SECRET renamed", "SECRET-2")
-        let edits = [(alpha, customer, sellers), (beta, successor, buyers)]
+        let edits = [(alpha, customer, sellers), (editor, successor, buyers)]
         for (company, id, draft) in isSellerLater ? edits.reversed() : edits {
             cluster.fixture.clock.advance(seconds: 60)
             _ = try await company.registry.customers.change(id, draft, staff(id.ocn)).done()
         }
-        try await merge(into: buyer, at: cluster.companies[node])
-        let merged = try await beta.registry.customers.show(successor, caller: staff(buyer).caller).done()
+        return successor
+    }
+
+    @discardableResult
+    private func expectBothEdits(of id: CustomerID, at node: Registry) async throws -> Versioned<CustomerRecord> {
+        let merged = try await node.customers.show(id, caller: staff(id.ocn).caller).done()
         #expect(merged.record.name == "SECRET renamed" && merged.record.reference == "SECRET-2")
+        return merged
+    }
+
+    @Test("Both carriers' changes to a split customer survive", arguments: 0..<3, [true, false])
+    func splitEdits(node: Int, isSellerLater: Bool) async throws {
+        let successor = try await splitAndEdit(to: buyer, at: beta, isSellerLater: isSellerLater)
+        try await merge(into: buyer, at: cluster.companies[node])
+        let merged = try await expectBothEdits(of: successor, at: beta.registry)
         #expect(try readers(of: RegisterKeys.key(successor)) == ["beta"] && !leaks)
 
+        var buyers = CustomerDraft()
         buyers.reference = "SECRET-1"
         _ = try await beta.registry.customers.change(successor, buyers, staff(buyer)).done()
         await work()
         #expect(beta.registers.local(RegisterKeys.key(successor))?.version.number == merged.version + 1)
+    }
+
+    @Test("A split customer isn't unsealed for a buyer without a key, and is whole once the buyer has one")
+    func splitWithoutKey() async throws {
+        let successor = try await splitAndEdit(to: guest, at: alpha)
+        try await merge(into: guest, at: alpha)
+        let stored = alpha.registers.store.registers[RegisterKeys.key(successor)] ?? []
+        #expect(!stored.contains { String(decoding: $0.content, as: UTF8.self).contains("renamed") })
+        try await give([guest], to: "gamma")
+        await work()
+        try await expectBothEdits(of: successor, at: gamma.registry)
+    }
+
+    @Test("A version that no node has any more doesn't stop a handover")
+    func gapInHistory() async throws {
+        let successor = try await splitAndEdit(to: buyer, at: beta)
+        alpha.registers.forget(RegisterKeys.key(successor), version: 1)
+        try await merge(into: buyer, at: gamma)
+        try await expectBothEdits(of: successor, at: beta.registry)
+    }
+
+    @Test("One operator who has restored the data with both keys merges a split customer field by field")
+    func splitAtOneOperator() async throws {
+        let successor = try await splitAndEdit(to: buyer, at: beta)
+        let alone = try await RegistryFixture()
+        for (key, history) in alpha.registers.store.registers
+        where [.number, .customer].contains(RegisterKeys.kind(of: key)) {
+            for version in history { alone.registers.overwrite(key, version) }
+        }
+        await alone.setDefaultLRNs()
+        let keyring = Keyring([alpha, beta].flatMap(\.registry.records.keyring.keys))
+        let node = Registry(
+            registers: alone.registers,
+            keyring: keyring,
+            limits: RegistryFixture.limits,
+            clock: { [clock = cluster.fixture.clock] in clock.now }
+        )
+        await node.start()
+        let request = RegistryFixture.request("merge", Caller(role: .systemAdministrator, actor: "operator"))
+        _ = try await node.mergers.start(MergerScope(source: seller, target: buyer), request).done()
+        await node.mergers.workOnce()
+        try await expectBothEdits(of: successor, at: node)
+    }
+
+    @Test("A stored merger doesn't say which sealed references equal plain ones")
+    func guessedReference() async throws {
+        var guess = CustomerDraft(name: "Guess")
+        guess.reference = "SECRET-1"
+        _ = try await gamma.registry.customers.add(guess, staff(guest)).done()
+        let scope = MergerScope(source: seller, target: guest)
+        let preview = try await alpha.registry.dryRun().mergers.start(scope, alpha.request).done().record
+        #expect(preview.conflicts.map(\.kind).contains(.duplicateReference))
+        #expect(try await !merge(into: guest, at: alpha).conflicts.map(\.kind).contains(.duplicateReference))
     }
 
     private func expectMoved(to target: OCN, readers names: [String]) throws {
