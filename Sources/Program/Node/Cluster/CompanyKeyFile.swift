@@ -56,12 +56,16 @@ package struct CompanyKeyFile: Sendable {
 
     /// Gives a company's directory a key, and its node folders all of its keys. Returns the files that changed.
     package func provide(addingKey: Bool, losing names: [String]) throws -> [String] {
-        guard
-            exists
-                || ["/ca.pem", "/request.txt"].contains(where: {
-                    FileManager.default.fileExists(atPath: directory + $0)
-                })
-        else {
+        func has(_ name: String) -> Bool { FileManager.default.fileExists(atPath: "\(directory)/\(name)") }
+        guard !has("node.yaml") else {
+            throw ConfigurationError(
+                """
+                \(directory) is one node's directory, and a key that is made there would be lost with that node. Use your \
+                company's directory, which `e164 cluster create` or `join` wrote
+                """
+            )
+        }
+        guard exists || has("ca.pem") || has("request.txt") else {
             throw ConfigurationError("\(directory) is not a directory that `e164 cluster create` or `join` wrote")
         }
         let copies = NodeFolders(in: directory).present.map { CompanyKeyFile(in: $0) }

@@ -96,7 +96,17 @@ struct ClusterJoin: AsyncParsableCommand {
                 Terminal.say("  \(administrator ?? "")   password \(credentials.password)")
                 StandardOutput.write(line: credentials.apiKey)
             }
-            if administrator == nil { try await sign(files, request.nodeKey, client) }
+            let keys = CompanyKeyFile(in: directory)
+            if administrator == nil {
+                // An admission is hard to take back.
+                _ = try keys.read()
+                if !keys.exists {
+                    Terminal.say(
+                        "Warning: \(keys.path) is missing. If your company has a key, check the directory's name, or put your copy there first."
+                    )
+                }
+                try await sign(files, request.nodeKey, client)
+            }
             Terminal.say("Send \(files.requestFile) to a member, and tell them its fingerprint another way:")
             Terminal.say("  \(request.fingerprint)")
             guard !noWait else { return }
@@ -106,8 +116,9 @@ struct ClusterJoin: AsyncParsableCommand {
             {
                 Terminal.say("The cluster was restored from a backup of \(time). Your clients can keep their ca.pem.")
                 Terminal.say(
-                    "Your old nodes' directories are now in \(aside). Copy your settings from their node.yaml."
+                    "Any old nodes' directories are now in \(aside). Copy your settings from their node.yaml."
                 )
+                Terminal.say(ClusterRestore.secretsNote)
             }
             let configuration = try files.finish(
                 cluster: admission.cluster,
@@ -116,7 +127,7 @@ struct ClusterJoin: AsyncParsableCommand {
                 keys: admission.companyKeys ?? []
             )
             for member in admission.membership.configuredMembers
-            where member.company == company.name && member.key != request.nodeKey {
+            where member.company == company.name && member.key != request.nodeKey && member.node != replace {
                 Terminal.say(
                     "Node \(member.node) at \(member.peer) also acts for \(company.name). Check that it is yours."
                 )
@@ -124,7 +135,6 @@ struct ClusterJoin: AsyncParsableCommand {
             Terminal.say("The node was admitted, and becomes a voter once it has caught up. Start it on its machine:")
             NodeArrival.sayHowToStart(configuration)
             Terminal.say("Log in only at your own nodes, and give your clients \(directory)/ca.pem.")
-            let keys = CompanyKeyFile(in: directory)
             Terminal.say(
                 keys.exists
                     ? keys.reminder

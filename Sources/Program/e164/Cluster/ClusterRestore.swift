@@ -135,6 +135,7 @@ struct ClusterRestore: ParsableCommand {
                 feed says "restored" to their mirrors, which must then start over.
                 """
             )
+            Terminal.say(Self.secretsNote)
             ClusterRestore.say(summary.companies, restoredBy: created.company)
             Terminal.say("New system administrator API key, shown only once:")
             print(created.firstKey)
@@ -143,6 +144,11 @@ struct ClusterRestore: ParsableCommand {
             throw ExitCode(1)
         }
     }
+
+    static let secretsNote: String = """
+        Webhooks and single sign-on don't work until they have new secrets. Set those with `e164 hook secret` and \
+        `e164 ocn identity-provider update --secret`.
+        """
 
     private static func say(_ companies: BackupCompanies, restoredBy company: String?) {
         guard !companies.names.isEmpty else { return }
