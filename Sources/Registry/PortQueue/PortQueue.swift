@@ -95,9 +95,10 @@ public final class PortQueue: Sendable {
     /// Reads the ports that a search names exactly, which finds them even if they are beyond a snapshot's limit.
     private func named(by search: PortSearch, in scope: PortSnapshot.Scope) async -> [PortEntry] {
         await records.registers.reading { [policy, now = records.now] view in
-            search.subjects(in: view).compactMap { PortSnapshot.entry(of: $0, view, policy, at: now) }
-                .filter(scope.includes)
-                .map { $0.seen(by: scope.ocn, at: now) }
+            scope.seen(
+                search.subjects(in: view).compactMap { PortSnapshot.entry(of: $0, view, policy, at: now) },
+                at: now
+            )
         }
     }
 

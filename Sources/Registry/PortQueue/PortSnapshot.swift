@@ -13,14 +13,22 @@ struct PortSnapshot: Sendable {
         let isEnded: Bool
         /// The carriers of other member companies, whose ports among themselves are left out.
         let hidden: Set<OCN>
+        /// With approvals on, the carriers of an administrator's company. No other company can answer their port-outs.
+        private let own: [OCN]
 
         init(ocn: OCN?, isEnded: Bool, for caller: Caller) {
             self.ocn = ocn
             self.isEnded = isEnded
             hidden = caller.hiddenCarriers(inListOf: ocn)
+            own = ocn == nil && caller.role == .systemAdministrator ? caller.enforcedBoundary?.ownCarriers ?? [] : []
         }
 
-        func includes(_ entry: PortEntry) -> Bool {
+        /// Returns the included entries, each with what the reader has to do about it.
+        func seen(_ entries: [PortEntry], at now: Timestamp) -> [PortEntry] {
+            entries.filter(includes).map { entry in entry.seen(by: ocn ?? own.first { $0 == entry.losing }, at: now) }
+        }
+
+        private func includes(_ entry: PortEntry) -> Bool {
             func covers(_ carrier: OCN) -> Bool { carrier == ocn ?? carrier && !hidden.contains(carrier) }
             return covers(entry.gaining) || entry.losing.map(covers) == true
         }
@@ -52,7 +60,7 @@ struct PortSnapshot: Sendable {
             read(orders, before: orders + oldest, areOrders: true)
             readReversals(of: ocn, view, policy)
         }
-        entries = entries.filter(scope.includes).map { $0.seen(by: scope.ocn, at: now) }
+        entries = scope.seen(entries, at: now)
         subjects = []
 
         func read(_ prefix: [UInt8], before end: [UInt8]? = nil, areOrders: Bool) {

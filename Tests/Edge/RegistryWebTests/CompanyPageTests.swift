@@ -31,11 +31,22 @@ struct CompanyPageTests {
         let id = try #require(try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request).done().proposal)
         let page = try await web.ask(.get, "/companies", as: .systemAdministrator).text
         #expect(page.contains("Create an API key for carrier 9104") && page.contains("&lt;b&gt;ours"))
+        #expect(page.contains("beta gets this key, and may be able to read the private data of alpha"))
         let carriers = try await web.ask(.get, "/companies", as: .carrier).text
         #expect(carriers.contains("gamma") && !carriers.contains(id) && !carriers.contains("ops@beta.example"))
         #expect(try await web.post("/proposals/\(id)/approve", as: .carrier, [:]).status == 403)
         #expect(try await web.post("/proposals/\(id)/approve", as: .systemAdministrator, [:]).status == 303)
         #expect(try await web.ask(.get, "/keys", as: .systemAdministrator).text.contains("&lt;b&gt;ours"))
+    }
+
+    @Test("With approvals on, Home asks an administrator to answer its own company's port-outs")
+    func portOuts() async throws {
+        try await cluster.requireApprovals()
+        let request = RegistryFixture.request("port", web.core.telnyxCaller)
+        _ = try await cluster.beta.registry.ports.request(of: WebFixture.number, to: nil, pin: nil, request).done()
+        #expect(try await web.ask(.get, "/home", as: .systemAdministrator).text.contains("Approve or reject"))
+        let gaining = try await cluster.beta.registry.portQueue.counts(for: cluster.beta.caller)
+        #expect(gaining?.attention == 0 && gaining?.waiting == 1)
     }
 
     @Test("A form that needs approval says so, and changes nothing")
