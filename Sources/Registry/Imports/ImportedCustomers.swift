@@ -37,8 +37,9 @@ struct ImportedCustomers {
         await intake.confirm(listed.compactMap(\.customer))
         var strangers: [Int: CustomerRecord] = [:]
         var lost: [CustomerID: [ListedCustomer]] = [:]
+        var owners: [CustomerID: CustomerRecord] = [:]
         for row in listed {
-            guard let customer = row.customer, let owner = owner(of: row.number) else { continue }
+            guard let customer = row.customer, let owner = owner(of: row.number, known: &owners) else { continue }
             if owner.name.isSealed {
                 refused[row.line] = records.refusal(ofReading: owner.name)
                 if refused[row.line] == nil, row.state != .aging { lost[owner.id, default: []].append(customer) }
@@ -71,10 +72,14 @@ struct ImportedCustomers {
     private var records: Records { customers.records }
 
     /// A lagging node can miss the number's customer, and then imports the row as it is written.
-    private func owner(of number: TelephoneNumber) -> CustomerRecord? {
-        let id = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.customer
-        guard let id, customers.denial(of: request.caller, id) == nil else { return nil }
-        return customers.local(id).flatMap { $0.record.isRemoved ? nil : $0.record }
+    private func owner(of number: TelephoneNumber, known: inout [CustomerID: CustomerRecord]) -> CustomerRecord? {
+        guard let content = records.stored.local(RegisterKeys.key(number))?.version.content,
+            let id = (try? RecordCodec.decodeListing(content))?.customer
+        else { return nil }
+        if known[id] == nil, customers.denial(of: request.caller, id) == nil {
+            known[id] = customers.local(id).flatMap { $0.record.isRemoved ? nil : $0.record }
+        }
+        return known[id]
     }
 
     /// Returns a row's changes with its customer resolved.

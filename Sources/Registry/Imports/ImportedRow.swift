@@ -40,7 +40,7 @@ final class ImportedRow: Sendable {
         )
         doubtfulBlank = await Self.doubtfulBlank(in: row, records)
         guard let version = row.version, case let key = RegisterKeys.key(row.number),
-            version < records.registers.local(key)?.version.number ?? 0
+            version < records.stored.local(key)?.version.number ?? 0
         else {
             exported = nil
             return
@@ -84,7 +84,7 @@ final class ImportedRow: Sendable {
     /// Whether the row can take a number from the open pool, as far as this node knows.
     func mayAllocate(in records: Records) -> Bool {
         guard row.state == .aging else { return row.state != .administrative }
-        return records.registers.local(RegisterKeys.key(row.number)) == nil && sync.allocate.refusalWithoutRecord == nil
+        return records.stored.local(RegisterKeys.key(row.number)) == nil && sync.allocate.refusalWithoutRecord == nil
     }
 
     /// Returns the command that writes the row's next step.

@@ -112,7 +112,7 @@ extension Orders {
                 // A row that the numbering plan or the reference tables refuse needs no consensus round, unless the carrier
                 // may already hold the number.
                 let refusal = row.state == .aging ? nil : numbers.earlyRefusal(allocate)
-                if let refusal, records.registers.local(key) == nil { throw refusal }
+                if let refusal, records.stored.local(key) == nil { throw refusal }
                 if let lrn = changes.routingNumber, rules[lrn] == nil {
                     rules[lrn] = await numbers.routes.rule(for: lrn, at: request.caller.carrier, routing: row.number)
                 }

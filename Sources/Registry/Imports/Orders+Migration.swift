@@ -144,7 +144,7 @@ extension Orders {
             let key = RegisterKeys.key(row.number)
             // A row that is refused based on the numbering plan or the reference tables needs no consensus round,
             // unless the number may already exist in the registry.
-            if let refusal = migration.refusalWithoutRecord, records.registers.local(key) == nil {
+            if let refusal = migration.refusalWithoutRecord, records.stored.local(key) == nil {
                 report.problems.append(.init(line: row.line, reason: .rejected(refusal)))
                 continue
             }

@@ -36,20 +36,25 @@ struct Sealer: Sendable {
         _ layout: PrivateLayout,
         keeping former: [(seen: PrivateValue, stored: PrivateValue)]
     ) -> [UInt8]? {
-        var (record, position): ((any StoredRecord)?, Int) = (nil, 0)
+        var (decoded, position): ((any StoredRecord)?, Int) = (nil, 0)
+        func record() -> (any StoredRecord)? {
+            decoded = decoded ?? Redaction.recordType(of: key)?.init(content: content)
+            return decoded
+        }
+        // A number's own values need only its carrier, and decoding the rest would take as long as sealing them.
+        let carrier = RegisterKeys.kind(of: key) == .number ? try? RecordCodec.carrier(ofNumber: content) : nil
         var last: (key: SealingKey, nonces: SealingKey.Nonces)?
         return layout.rewriting(content) { value in
             position += 1
             guard value.sealedText == nil else { return nil }
-            record = record ?? Redaction.recordType(of: key)?.init(content: content)
             // A new port has other readers, who must not learn that its details are those of the last one.
-            let isNew = value.slot.isPorts && (record as? NumberRecord)?.startsPort == true
+            let isNew = value.slot.isPorts && (record() as? NumberRecord)?.startsPort == true
             let stored = isNew ? nil : former.first { $0.seen == value }?.stored
             guard stored != value else { return nil }
-            if let stored, record?.provenance.isResealed != true, record?.provenance.operation != .mergeCarriers {
-                return stored
-            }
-            guard let parties = record?.parties, let secret = self.key(for: stored ?? value, of: parties) else {
+            guard let parties = value.slot.isPorts || carrier == nil ? record()?.parties : Parties(carrier: carrier),
+                let secret = self.key(for: stored ?? value, of: parties)
+            else { return stored }
+            if let stored, record()?.provenance.isResealed != true, record()?.provenance.operation != .mergeCarriers {
                 return stored
             }
             let nonces = last.flatMap { $0.key === secret ? $0.nonces : nil } ?? secret.nonces(for: content)

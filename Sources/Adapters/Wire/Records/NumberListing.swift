@@ -56,6 +56,17 @@ extension RecordCodec {
         return false
     }
 
+    /// Decodes only the carrier of a number's record.
+    package static func carrier(ofNumber bytes: [UInt8]) throws(WireError) -> OCN? {
+        try decode(bytes, "number") { (reader) throws(WireError) -> OCN? in
+            while let tag = try reader.tag() {
+                if case .fixed32(8) = tag { return try reader.ocn("ocn") }
+                try reader.skip(tag)
+            }
+            return nil
+        }
+    }
+
     /// Decodes only the record's indexed fields.
     public static func decodeListing(_ bytes: [UInt8]) throws(WireError) -> NumberListing {
         try decode(bytes, "number") { (reader) throws(WireError) in try reader.numberListing() }
