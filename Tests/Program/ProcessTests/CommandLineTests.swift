@@ -65,7 +65,7 @@ struct CommandLineTests {
             "account password", "route-server",
             "number import", "number migrate", "block import", "area import", "ocn import", "contact update",
             "cluster certificate renew", "cluster add", "cluster replace", "cluster promote", "cluster remove",
-            "cluster join", "cluster restore", "ocn identity-provider test",
+            "cluster join", "cluster restore", "ocn identity-provider test", "company key",
         ]
         let changing = [
             "allocate", "update", "reserve", "release", "reclaim", "suspend", "resume", "lock", "unlock",

@@ -24,7 +24,7 @@ struct ConfirmationTests {
 
     /// Groups of commands whose checks are described on pages of their own.
     private static let describedElsewhere = [
-        "cluster", "number import", "number migrate", "block import", "ocn import", "area import",
+        "cluster", "number import", "number migrate", "block import", "ocn import", "area import", "company key",
     ]
 
     /// The commands in the manual's table of commands that ask first.
