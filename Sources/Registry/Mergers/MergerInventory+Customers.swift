@@ -101,6 +101,18 @@ extension MergerInventory {
         return copied
     }
 
+    /// Refuses to move a customer whose carrier's own edits are only in its history, which the merger would erase.
+    func refusal(ofMoving ids: [CustomerID]) async -> Refusal? {
+        for id in records.mayHaveSealedValues ? ids : [] {
+            guard let record = customer(id), record.isWholeCopy, !record.isRemoved,
+                await versions(of: [id]).contains(where: { $0.provenance.operation != .mergeCarriers })
+            else { continue }
+            let rule = "must wait until the customer \(id) of an earlier merger has been handed over, or is edited"
+            return .field(FieldError(field: "from", value: "\(scope.source)", rule: rule))
+        }
+        return nil
+    }
+
     private func versions(of ids: [CustomerID]) async -> [CustomerRecord] {
         var found: [CustomerRecord] = []
         for id in ids {
@@ -116,6 +128,7 @@ extension MergerInventory {
 }
 
 extension CustomerRecord {
-    fileprivate static let wholeMark: String = ", split customer"
+    static let wholeMark: String = ", split customer"
+    /// Whether a merger wrote the seller's record over the buyer's, and `Handover` has yet to merge them.
     var isWholeCopy: Bool { provenance.source?.hasSuffix(Self.wholeMark) == true }
 }

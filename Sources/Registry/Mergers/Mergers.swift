@@ -79,6 +79,7 @@ public final class Mergers: Sendable {
                 if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
                     return .rejected(refusal)
                 }
+                if let refusal = await inventory.refusal(ofMoving: survey.customers) { return .rejected(refusal) }
                 let fate = records.fate(
                     ofPrivateDataOf: scope.source,
                     at: records.knownCharter?.company(of: scope.target)

@@ -138,7 +138,11 @@ final class Handover: Sendable {
         }
         var next = seen
         (next.name, next.reference, next.contact) = (merged(\.name), merged(\.reference), merged(\.contact))
-        guard next != seen, var author = known.last(where: \.isWholeCopy)?.provenance else { return }
+        // Even without an edit to put back, other companies' nodes need to see that none is missing.
+        guard next != seen || seen.isWholeCopy, var author = known.last(where: \.isWholeCopy)?.provenance else {
+            return
+        }
+        author.source?.removeLast(CustomerRecord.wholeMark.count)
         (author.time, author.isResealed, author.trailingAttempts) = (max(records.now, seen.updatedAt), false, 0)
         next.provenance = author
         let write = Command<CustomerRecord>(key: key) { [next] _, _ in .write(next) }

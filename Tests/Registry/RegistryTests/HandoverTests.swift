@@ -171,6 +171,25 @@ struct HandoverTests {
         try await expectBothEdits(of: successor, at: gamma.registry)
     }
 
+    @Test("The buyer of a split customer can't be merged onward until it has its edits back")
+    func mergingOnward() async throws {
+        let successor = try await splitAndEdit(to: buyer, at: beta)
+        try await give([guest], to: "gamma")
+        let mergers = gamma.registry.mergers
+        _ = try await mergers.start(MergerScope(source: seller, target: buyer), gamma.request).done()
+        await mergers.workOnce()
+        let onward = MergerScope(source: buyer, target: guest)
+        for company in [alpha, beta] {
+            let answer = try await mergers.start(onward, gamma.request)
+            #expect("\(answer)".contains("has been handed over"))
+            await company.registry.runDueWork()
+        }
+        _ = try await mergers.start(onward, gamma.request).done()
+        await mergers.workOnce()
+        await work()
+        try await expectBothEdits(of: onward.successor(of: successor), at: gamma.registry)
+    }
+
     @Test("A version that no node has any more doesn't stop a handover")
     func gapInHistory() async throws {
         let successor = try await splitAndEdit(to: buyer, at: beta)
