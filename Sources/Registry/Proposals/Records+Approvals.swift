@@ -53,7 +53,8 @@ extension Records {
         }
         var preview = Self.preview(from: current?.record, to: next, isHidden: isHidden) + notes
         if current == nil, let holder = (next as? APIKeyRecord)?.caller, let owner = boundary.otherCompany(of: holder) {
-            let warning = "\(boundary.company) gets this key, and may be able to read the private data of \(owner) with it."
+            let warning =
+                "\(boundary.company) gets this key, and may be able to read the private data of \(owner) with it."
             preview += self.notes(onPrivateData: warning)
         }
         if let keys = RecordFact.text(ended.map(\.id)) { preview.append(.init("keys that may end with it", new: keys)) }
