@@ -14,7 +14,7 @@ package final class ActBackfill: Sendable {
 
     private let records: Records
     private let isIncomplete: Atomic<Bool> = Atomic(false)
-    /// The position of the stored mark. A scan for it would have to step over all the deleted ones.
+    /// The position of the stored mark.
     private let marked: Atomic<UInt64> = Atomic(0)
 
     init(records: Records) {
@@ -25,7 +25,9 @@ package final class ActBackfill: Sendable {
     var isBehind: Bool { isIncomplete.load(ordering: .relaxed) }
 
     /// Returns the row that says that a store's log is covered through a position.
-    package static func mark(through position: UInt64) -> [UInt8] { IndexPrefix.indexedActs.row("\(position)") }
+    package static func mark(through position: UInt64) -> [UInt8] {
+        LogMark.row(IndexPrefix.indexedActs.bytes, position)
+    }
 
     /// Catches up, and then keeps the mark current and prunes until the task is canceled.
     func run() async {
@@ -35,7 +37,7 @@ package final class ActBackfill: Sendable {
         while (try? await Task.sleep(for: .seconds(10))) != nil {
             // The store itself has indexed everything since.
             let position = await records.stored.changes(after: marked.load(ordering: .relaxed), limit: 1).head
-            if hasRoom { await save([], through: position) }
+            await save([], through: position)
             if records.now >= nextPruning {
                 await prune()
                 nextPruning = records.now.adding(days: 1)
@@ -51,7 +53,7 @@ package final class ActBackfill: Sendable {
             let series = ActRow(first)?.series
         {
             var place: [UInt8]? = ActRow.start(of: series, at: start.adding(milliseconds: -3_600_000))
-            while place != nil, hasRoom, !Task.isCancelled {
+            while place != nil, records.hasRoom, !Task.isCancelled {
                 let rows = await registers.scanIndex(prefix: series, after: place, limit: Self.pageSize)
                 await registers.forgetIndex(rows)
                 place = rows.last
@@ -62,12 +64,13 @@ package final class ActBackfill: Sendable {
 
     /// Returns `false` if `pause` threw, or the store is damaged.
     package func catchUp(pausing pause: () async throws -> Void) async -> Bool {
-        var position = await loadMark()
+        var position = await mark.load() ?? 0
+        marked.store(position, ordering: .relaxed)
         // A record that changes moves to the end of the log, so the end is fixed only once it is in sight.
         var end: UInt64?
         repeat {
-            let page = await records.stored.changes(after: position, limit: hasRoom ? Self.pageSize : 1)
-            if hasRoom {
+            let page = await records.stored.changes(after: position, limit: records.hasRoom ? Self.pageSize : 1)
+            if records.hasRoom {
                 var rows: Set<[UInt8]> = []
                 for entry in page.entries {
                     guard let found = await self.rows(of: entry.register) else {
@@ -85,9 +88,6 @@ package final class ActBackfill: Sendable {
         } while (try? await pause()) != nil
         return false
     }
-
-    /// A failed write would disable the store.
-    private var hasRoom: Bool { records.status.storeTrouble == nil }
 
     private var start: Timestamp { records.now.adding(days: -AdministrationLog.longestDays) }
 
@@ -109,24 +109,10 @@ package final class ActBackfill: Sendable {
         return rows
     }
 
-    /// A crash can leave an older mark beside the newest one.
-    private func loadMark() async -> UInt64 {
-        let prefix = IndexPrefix.indexedActs.bytes
-        let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: 16)
-        let position =
-            rows.compactMap { UInt64(String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) }.max() ?? 0
-        if rows.count > 1, hasRoom {
-            await records.registers.forgetIndex(rows.filter { $0 != Self.mark(through: position) })
-        }
-        marked.store(position, ordering: .relaxed)
-        return position
-    }
+    private var mark: LogMark { LogMark(records: records, prefix: IndexPrefix.indexedActs.bytes) }
 
     private func save(_ rows: [[UInt8]], through position: UInt64) async {
-        let old = marked.load(ordering: .relaxed)
-        guard position > old else { return }
-        await records.registers.addIndex(rows + [Self.mark(through: position)])
-        await records.registers.forgetIndex([Self.mark(through: old)])
-        marked.store(position, ordering: .relaxed)
+        let stored = await mark.advance(from: marked.load(ordering: .relaxed), to: position, adding: rows)
+        if let stored { marked.store(stored, ordering: .relaxed) }
     }
 }

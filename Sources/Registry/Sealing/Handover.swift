@@ -12,7 +12,7 @@ import Wire
 final class Handover: Sendable {
     private let records: Records
     private let logger: Logger?
-    /// The stored mark. A scan for it would have to step over all the deleted ones.
+    /// The stored mark.
     private let mark: Mutex<(prefix: [UInt8], position: UInt64)?> = Mutex(nil)
     /// A version of the charter up to which no company has lost a carrier or a key.
     private let quietCharter: Atomic<UInt64> = Atomic(0)
@@ -62,19 +62,13 @@ final class Handover: Sendable {
         var count = 0
         while let charter = records.tables.companies.charter {
             let prefix = prefix(under: charter.version)
-            // A failed write would disable the store.
-            guard records.status.storeTrouble == nil else {
-                throw Setback.temporary("the node's store can't be written")
-            }
+            guard records.hasRoom else { throw Setback.temporary("the node's store can't be written") }
             let position = await position(under: prefix)
             let page = await records.stored.changes(after: position, limit: Records.batchSize)
             count += try await reseal(page.entries.map(\.register), under: charter)
             for entry in page.entries { try await restoreEdits(entry.register.key, entry.register.accepted.version) }
-            if page.next > position {
-                await records.stored.addIndex([prefix + "\(page.next)".utf8])
-                await records.stored.forgetIndex([prefix + "\(position)".utf8])
-            }
-            mark.withLock { $0 = (prefix, page.next) }
+            let stored = await LogMark(records: records, prefix: prefix).advance(from: position, to: page.next)
+            mark.withLock { $0 = (prefix, stored ?? position) }
             guard page.hasMore else { break }
             // The pause lets requests come first.
             try await Task.sleep(for: .milliseconds(5))
@@ -160,10 +154,7 @@ final class Handover: Sendable {
 
     private func position(under prefix: [UInt8]) async -> UInt64 {
         if let known = mark.withLock({ $0 }), known.prefix == prefix { return known.position }
-        let rows = await records.stored.scanIndex(prefix: ownRows, after: nil, limit: 16)
-        let row = rows.last { $0.starts(with: prefix) }
-        await records.stored.forgetIndex(rows.filter { $0 != row })
-        return row.flatMap { UInt64(String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) } ?? 0
+        return await LogMark(records: records, prefix: prefix).load(clearing: ownRows) ?? 0
     }
 }
 
