@@ -53,14 +53,19 @@ final class ImportedRow: Sendable {
     /// Finds a cell that may have been exported by a node that couldn't read it. Without a version, any may have been.
     private static func doubtfulBlank(in row: NumberImportRow, _ records: Records) async -> FieldError? {
         guard records.mayHaveSealedValues, row.state != .aging else { return nil }
-        for (name, cell) in row.changes.texts where cell.isEmpty {
-            let (key, field) = (RegisterKeys.key(row.number), NumberField.sealable.first { $0.name == name })
+        let blanks = row.changes.texts.compactMap { name, cell -> (name: String, field: NumberField?)? in
+            guard cell.isEmpty else { return nil }
+            let field = NumberField.sealable.first { $0.name == name }
+            return field != nil || name.hasPrefix(CustomField.keyPrefix) ? (name, field) : nil
+        }
+        guard !blanks.isEmpty, case let key = RegisterKeys.key(row.number),
+            let now = records.local(key, as: NumberRecord.self)
+        else { return nil }
+        for (name, field) in blanks {
             let text = { (it: NumberRecord?) in
                 field.flatMap { it?.text(of: $0) } ?? it?.custom.first { $0.key == name }?.text
             }
-            guard field != nil || name.hasPrefix(CustomField.keyPrefix),
-                let now = records.local(key, as: NumberRecord.self),
-                let value = text(now.record), !value.isSealed || records.refusal(ofReading: value) != nil
+            guard let value = text(now.record), !value.isSealed || records.refusal(ofReading: value) != nil
             else { continue }
             let owner = records.tables.companies.keys?.holder(of: now.record.ocn)
             let rule =
