@@ -26,6 +26,12 @@ struct Envelope {
         self.init(bytes: bytes)
     }
 
+    /// Returns the keys that open a value, or none if it is plain. Most values name theirs in the first eight letters.
+    static func readers(of value: PrivateValue) -> [CompanyKeyName] {
+        guard let start = value.sealedText.flatMap({ URLSafeBase64.decode(utf8: $0.prefix(8)) }) else { return [] }
+        return (start.first == 0 ? Envelope(bytes: start) : Envelope(value))?.readers ?? []
+    }
+
     static func header(_ one: CompanyPublicKey, _ other: CompanyPublicKey) -> [UInt8] {
         if one == other { return [0] + one.bytes.prefix(CompanyKeyName.byteCount) }
         return [1] + [one.bytes, other.bytes].sorted { $0.lexicographicallyPrecedes($1) }.joined()

@@ -9,7 +9,9 @@ final class KeyDirectory: Sendable {
         /// That key and the earlier ones.
         let all: [CompanyPublicKey]
 
-        func reads(_ envelope: Envelope) -> Bool { all.contains { envelope.readers.contains($0.name) } }
+        func hasKey(among names: [CompanyKeyName]) -> Bool { all.contains { names.contains($0.name) } }
+
+        func reads(_ envelope: Envelope) -> Bool { hasKey(among: envelope.readers) }
     }
 
     private let holders: [Holder]

@@ -18,7 +18,7 @@ extension Keyring {
         WordIndex.forEachRow(of: key, indexed(key, version, in: .words, lacking: &lacking), body)
     }
 
-    /// Opens only the values from which one part of the index is built.
+    /// Opens only the values from which one part of the index is built. The rows record the missing keys for both.
     private func indexed(
         _ key: RegisterKey,
         _ version: Version,
@@ -27,12 +27,13 @@ extension Keyring {
     ) -> Version {
         guard version.mayHaveSealedValues, let layout = PrivateLayout.of(key) else { return version }
         let content = layout.rewriting(version.content) { value in
-            guard value.slot.index != nil, let envelope = Envelope(value) else { return nil }
-            guard reads(envelope) else {
-                for name in envelope.readers where !lacking.contains(name) { lacking.append(name) }
+            guard let index = value.slot.index, index == part || part == .rows else { return nil }
+            let readers = Envelope.readers(of: value)
+            guard hasKey(among: readers) else {
+                for name in readers where !lacking.contains(name) { lacking.append(name) }
                 return nil
             }
-            return value.slot.index == part ? open(envelope).flatMap(value.opened) : nil
+            return index == part ? openedForWrite(value) : nil
         }
         return version.showing(content)
     }

@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 import Paxos
 import Replication
@@ -16,6 +17,7 @@ package final class Keyring: Sendable {
     private let own: [SealingKey]
     /// By header, because an agreement takes far longer than sealing a value.
     private let pairs: Mutex<[[UInt8]: SealingKey]> = Mutex([:])
+    private let recent: RecentValues = RecentValues()
 
     package init(_ keys: [CompanyKey], lost: [String] = []) {
         (self.keys, self.lost) = (keys, lost)
@@ -24,10 +26,7 @@ package final class Keyring: Sendable {
 
     package func has(_ key: CompanyPublicKey) -> Bool { keys.contains { $0.publicKey == key } }
 
-    func reads(_ envelope: Envelope) -> Bool {
-        let readers = envelope.readers
-        return keys.contains { readers.contains($0.publicKey.name) }
-    }
+    func hasKey(among names: [CompanyKeyName]) -> Bool { keys.contains { names.contains($0.publicKey.name) } }
 
     /// Returns `nil` unless this node has one of the two keys, which may be the same.
     func key(between one: CompanyPublicKey, and other: CompanyPublicKey) -> SealingKey? {
@@ -48,6 +47,22 @@ package final class Keyring: Sendable {
 
     /// Returns `nil` if the value is plain, or sealed for others.
     func opened(_ value: PrivateValue) -> PrivateValue? { Envelope(value).flatMap(open).flatMap(value.opened) }
+
+    /// Like `opened`, for a value in a write, whose later steps need it again. A long read must not push those out.
+    func openedForWrite(_ value: PrivateValue) -> PrivateValue? {
+        guard value.sealedText != nil else { return nil }
+        if let plain = recent[value] { return plain }
+        let plain = opened(value)
+        if let plain { recent.note(value, as: plain) }
+        return plain
+    }
+
+    /// `key` must come from this keyring.
+    func sealed(_ value: PrivateValue, under key: SealingKey, nonce: [UInt8]) -> PrivateValue {
+        let sealed = value.sealed(as: URLSafeBase64.utf8(encoding: key.seal(value.plaintext, nonce: nonce)))
+        recent.note(sealed, as: value)
+        return sealed
+    }
 
     /// Returns a version with the values that this node can read. Its hash remains that of the stored content.
     package func opened(_ key: RegisterKey, _ version: Version) -> Version {

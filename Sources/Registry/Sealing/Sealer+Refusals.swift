@@ -48,8 +48,8 @@ extension Sealer {
 
     /// Returns the refusal of a request that needs a value, unless this node has its key or has given that up. A key
     /// that no member lists may still turn up.
-    func refusal(ofNeeding envelope: Envelope) -> Refusal? {
-        guard !keyring.reads(envelope) else { return nil }
+    func refusal(ofReading envelope: Envelope) -> Refusal? {
+        guard !keyring.hasKey(among: envelope.readers) else { return nil }
         let names = envelope.readers.map(\.description)
         if names.contains(where: keyring.lost.contains) { return nil }
         if let holder = directory?.holder(reading: envelope) { return .sealed(company: holder.company) }

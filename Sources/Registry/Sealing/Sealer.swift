@@ -1,4 +1,3 @@
-import Formats
 import Numbering
 import Paxos
 import Replication
@@ -18,7 +17,7 @@ struct Sealer: Sendable {
         var former: [(seen: PrivateValue, stored: PrivateValue)] = []
         let opened = base?.showing(
             layout.rewriting(base?.content ?? []) { value in
-                let plain = keyring.opened(value)
+                let plain = keyring.openedForWrite(value)
                 former.append((plain ?? value, value))
                 return plain
             }
@@ -49,7 +48,7 @@ struct Sealer: Sendable {
             guard value.sealedText == nil else { return nil }
             // A new port has other readers, who must not learn that its details are those of the last one.
             let isNew = value.slot.isPorts && (record() as? NumberRecord)?.startsPort == true
-            let stored = isNew ? nil : former.first { $0.seen == value }?.stored
+            let stored = isNew ? nil : former.indices.first { former[$0].seen == value }.map { former[$0].stored }
             guard stored != value else { return nil }
             guard let parties = value.slot.isPorts || carrier == nil ? record()?.parties : Parties(carrier: carrier),
                 let secret = self.key(for: stored ?? value, of: parties)
@@ -59,14 +58,15 @@ struct Sealer: Sendable {
             }
             let nonces = last.flatMap { $0.key === secret ? $0.nonces : nil } ?? secret.nonces(for: content)
             last = (secret, nonces)
-            return value.sealed(as: URLSafeBase64.utf8(encoding: secret.seal(value.plaintext, nonce: nonces[position])))
+            return keyring.sealed(value, under: secret, nonce: nonces[position])
         }
     }
 
     /// Returns the key under which this node would seal a value, or `nil` if it would leave the value as it is.
     func key(for value: PrivateValue, of parties: Parties) -> SealingKey? {
         guard let (one, other) = directory?.readers(among: parties, ofPort: value.slot.isPorts) else { return nil }
-        if let envelope = Envelope(value), one.reads(envelope), other.reads(envelope) { return nil }
+        let readers = Envelope.readers(of: value)
+        if one.hasKey(among: readers), other.hasKey(among: readers) { return nil }
         if let key = keyring.key(between: one.key, and: other.key) { return key }
         // This node hands a value over to another company, as in a merger. A replaced key may be in other hands.
         let held = keyring.keys.map(\.publicKey)

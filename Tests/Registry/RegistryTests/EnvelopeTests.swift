@@ -3,6 +3,7 @@ import Paxos
 import Registry
 import Replication
 import Testing
+import Wire
 
 /// The two envelopes come from Python's `cryptography`, with private keys of all ones and all twos. They must always open.
 @Suite("The stored form of a sealed value")
@@ -54,6 +55,33 @@ struct EnvelopeTests {
                 #expect(opened(content(changed)) == nil)
             }
         }
+    }
+
+    @Test("The index takes nothing from a damaged envelope, even just after it has read the intact one")
+    func damagedAfterIntact() throws {
+        let (id, request) = (try #require(CustomerID("9104-7K4M2XQD")), try #require(RequestID("request-1")))
+        let author = Provenance(
+            time: .epoch,
+            actor: "",
+            role: .carrier,
+            node: 1,
+            operation: .manageCustomers,
+            requestID: request
+        )
+        func rows(name: String, reference: String? = nil) -> [[UInt8]] {
+            let content = RecordCodec.encode(
+                CustomerRecord(id: id, name: name, reference: reference, provenance: author)
+            )
+            return keyrings[0].indexRows(
+                of: RegisterKeys.key(id),
+                Version(number: 1, base: .none, content: content, hash: .none)
+            )
+        }
+        let plain = rows(name: "Acme", reference: "A-1")
+        #expect(plain.count == 2)
+        for _ in 1...2 { #expect(rows(name: SealedText.mark + Self.own) == plain) }
+        // Only the nonce differs.
+        #expect(rows(name: SealedText.mark + Self.own.replacing("BAUG", with: "BAUH")).isEmpty)
     }
 
     @Test("A public key of low order opens nothing", arguments: ["AA", "AQ"])
