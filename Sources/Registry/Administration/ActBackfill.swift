@@ -80,7 +80,8 @@ package final class ActBackfill: Sendable {
                     rows.formUnion(found)
                 }
                 await save(Array(rows), through: page.next)
-                position = page.next
+                // The disk may have filled meanwhile.
+                position = marked.load(ordering: .relaxed)
             }
             if !page.hasMore { end = end ?? page.head }
             isIncomplete.store(position < end ?? .max, ordering: .relaxed)

@@ -22,8 +22,7 @@ extension Records {
         var count = 0
         for prefix in [RegisterKeys.prefix(.customer), RegisterKeys.prefix(.number)] {
             for await page in stored.pages(prefix: prefix, size: Self.batchSize) {
-                // A failed write would disable the store.
-                while status.storeTrouble != nil, !Task.isCancelled { try? await Task.sleep(for: .seconds(1)) }
+                while !hasRoom, !Task.isCancelled { try? await Task.sleep(for: .seconds(1)) }
                 guard !Task.isCancelled else { return }
                 await index(page.filter(\.accepted.version.mayHaveSealedValues))
                 count += page.count

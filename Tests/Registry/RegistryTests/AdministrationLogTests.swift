@@ -142,6 +142,23 @@ struct AdministrationLogTests {
         #expect(try await names() == ["FIRST", "SECOND", "THIRD"])
     }
 
+    @Test("Earlier acts are indexed even if the disk fills while their history is read")
+    func fullDisk() async throws {
+        try await allocate(0..<1)
+        for name in ["FIRST", "SECOND"] { try await rename(name) }
+        let (all, registers) = (await rows(), fixture.registers)
+        await registers.forgetIndex(all)
+        registers.interceptHistory { _ in
+            registers.setDiskFull(true)
+            return true
+        }
+        _ = await registry.administration.backfill.catchUp {
+            registers.interceptHistory { _ in true }
+            registers.setDiskFull(false)
+        }
+        #expect(await rows() == all)
+    }
+
     @Test("An erasure under a hold is named, and what it erased is gone from the log")
     func erasure() async throws {
         try await allocate(0..<1)

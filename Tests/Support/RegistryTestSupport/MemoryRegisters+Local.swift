@@ -55,7 +55,8 @@ extension MemoryRegisters {
     }
 
     public func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
-        (localStore.registers[key] ?? []).filter { numbers.contains($0.number) }
+        guard state.withLock({ $0.answersHistory })(key) else { return [] }
+        return (localStore.registers[key] ?? []).filter { numbers.contains($0.number) }
     }
 
     public func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]

@@ -49,6 +49,7 @@ public final class MemoryRegisters: Registers {
         /// Nodes with skewed clocks.
         var withWrongClock: Set<NodeID> = []
         var isDiskFull = false
+        var answersHistory: @Sendable (RegisterKey) -> Bool = { _ in true }
         var isBehind = false
         var peerTrouble: PeerTrouble?
         var learners: Set<NodeID> = []
@@ -147,6 +148,11 @@ public final class MemoryRegisters: Registers {
     /// Whether the node says that its disk is full.
     public func setDiskFull(_ isFull: Bool) {
         state.withLock { $0.isDiskFull = isFull }
+    }
+
+    /// Runs `isAnswered` before each read of a history. If it returns `false`, the read finds nothing, as after a timeout.
+    public func interceptHistory(_ isAnswered: @escaping @Sendable (RegisterKey) -> Bool) {
+        state.withLock { $0.answersHistory = isAnswered }
     }
 
     /// Whether the node says that it has no vote.
