@@ -107,7 +107,7 @@ extension MergerInventory {
             guard let record = customer(id), record.isWholeCopy, !record.isRemoved,
                 await versions(of: [id]).contains(where: { $0.provenance.operation != .mergeCarriers })
             else { continue }
-            let rule = "must wait until the customer \(id) of an earlier merger has been handed over, or is edited"
+            let rule = "must wait until the customer \(id) of an earlier merger has been handed over"
             return .field(FieldError(field: "from", value: "\(scope.source)", rule: rule))
         }
         return nil

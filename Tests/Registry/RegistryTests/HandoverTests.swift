@@ -3,6 +3,7 @@ import Paxos
 import Registry
 import RegistryTestSupport
 import Replication
+import Synchronization
 import Testing
 import Wire
 
@@ -199,6 +200,24 @@ struct HandoverTests {
         try await merge(into: buyer, at: gamma)
         let onward = MergerScope(source: buyer, target: guest)
         #expect(try await gamma.registry.mergers.start(onward, gamma.request).refusal == nil)
+    }
+
+    @Test("A history that arrives only at the third attempt still gives the buyer its edits back")
+    func lateHistory() async throws {
+        let successor = try await splitAndEdit(to: buyer, at: beta)
+        _ = try await gamma.registry.mergers.start(MergerScope(source: seller, target: buyer), gamma.request).done()
+        await gamma.registry.mergers.workOnce()
+        await alpha.registry.runDueWork()
+        let reads = Mutex(0)
+        beta.registers.interceptHistory { key in
+            guard key == RegisterKeys.key(successor) else { return true }
+            return reads.withLock {
+                $0 += 1
+                return $0 > 2
+            }
+        }
+        await beta.registry.runDueWork()
+        try await expectBothEdits(of: successor, at: beta.registry)
     }
 
     @Test("One operator who has restored the data with both keys merges a split customer field by field")
