@@ -9,10 +9,11 @@ extension Records {
             ? self : Records(forDryRunsOf: self, opensValues: false)
     }
 
-    /// Whether a merger's conflict would tell every company which sealed references equal plain ones.
+    /// Whether a merger's conflict would tell every company which sealed references equal plain ones. A carrier
+    /// with a key can have plain ones too, from before it had the key.
     func confirmsGuess(_ conflict: MergerConflict, in scope: MergerScope) -> Bool {
         conflict.kind == .duplicateReference
-            && [scope.source, scope.target].count { tables.companies.keys?.holder(of: $0) == nil } == 1
+            && [scope.source, scope.target].contains { tables.companies.keys?.holder(of: $0) != nil }
     }
 
     /// Returns `nil` if the carrier's data is not sealed, or stays with its company.

@@ -243,11 +243,12 @@ struct HandoverTests {
         try await expectBothEdits(of: successor, at: node)
     }
 
-    @Test("A stored merger doesn't say which sealed references equal plain ones")
-    func guessedReference() async throws {
+    @Test("A stored merger doesn't say which sealed references equal plain ones", arguments: [false, true])
+    func guessedReference(hasKeySince: Bool) async throws {
         var guess = CustomerDraft(name: "Guess")
         guess.reference = "SECRET-1"
         _ = try await gamma.registry.customers.add(guess, staff(guest)).done()
+        if hasKeySince { try await give([guest], to: "gamma") }
         let scope = MergerScope(source: seller, target: guest)
         let preview = try await alpha.registry.dryRun().mergers.start(scope, alpha.request).done().record
         #expect(preview.conflicts.map(\.kind).contains(.duplicateReference))
