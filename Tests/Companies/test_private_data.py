@@ -168,6 +168,7 @@ class PrivateData(SealingTest):
                 company.stop(label)
         restore = f"cluster restore {backup} --node {self.place(1)}"
         self.assertIn("can't read the private data of alpha, beta, gamma", alpha.run(f"{restore} alone").stderr)
+        self.restored_data_needs_its_key()
 
         # Beta restores it, so the stores are filled with its key.
         (beta.folder / "cluster").rename(beta.folder / "old")
@@ -197,6 +198,19 @@ class PrivateData(SealingTest):
         beta.run("company key cluster")
         self.start(beta, 2)
         self.beta_has_its_port_and_job()
+
+    def restored_data_needs_its_key(self):
+        alpha, node = self.alpha, "node --config alone/node-1/node.yaml"
+        with open(alpha.folder / "alone/company.key", "a") as file:
+            file.write((self.beta.folder / "kept.key").read_text())
+        alpha.run("company key alone")
+        alpha.launch("alone", node)
+        wait_for("the key's name", lambda: list((alpha.folder / "alone").rglob("company-key-names")))
+        alpha.stop("alone")
+        (alpha.folder / "alone/node-1/company.key").write_text("damaged")
+        refused = alpha.attempt(node + " --check")
+        self.assertNotEqual(refused.returncode, 0)
+        self.assertIn("is damaged", refused.stderr)
 
     def lost_key(self):
         beta = self.beta

@@ -12,13 +12,15 @@ import Storage
 struct NeededKeys: Sendable {
     let file: CompanyKeyFile
     private let path: String
-    private let isShared: Bool
+    private let isShared: @Sendable () -> Bool
 
     init(_ configuration: NodeConfiguration, beside path: String) {
         file = CompanyKeyFile(beside: path)
         self.path = configuration.resolve(configuration.data, beside: path) + "/company-key-names"
-        isShared = [MembershipFile(configuration, beside: path).read(), try? configuration.membership()].contains {
-            $0?.isShared == true
+        isShared = {
+            [MembershipFile(configuration, beside: path).read(), try? configuration.membership()].contains {
+                $0?.isShared == true
+            }
         }
     }
 
@@ -26,12 +28,12 @@ struct NeededKeys: Sendable {
         ((try? String(contentsOfFile: path, encoding: .utf8)) ?? "").split(separator: "\n").map(String.init)
     }
 
-    /// One operator seals nothing, so its node starts even if the file is unusable.
+    /// One operator seals nothing, so its node starts even if the file is unusable, unless it has restored sealed data.
     func keyring(logger: Logger? = nil) throws -> Keyring {
         do {
             return try file.read(needing: names)
         } catch {
-            guard !isShared, names.isEmpty else { throw error }
+            guard names.isEmpty, !isShared() else { throw error }
             logger?.warning("starting without company keys", metadata: ["reason": "\(error)"])
             return .empty
         }
@@ -41,12 +43,14 @@ struct NeededKeys: Sendable {
     func follow(_ records: Records, logger: Logger) async {
         var known: [String] = []
         repeat {
-            guard let names = records.knownCharter?.keyNames(of: records.nodeCompany), let key = names.last,
-                names != known
-            else { continue }
+            let own = records.knownCharter?.keyNames(of: records.nodeCompany) ?? []
+            // Without the keys that opened the restored values, an erasure would leave their rows in the index.
+            let names = own.isEmpty ? records.restores.keys.filter(records.keyring.has).map(\.name.description) : own
+            guard !names.isEmpty, names != known else { continue }
             known = names
             // If this fails, the next start checks the store and repeats it.
             try? DurableFile.write(names.map { $0 + "\n" }.joined(), to: path)
+            guard let key = own.last else { continue }
             do {
                 try file.check(records.keyring, has: names)
                 logger.notice("the company's new private data is sealed", metadata: ["key.name": "\(key)"])

@@ -37,6 +37,9 @@ package final class Restores: Sendable {
     /// The IDs of the shared clusters that the data comes from.
     package var sources: [String] { knownSources.withLock { $0 } }
 
+    /// The keys that any company had in those clusters.
+    package var keys: [CompanyPublicKey] { sourceKeys.withLock { $0.map(\.key) } }
+
     /// The keys that companies other than this one had in those clusters.
     func keys(ofOthersThan company: String) -> [CompanyPublicKey] {
         sourceKeys.withLock { $0.filter { $0.company != company }.map(\.key) }
