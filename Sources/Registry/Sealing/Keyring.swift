@@ -57,6 +57,9 @@ package final class Keyring: Sendable {
         return plain
     }
 
+    /// Runs until it is canceled.
+    package func expireRecentValues() async { await recent.expire() }
+
     /// `key` must come from this keyring.
     func sealed(_ value: PrivateValue, under key: SealingKey, nonce: [UInt8]) -> PrivateValue {
         let sealed = value.sealed(as: URLSafeBase64.utf8(encoding: key.seal(value.plaintext, nonce: nonce)))

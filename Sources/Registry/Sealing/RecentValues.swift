@@ -33,4 +33,9 @@ final class RecentValues: Sendable {
             $0.new[Sealed(value: sealed)] = plain
         }
     }
+
+    /// Forgets everything once a minute until it is canceled, so that an erased value doesn't stay in a quiet node's memory.
+    func expire() async {
+        while (try? await Task.sleep(for: .seconds(60))) != nil { generations.withLock { $0 = ([:], [:]) } }
+    }
 }
