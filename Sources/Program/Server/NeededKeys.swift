@@ -1,6 +1,7 @@
 import Foundation
 import Logging
 import Node
+import Numbering
 import Registry
 import Replication
 import Storage
