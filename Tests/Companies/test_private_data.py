@@ -200,15 +200,15 @@ class PrivateData(SealingTest):
         self.beta_has_its_port_and_job()
 
     def restored_data_needs_its_key(self):
-        alpha, node = self.alpha, "node --config alone/node-1/node.yaml"
+        alpha, config = self.alpha, "alone/node-1/node.yaml"
         with open(alpha.folder / "alone/company.key", "a") as file:
             file.write((self.beta.folder / "kept.key").read_text())
         alpha.run("company key alone")
-        alpha.launch("alone", node)
+        alpha.launch("alone", f"node --config {config}")
         wait_for("the key's name", lambda: list((alpha.folder / "alone").rglob("company-key-names")))
         alpha.stop("alone")
         (alpha.folder / "alone/node-1/company.key").write_text("damaged")
-        refused = alpha.attempt(node + " --check")
+        refused = alpha.attempt(f"node --check {config}")
         self.assertNotEqual(refused.returncode, 0)
         self.assertIn("is damaged", refused.stderr)
 
