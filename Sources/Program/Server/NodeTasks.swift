@@ -56,7 +56,6 @@ struct RegistryTasks: Service {
             async let _ = predecessor.noteMissing(in: file)
             async let _ = staleness.run()
             async let _ = keys.follow(registry.records, logger: logger)
-            async let _ = registry.records.keyring.expireRecentValues()
             await registry.work(file: file)
         }
         // Returning from a service would shut down the node.

@@ -33,7 +33,7 @@ extension Keyring {
                 for name in readers where !lacking.contains(name) { lacking.append(name) }
                 return nil
             }
-            return index == part ? openedForWrite(value) : nil
+            return index == part ? opened(value) : nil
         }
         return version.showing(content)
     }

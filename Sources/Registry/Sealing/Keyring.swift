@@ -1,4 +1,3 @@
-import Formats
 import Numbering
 import Paxos
 import Replication
@@ -17,7 +16,6 @@ package final class Keyring: Sendable {
     private let own: [SealingKey]
     /// By header, because an agreement takes far longer than sealing a value.
     private let pairs: Mutex<[[UInt8]: SealingKey]> = Mutex([:])
-    private let recent: RecentValues = RecentValues()
 
     package init(_ keys: [CompanyKey], lost: [String] = []) {
         (self.keys, self.lost) = (keys, lost)
@@ -47,25 +45,6 @@ package final class Keyring: Sendable {
 
     /// Returns `nil` if the value is plain, or sealed for others.
     func opened(_ value: PrivateValue) -> PrivateValue? { Envelope(value).flatMap(open).flatMap(value.opened) }
-
-    /// Like `opened`, for a value in a write, whose later steps need it again. A long read must not push those out.
-    func openedForWrite(_ value: PrivateValue) -> PrivateValue? {
-        guard value.sealedText != nil else { return nil }
-        if let plain = recent[value] { return plain }
-        let plain = opened(value)
-        if let plain { recent.note(value, as: plain) }
-        return plain
-    }
-
-    /// Runs until it is canceled.
-    package func expireRecentValues() async { await recent.expire() }
-
-    /// `key` must come from this keyring.
-    func sealed(_ value: PrivateValue, under key: SealingKey, nonce: [UInt8]) -> PrivateValue {
-        let sealed = value.sealed(as: URLSafeBase64.utf8(encoding: key.seal(value.plaintext, nonce: nonce)))
-        recent.note(sealed, as: value)
-        return sealed
-    }
 
     /// Returns a version with the values that this node can read. Its hash remains that of the stored content.
     package func opened(_ key: RegisterKey, _ version: Version) -> Version {

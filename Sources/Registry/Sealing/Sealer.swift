@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 import Paxos
 import Replication
@@ -17,7 +18,7 @@ struct Sealer: Sendable {
         var former: [(seen: PrivateValue, stored: PrivateValue)] = []
         let opened = base?.showing(
             layout.rewriting(base?.content ?? []) { value in
-                let plain = keyring.openedForWrite(value)
+                let plain = keyring.opened(value)
                 former.append((plain ?? value, value))
                 return plain
             }
@@ -58,7 +59,7 @@ struct Sealer: Sendable {
             }
             let nonces = last.flatMap { $0.key === secret ? $0.nonces : nil } ?? secret.nonces(for: content)
             last = (secret, nonces)
-            return keyring.sealed(value, under: secret, nonce: nonces[position])
+            return value.sealed(as: URLSafeBase64.utf8(encoding: secret.seal(value.plaintext, nonce: nonces[position])))
         }
     }
 

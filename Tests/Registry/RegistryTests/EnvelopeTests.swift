@@ -57,8 +57,8 @@ struct EnvelopeTests {
         }
     }
 
-    @Test("The index takes nothing from a damaged envelope, even just after it has read the intact one")
-    func damagedAfterIntact() throws {
+    @Test("The index has an intact envelope's plain rows, and nothing of a damaged one")
+    func indexed() throws {
         let (id, request) = (try #require(CustomerID("9104-7K4M2XQD")), try #require(RequestID("request-1")))
         let author = Provenance(
             time: .epoch,
@@ -79,7 +79,7 @@ struct EnvelopeTests {
         }
         let plain = rows(name: "Acme", reference: "A-1")
         #expect(plain.count == 2)
-        for _ in 1...2 { #expect(rows(name: SealedText.mark + Self.own) == plain) }
+        #expect(rows(name: SealedText.mark + Self.own) == plain)
         // Only the nonce differs.
         #expect(rows(name: SealedText.mark + Self.own.replacing("BAUG", with: "BAUH")).isEmpty)
     }
