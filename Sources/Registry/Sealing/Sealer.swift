@@ -49,7 +49,7 @@ struct Sealer: Sendable {
             guard value.sealedText == nil else { return nil }
             // A new port has other readers, who must not learn that its details are those of the last one.
             let isNew = value.slot.isPorts && (record() as? NumberRecord)?.startsPort == true
-            let stored = isNew ? nil : former.indices.first { former[$0].seen == value }.map { former[$0].stored }
+            let stored = isNew ? nil : former.first { $0.seen == value }?.stored
             guard stored != value else { return nil }
             guard let parties = value.slot.isPorts || carrier == nil ? record()?.parties : Parties(carrier: carrier),
                 let secret = self.key(for: stored ?? value, of: parties)
