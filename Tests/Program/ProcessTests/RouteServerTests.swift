@@ -119,8 +119,9 @@ struct RouteServerTests {
         try await world.require("/v1/ocns/073H", #"{"routingNumber": "+13125550000"}"#, .PATCH)
         try await world.require("/v1/numbers/\(number)/allocate", #"{"ocn": "9104"}"#)
         try await world.require("/v1/numbers/\(number)/port", #"{"ocn": "073H"}"#)
-        let due = Date(timeIntervalSinceNow: 10)
-        try await world.require("/v1/numbers/\(number)/port/approve", #"{"dueAt": "\#(RouteWorld.time(in: 10))"}"#)
+        // A whole second, because a request drops what is finer than a millisecond, and the port would seem early.
+        let due = Date(timeIntervalSince1970: Date().timeIntervalSince1970.rounded(.up) + 10)
+        try await world.require("/v1/numbers/\(number)/port/approve", #"{"dueAt": "\#(due.formatted(.iso8601))"}"#)
         // The second of these later changes shows that the first, and so the approval, is in the route server's file.
         for later in ["+12127371003", "+12127371004"] {
             try await world.require("/v1/numbers/\(later)/allocate", #"{"ocn": "9104"}"#)
@@ -138,8 +139,13 @@ struct RouteServerTests {
         #expect(await server.call("/v1/health").status == 503)
         #expect(await server.call("/metrics").body.contains("\ne164_route_ready 1\n"))
         #expect(server.rules(of: "+12127371002") == ["tel:+12127371002;npdi"])
-        try await cluster.wait("the port") { server.rules(of: number) != ["tel:\(number);npdi"] }
-        #expect(Date() >= due && server.rules(of: number) == ["tel:\(number);npdi;rn=+13125550000"])
+        var rules: [String]?
+        try await cluster.wait("the port") {
+            rules = server.rules(of: number)
+            return rules != ["tel:\(number);npdi"]
+        }
+        #expect(Date().timeIntervalSince(due) >= 0)
+        #expect(rules == ["tel:\(number);npdi;rn=+13125550000"])
         #expect(server.end(SIGTERM) == 0)
     }
 
