@@ -67,7 +67,7 @@ public protocol Registers: Sendable {
     /// The current version's erasure rules are applied to the results.
     ///
     /// Limit `numbers` to a few thousand, because all results are held in memory.
-    func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version]
+    func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory
 
     /// Returns the keys of the registers for which this node stores a version whose content satisfies `isWanted`. This
     /// method reads the whole store.

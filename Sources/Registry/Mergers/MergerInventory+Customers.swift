@@ -68,20 +68,28 @@ extension MergerInventory {
         let (step, seals) = (step, records.tables.companies.keys != nil)
         var copied: [CustomerID: Provenance] = [:]
         var copies: [Command<CustomerRecord>] = []
-        for case let customer? in try await records.source(ofValuesFor: scope.target).read(
-            keys,
-            as: CustomerRecord.self
-        ) {
+        let source = records.source(ofValuesFor: scope.target)
+        for case let customer? in try await source.read(keys, as: CustomerRecord.self) {
             let successor = scope.successor(of: customer.id)
             if !customer.isRemoved || self.customer(successor) != nil { copied[customer.id] = customer.provenance }
             guard !customer.isRemoved, known[customer.id] != customer.provenance else { continue }
-            let earlier = self.customer(successor) == nil ? [] : await versions(of: [customer.id, successor])
+            // The versions are compared with a record that was read in the same way.
+            let earlier =
+                self.customer(successor)?.isRemoved != false
+                ? []
+                : try await versions(of: customer.id, in: source.registers)
+                    + versions(of: successor, in: records.registers)
+            let isRepeated = earlier.isEmpty ? false : try await repeatsSealedCopy(customer)
             copies.append(
                 Command(key: RegisterKeys.key(successor)) { current, _ in
                     let decision = step.copy(customer, over: current, earlier: earlier)
                     guard seals, let current, !current.isRemoved, case .write(var copy) = decision,
                         (earlier + [customer, current]).contains(where: { $0.name.isSealed || $0.isWholeCopy })
                     else { return decision }
+                    if isRepeated, !current.isWholeCopy {
+                        (copy.name, copy.reference, copy.contact) = (current.name, current.reference, current.contact)
+                        return .write(copy)
+                    }
                     // This node can't compare the fields. The buyer's history gets both records, for `Handover` to merge.
                     (copy.name, copy.reference, copy.contact) = (customer.name, customer.reference, customer.contact)
                     copy.provenance.source?.append(CustomerRecord.wholeMark)
@@ -104,26 +112,37 @@ extension MergerInventory {
     /// Refuses to move a customer whose carrier's own edits are only in its history, which the merger would erase.
     func refusal(ofMoving ids: [CustomerID]) async -> Refusal? {
         for id in records.mayHaveSealedValues ? ids : [] {
-            guard let record = customer(id), record.isWholeCopy, !record.isRemoved,
-                await versions(of: [id]).contains(where: { $0.provenance.operation != .mergeCarriers })
-            else { continue }
-            let rule = "must wait until the customer \(id) of an earlier merger has been handed over"
+            guard let record = customer(id), record.isWholeCopy, !record.isRemoved else { continue }
+            let earlier = try? await versions(of: id, in: records.stored)
+            if earlier?.allSatisfy({ $0.provenance.operation == .mergeCarriers }) == true { continue }
+            let rule =
+                "must wait until the customer \(id) of an earlier merger has been handed over"
+                + (hasKey(scope.source)
+                    ? "" : ", which needs a company key; without one, edit that customer at a node of its seller")
             return .field(FieldError(field: "from", value: "\(scope.source)", rule: rule))
         }
         return nil
     }
 
-    private func versions(of ids: [CustomerID]) async -> [CustomerRecord] {
-        var found: [CustomerRecord] = []
-        for id in ids {
-            // The versions are compared with a record that was read in the same way.
-            let source = id.ocn == scope.target ? records : records.source(ofValuesFor: scope.target)
-            let key = RegisterKeys.key(id)
-            guard let last = records.registers.local(key)?.version.number else { continue }
-            let versions = await source.registers.history(key, last - min(last, Self.historyDepth) + 1...last)
-            found += versions.compactMap { CustomerRecord(content: $0.content) }
+    private func hasKey(_ carrier: OCN) -> Bool { records.tables.companies.keys?.holder(of: carrier) != nil }
+
+    /// Whether a buyer without a key has had this very record before. No handover would put its edits back.
+    private func repeatsSealedCopy(_ customer: CustomerRecord) async throws -> Bool {
+        guard customer.name.isSealed, !hasKey(scope.target) else {
+            return false
         }
-        return found
+        return try await versions(of: scope.successor(of: customer.id), in: records.stored).contains {
+            $0.name == customer.name
+        }
+    }
+
+    /// Throws if a version may still arrive, because a merge without it could drop an edit.
+    private func versions(of id: CustomerID, in registers: any Registers) async throws -> [CustomerRecord] {
+        let key = RegisterKeys.key(id)
+        guard let last = registers.local(key)?.version.number else { return [] }
+        let history = await registers.fetchHistory(key, last - min(last, Self.historyDepth) + 1...last)
+        guard history.isFinal else { throw Setback.temporary("\(id) lacks its history") }
+        return history.versions.compactMap { CustomerRecord(content: $0.content) }
     }
 }
 

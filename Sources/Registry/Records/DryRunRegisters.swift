@@ -96,8 +96,8 @@ struct DryRunRegisters: Registers {
         await registers.reading(search)
     }
 
-    func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
-        await registers.history(key, numbers)
+    func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory {
+        await registers.fetchHistory(key, numbers)
     }
 
     func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {

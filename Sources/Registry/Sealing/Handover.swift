@@ -114,17 +114,9 @@ final class Handover: Sendable {
             let buyer = records.tables.companies.keys?.holder(of: seen.id.ocn), records.keyring.has(buyer.key)
         else { return }
         let numbers = version.number - min(version.number - 1, MergerInventory.historyDepth)...version.number - 1
-        var earlier: [CustomerRecord] = []
-        // A peer that answers too late leaves a gap too.
-        for _ in 1...(seen.isWholeCopy ? 3 : 1) where earlier.count < numbers.count {
-            earlier = await records.registers.history(key, numbers).compactMap { CustomerRecord(content: $0.content) }
-        }
-        // A version that none of the members has will never arrive.
-        if seen.isWholeCopy, earlier.count < numbers.count, case let status = records.status,
-            !status.memberPeers.keys.allSatisfy(status.reachablePeers.contains)
-        {
-            throw Setback.temporary("\(seen.id) lacks its history")
-        }
+        let history = await records.registers.fetchHistory(key, numbers)
+        guard history.isFinal || !seen.isWholeCopy else { throw Setback.temporary("\(seen.id) lacks its history") }
+        let earlier = history.versions.compactMap { CustomerRecord(content: $0.content) }
         let known = earlier.filter { !$0.name.isSealed && !$0.isErased } + [seen]
         func merged<Value: Hashable>(_ field: (CustomerRecord) -> Value) -> Value {
             var (value, replaced) = (field(known[0]), Set<Value>())

@@ -72,8 +72,9 @@ final class SealedRegisters: Registers {
         await stored.scan(prefix: prefix, after: after, limit: limit).map(keyring.opened)
     }
 
-    func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
-        await stored.history(key, numbers).map { keyring.opened(key, $0) }
+    func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory {
+        let found = await stored.fetchHistory(key, numbers)
+        return FetchedHistory(found.versions.map { keyring.opened(key, $0) }, isFinal: found.isFinal)
     }
 
     func changes(after position: UInt64, limit: Int) async -> FeedPage {

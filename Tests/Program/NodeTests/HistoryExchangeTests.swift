@@ -21,8 +21,8 @@ struct HistoryExchangeTests {
             exchange.received(key, [version(3)], from: peer)
         }
         exchange.received(key, [version(12)], from: peer)
-        #expect(early.map(\.number) == [3])
-        #expect(await late.map(\.number) == [12])
+        #expect(early.versions.map(\.number) == [3])
+        #expect(await late.versions.map(\.number) == [12])
     }
 
     @Test("A requester that has enough doesn't wait for a silent peer, whose late response ends no other request")
@@ -37,6 +37,15 @@ struct HistoryExchangeTests {
             exchange.received(key, [], from: peers[1])
             exchange.received(key, [version(2)], from: peers[1])
         }
-        #expect((first + second).map(\.number) == [1, 2])
+        #expect((first.versions + second.versions).map(\.number) == [1, 2])
+    }
+
+    @Test("A peer that has nothing is told from one that doesn't answer")
+    func timeout() async {
+        let (exchange, key, peers) = (HistoryExchange(), RegisterKey("n12122200001"), [NodeID(2), NodeID(3)])
+        let responses = await exchange.collect(key, 1...1, from: peers, timeout: .zero) {
+            exchange.received(key, [], from: peers[0])
+        }
+        #expect(responses.senders == [peers[0]])
     }
 }

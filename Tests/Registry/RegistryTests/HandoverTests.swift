@@ -3,7 +3,6 @@ import Paxos
 import Registry
 import RegistryTestSupport
 import Replication
-import Synchronization
 import Testing
 import Wire
 
@@ -118,10 +117,8 @@ struct HandoverTests {
         #expect(copy?.name == expected.name && copy?.reference == expected.reference)
     }
 
-    /// Splits the customer. The seller renames its record, and the buyer gives its own another reference.
-    private func splitAndEdit(to target: OCN, at editor: SharedCluster.Company, isSellerLater: Bool = true)
-        async throws -> CustomerID
-    {
+    /// Moves a second number of the customer to another carrier, and returns the customer's ID there.
+    private func split(to target: OCN) async throws -> CustomerID {
         let changes = try NumberChanges(anywhere: ["customer": "\(customer)"])
         let other = RegistryFixture.number("+12122202000")
         _ = try await alpha.registry.numbers.allocate(other, to: seller, changes: changes, staff(seller)).done()
@@ -129,7 +126,14 @@ struct HandoverTests {
         _ = try await alpha.registry.mergers.start(part, alpha.request).done()
         await alpha.registry.mergers.workOnce()
         await work()
-        let successor = part.successor(of: customer)
+        return part.successor(of: customer)
+    }
+
+    /// Splits the customer. The seller renames its record, and the buyer gives its own another reference.
+    private func splitAndEdit(to target: OCN, at editor: SharedCluster.Company, isSellerLater: Bool = true)
+        async throws -> CustomerID
+    {
+        let successor = try await split(to: target)
         var (sellers, buyers) = (CustomerDraft(), CustomerDraft())
         (sellers.name, buyers.reference) = ("SECRET renamed", "SECRET-2")
         let edits = [(alpha, customer, sellers), (editor, successor, buyers)]
@@ -202,22 +206,55 @@ struct HandoverTests {
         #expect(try await gamma.registry.mergers.start(onward, gamma.request).refusal == nil)
     }
 
-    @Test("A history that arrives only at the third attempt still gives the buyer its edits back")
+    @Test("However late a history arrives, no onward merger erases it, and the buyer gets its edits back")
     func lateHistory() async throws {
         let successor = try await splitAndEdit(to: buyer, at: beta)
         _ = try await gamma.registry.mergers.start(MergerScope(source: seller, target: buyer), gamma.request).done()
         await gamma.registry.mergers.workOnce()
         await alpha.registry.runDueWork()
-        let reads = Mutex(0)
-        beta.registers.interceptHistory { key in
-            guard key == RegisterKeys.key(successor) else { return true }
-            return reads.withLock {
-                $0 += 1
-                return $0 > 2
-            }
-        }
+        beta.registers.interceptHistory { $0 != RegisterKeys.key(successor) }
+        let onward = try await beta.registry.mergers.start(MergerScope(source: buyer, target: guest), beta.request)
+        #expect("\(onward)".contains("has been handed over"))
+        for _ in 0..<5 { await beta.registry.runDueWork() }
+        beta.registers.interceptHistory { _ in true }
         await beta.registry.runDueWork()
         try await expectBothEdits(of: successor, at: beta.registry)
+    }
+
+    @Test("A merger within a company waits for a split customer's history")
+    func lateHistoryInMerger() async throws {
+        try await give([seller, guest], to: "alpha")
+        let successor = try await splitAndEdit(to: guest, at: alpha)
+        alpha.registers.interceptHistory { RegisterKeys.kind(of: $0) != .customer }
+        _ = try await alpha.registry.mergers.start(MergerScope(source: seller, target: guest), alpha.request).done()
+        await alpha.registry.mergers.workOnce()
+        alpha.registers.interceptHistory { _ in true }
+        cluster.fixture.clock.advance(seconds: 600)
+        await alpha.registry.mergers.workOnce()
+        try await expectBothEdits(of: successor, at: alpha.registry)
+    }
+
+    @Test("A buyer without a key keeps its edits of a customer that the seller hasn't changed", arguments: 0..<2)
+    func editedOnlyByBuyer(node: Int) async throws {
+        let successor = try await split(to: guest)
+        _ = try await alpha.registry.customers.change(successor, CustomerDraft(name: "Own"), staff(guest)).done()
+        try await merge(into: guest, at: cluster.companies[node])
+        #expect(
+            try await gamma.registry.customers.show(successor, caller: staff(guest).caller).done().record.name == "Own"
+        )
+    }
+
+    @Test("A buyer that declares the seller's key lost and edits the customer can be merged onward")
+    func sellersKeyLost() async throws {
+        let successor = try await splitAndEdit(to: buyer, at: beta)
+        _ = try await gamma.registry.mergers.start(MergerScope(source: seller, target: buyer), gamma.request).done()
+        await gamma.registry.mergers.workOnce()
+        let (edit, onward) = (CustomerDraft(name: "Entered again"), MergerScope(source: buyer, target: guest))
+        #expect(await beta.registry.customers.change(successor, edit, staff(buyer)).refusal != nil)
+        let lost = alpha.registry.records.keyring.keys.map(\.description)
+        let node = await cluster.node(2, with: beta.registry.records.keyring.keys, lost: lost)
+        _ = try await node.customers.change(successor, edit, staff(buyer)).done()
+        #expect(try await gamma.registry.mergers.start(onward, gamma.request).refusal == nil)
     }
 
     @Test("One operator who has restored the data with both keys merges a split customer field by field")

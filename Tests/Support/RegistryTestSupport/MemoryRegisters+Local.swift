@@ -54,9 +54,9 @@ extension MemoryRegisters {
         MemoryRows(localStore.index(of: node).rows(prefix: prefix, from: first))
     }
 
-    public func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
-        guard state.withLock({ $0.answersHistory })(key) else { return [] }
-        return (localStore.registers[key] ?? []).filter { numbers.contains($0.number) }
+    public func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory {
+        guard state.withLock({ $0.answersHistory })(key) else { return FetchedHistory([], isFinal: false) }
+        return FetchedHistory((localStore.registers[key] ?? []).filter { numbers.contains($0.number) })
     }
 
     public func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]

@@ -9,15 +9,22 @@ package final class HistoryExchange: Sendable {
     /// The maximum number of waiting callers.
     static let limit = 256
 
+    package struct Responses: Sendable {
+        /// The versions received, in no particular order.
+        package var versions: [Version] = []
+        /// The peers that have responded, even with nothing.
+        package var senders: [NodeID] = []
+    }
+
     private struct Request {
         let id: UInt64
         let key: RegisterKey
         let numbers: ClosedRange<UInt64>
         var awaited: NodeSet
-        var versions: [Version]
+        var responses: Responses = Responses()
         let isEnough: @Sendable ([Version]) -> Bool
         /// `nil` once the caller has enough. The request stays, so that late responses aren't taken for a later one's.
-        var continuation: CheckedContinuation<[Version], Never>?
+        var continuation: CheckedContinuation<Responses, Never>?
     }
 
     private struct State {
@@ -38,7 +45,7 @@ package final class HistoryExchange: Sendable {
     ///   - timeout: How long to wait before returning the responses received so far.
     ///   - isEnough: Whether the versions so far make further responses needless.
     ///   - send: Sends the request. It is called once responses can be received.
-    /// - Returns: The versions received, in no particular order.
+    /// - Returns: What has arrived by then.
     package func collect(
         _ key: RegisterKey,
         _ numbers: ClosedRange<UInt64>,
@@ -46,8 +53,8 @@ package final class HistoryExchange: Sendable {
         timeout: Duration,
         isEnough: @escaping @Sendable ([Version]) -> Bool = { _ in false },
         send: @Sendable () -> Void
-    ) async -> [Version] {
-        guard !nodes.isEmpty else { return [] }
+    ) async -> Responses {
+        guard !nodes.isEmpty else { return Responses() }
         return await withCheckedContinuation { continuation in
             let id: UInt64? = state.withLock { state in
                 if state.requests.count >= HistoryExchange.limit { state.requests.removeAll { $0.continuation == nil } }
@@ -59,14 +66,13 @@ package final class HistoryExchange: Sendable {
                         key: key,
                         numbers: numbers,
                         awaited: NodeSet(nodes),
-                        versions: [],
                         isEnough: isEnough,
                         continuation: continuation
                     )
                 )
                 return state.nextID
             }
-            guard let id else { return continuation.resume(returning: []) }
+            guard let id else { return continuation.resume(returning: Responses()) }
             send()
             // The timeout guarantees that this task ends.
             Task {
@@ -86,9 +92,11 @@ package final class HistoryExchange: Sendable {
             guard let asker else { return }
             state.requests[asker].awaited.remove(node)
             guard state.requests[asker].continuation != nil else { return }
-            let all = state.requests[asker].versions + versions
-            let isEnough = state.requests[asker].isEnough(all)
-            state.requests[asker].versions = isEnough ? [] : all
+            var all = state.requests[asker].responses
+            all.versions += versions
+            all.senders.append(node)
+            let isEnough = state.requests[asker].isEnough(all.versions)
+            state.requests[asker].responses = isEnough ? Responses() : all
             if isEnough { state.requests[asker].continuation.take()?.resume(returning: all) }
         }
         finish { $0.key == key && $0.awaited.count == 0 }
@@ -100,6 +108,6 @@ package final class HistoryExchange: Sendable {
             state.requests.removeAll(where: isDone)
             return done
         }
-        for request in done { request.continuation?.resume(returning: request.versions) }
+        for request in done { request.continuation?.resume(returning: request.responses) }
     }
 }

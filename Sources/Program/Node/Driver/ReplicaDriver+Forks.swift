@@ -1,4 +1,5 @@
 import Paxos
+import Registry
 import Replication
 import Storage
 import Wire
@@ -17,7 +18,7 @@ extension ReplicaDriver {
         while oldest.number > 1 {
             let end = oldest.number - 1
             let numbers = end - min(end - 1, Self.historyWindow - 1)...end
-            let found = await chain(of: key, numbers, before: oldest, doubting: ownHistory(key, numbers))
+            let found = await chain(of: key, numbers, before: oldest, doubting: ownHistory(key, numbers)).versions
             history = found + history
             guard found.count == numbers.count, let first = found.first else { break }
             oldest = first

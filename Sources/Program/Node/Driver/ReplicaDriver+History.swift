@@ -11,15 +11,15 @@ extension ReplicaDriver {
     /// The timeout for a peer's response.
     private static let historyTimeout = Duration.seconds(2)
 
-    package func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
+    package func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory {
         let last = min(numbers.upperBound, chosenLocally(key)?.version.number ?? 0)
-        guard numbers.lowerBound <= last else { return [] }
+        guard numbers.lowerBound <= last else { return FetchedHistory([]) }
         let numbers = numbers.lowerBound...last
         let own = await ownHistory(key, numbers)
-        let versions = own.count < numbers.count ? await whole(own, of: key, numbers) : own
+        let found = own.count < numbers.count ? await whole(own, of: key, numbers) : FetchedHistory(own)
         // An erasure applies from the moment it is chosen, even before this node or its peers have rewritten their
         // stored history.
-        return redaction(of: key).applied(to: versions)
+        return FetchedHistory(redaction(of: key).applied(to: found.versions), isFinal: found.isFinal)
     }
 
     /// The erasure rules of the version that this node knows to be chosen.
@@ -27,22 +27,23 @@ extension ReplicaDriver {
 
     /// Fills the gaps in part of a history, working backward. A version is trusted if the next version contains its
     /// hash. The walk therefore starts at a version that this node already has.
-    private func whole(_ own: [Version], of key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> [Version] {
+    private func whole(_ own: [Version], of key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory {
         var trusted = own.last { $0.number == numbers.upperBound }
         if trusted == nil {
             trusted = await ownHistory(key, numbers.upperBound + 1...UInt64.max, limit: 1).first
         }
-        guard let top = trusted else { return own }
+        guard let top = trusted else { return FetchedHistory(own, isFinal: false) }
         var found: [Version] = top.number == numbers.upperBound ? [top] : []
-        var end = top.number - 1
+        var (end, isFinal) = (top.number - 1, true)
         while end >= numbers.lowerBound {
             let first = max(numbers.lowerBound, end - min(end - 1, Self.historyWindow - 1))
             let window = await self.window(of: key, first...end, before: trusted)
-            found += window.reversed().filter { numbers.contains($0.number) }
-            trusted = window.first.flatMap { $0.number == first ? $0 : nil }
+            found += window.versions.reversed().filter { numbers.contains($0.number) }
+            isFinal = isFinal && window.isFinal
+            trusted = window.versions.first.flatMap { $0.number == first ? $0 : nil }
             end = first - 1
         }
-        return found.reversed()
+        return FetchedHistory(found.reversed(), isFinal: isFinal || found.count == numbers.count)
     }
 
     /// Returns a range of versions, combining this node's own with versions fetched from peers. A fetched version is
@@ -51,12 +52,12 @@ extension ReplicaDriver {
         of key: RegisterKey,
         _ numbers: ClosedRange<UInt64>,
         before next: Version?
-    ) async -> [Version] {
+    ) async -> FetchedHistory {
         let own = await ownHistory(key, numbers)
-        guard own.count < numbers.count else { return own }
+        guard own.count < numbers.count else { return FetchedHistory(own) }
         let chain = await chain(of: key, numbers, before: next, trusting: own)
         let known = Set(own.map(\.number))
-        let missed = chain.filter { !known.contains($0.number) }
+        let missed = chain.versions.filter { !known.contains($0.number) }
         guard !missed.isEmpty else { return chain }
         // Before the gap is filled, because nothing looks at a history without one again.
         for version in missed where version.number > 1 && !missed.contains(where: version.follows) {
@@ -75,7 +76,7 @@ extension ReplicaDriver {
         before next: Version?,
         trusting own: [Version] = [],
         doubting doubted: [Version] = []
-    ) async -> [Version] {
+    ) async -> FetchedHistory {
         let peers = status.reachablePeers
         let completed: @Sendable ([Version]) -> [Version] = { others in
             let erased = self.redaction(of: key).through
@@ -88,7 +89,9 @@ extension ReplicaDriver {
             let pull = PeerMessage.historyPull(key, from: numbers.lowerBound, through: numbers.upperBound)
             for node in peers { self.send(pull, to: node) }
         }
-        return completed(others)
+        let versions = completed(others.versions)
+        let haveAllAnswered = status.latest.members.allSatisfy { $0.node == node || others.senders.contains($0.node) }
+        return FetchedHistory(versions, isFinal: versions.count == numbers.count || haveAllAnswered)
     }
 
     /// Fills a gap in a register's history by fetching the missing versions from peers and storing them.
