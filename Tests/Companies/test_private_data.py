@@ -16,6 +16,7 @@ BILLING = f"""number,Account Name,Account No,notes,tags,reference
 {PORTED},Quokka Dental,quokka-4711,,,
 """
 JOB_SIZE = 12_000
+PLACEHOLDER = "(sealed: no key here)"
 
 
 def setUpModule():
@@ -223,7 +224,7 @@ class PrivateData(SealingTest):
         beta.run(f"company key cluster {lost} --yes")
         self.assertIn("Nothing was changed", beta.run(f"company key cluster {lost} --yes").stderr)
         self.start(beta, 2)
-        self.assertIsNone(beta.json(f"number show {NUMBER} {self.billing}").get("notes"))
+        self.assertEqual(beta.json(f"number show {NUMBER} {self.billing}")["notes"], PLACEHOLDER)
         self.assertEqual(beta.json(f"number update {NUMBER} --set notes=quokka {self.billing}")["notes"], "quokka")
         self.backup_without_markers(self.alpha)
 
@@ -267,8 +268,20 @@ class KeyAdoption(SealingTest):
         self.wait_for_state(self.beta, "stored before sealing stays readable")
         self.wait_for_state(self.alpha, "no company.key")
         self.import_billing()
-        self.beta_reads_everything()
+        self.export_at_a_rival_and_import(released)
+        self.assertIn("values of 1 of the numbers", self.export_at_a_rival_and_import(PROGRAM).stderr)
         self.assertIn(b"wombat", self.backup_without_markers(self.alpha).read_bytes())
+
+    def export_at_a_rival_and_import(self, program):
+        beta, at_rival = self.beta, f"--node {self.alpha.url} {self.billing}"
+        wait_for("the rival's copy", lambda: NUMBER in beta.attempt(f"number list --quiet {at_rival}").stdout)
+        beta.program = program
+        export = beta.run(f"number export --file export.csv {at_rival}")
+        beta.run(f"number import export.csv --node {beta.url} {self.billing}")
+        beta.program = PROGRAM
+        self.beta_reads_everything()
+        self.assertEqual((beta.folder / "export.csv").read_text().count(PLACEHOLDER), 3)
+        return export
 
     def start(self, company, node):
         for file in [] if self.has_keys else list(company.folder.glob("cluster/**/company.key")):

@@ -15,7 +15,6 @@ final class ImportedRow: Sendable {
     private let sync: SyncNumber
     /// The version that the row was exported from, if the number has changed since.
     private let exported: NumberRecord?
-    private let doubtfulBlank: FieldError?
     /// A dry run stores no step for the next one to follow, so it decides them as one.
     private let isDryRun: Bool
     private let progress = Mutex(Progress())
@@ -38,7 +37,6 @@ final class ImportedRow: Sendable {
             disconnectedAt: row.disconnectedAt,
             aging: aging ?? allocate.policy.aging
         )
-        doubtfulBlank = await Self.doubtfulBlank(in: row, records)
         guard let version = row.version, case let key = RegisterKeys.key(row.number),
             version < records.stored.local(key)?.version.number ?? 0
         else {
@@ -48,40 +46,6 @@ final class ImportedRow: Sendable {
         exported = await records.registers.history(key, version...version).first.flatMap {
             NumberRecord(content: $0.content)
         }
-    }
-
-    /// Finds a cell that may have been exported by a node that couldn't read it. Without a version, any may have been.
-    private static func doubtfulBlank(in row: NumberImportRow, _ records: Records) async -> FieldError? {
-        guard records.mayHaveSealedValues, row.state != .aging else { return nil }
-        let blanks = row.changes.texts.compactMap { name, cell -> (name: String, field: NumberField?)? in
-            guard cell.isEmpty else { return nil }
-            let field = NumberField.sealable.first { $0.name == name }
-            return field != nil || name.hasPrefix(CustomField.keyPrefix) ? (name, field) : nil
-        }
-        guard !blanks.isEmpty, case let key = RegisterKeys.key(row.number),
-            let now = records.local(key, as: NumberRecord.self)
-        else { return nil }
-        for (name, field) in blanks {
-            let text = { (it: NumberRecord?) in
-                field.flatMap { it?.text(of: $0) } ?? it?.custom.first { $0.key == name }?.text
-            }
-            guard let value = text(now.record), !value.isSealed || records.refusal(ofReading: value) != nil
-            else { continue }
-            let owner = records.tables.companies.keys?.holder(of: now.record.ocn)
-            let rule =
-                owner == nil
-                ? "may be blank because it was exported without its key; keep blank cells, or clear it in the number's form"
-                : "may be blank because of a handover; keep blank cells, or export again with the version column"
-            let first = min(row.version ?? now.version - min(now.version - 1, 1_000), now.version)
-            for stored in await records.stored.history(key, first...now.version).reversed() {
-                let envelope = text(NumberRecord(content: stored.content)).flatMap(Envelope.init(text:))
-                if let envelope, owner?.reads(envelope) != true {
-                    return FieldError(field: name, value: "", rule: rule)
-                }
-                if text(NumberRecord(content: records.keyring.opened(key, stored).content)) != value { break }
-            }
-        }
-        return nil
     }
 
     var line: Int { row.line }
@@ -124,7 +88,6 @@ final class ImportedRow: Sendable {
 
     /// Returns the error for a cell that is acceptable only if the number already has its value.
     private func flaw(from held: NumberRecord?, to last: NumberRecord?) -> FieldError? {
-        if held != nil, last != nil, let doubtfulBlank { return doubtfulBlank }
         for cell in row.unsettable {
             let stored =
                 cell.name == NumberField.certificate.name

@@ -168,6 +168,14 @@ public final class Numbers: Sendable {
         }
     }
 
+    /// Returns a field as a caller's export has it.
+    package func cell(of field: NumberField, _ entry: Versioned<NumberRecord>, for caller: Caller?, now: Timestamp)
+        -> String
+    {
+        field.isVisible(to: caller, in: entry.record)
+            ? text(of: field, entry, now: now) ?? "" : entry.record.placeholder(for: field, shownTo: caller)
+    }
+
     private func refusal(
         toShow number: TelephoneNumber,
         _ caller: Caller?,

@@ -225,6 +225,8 @@ extension Order {
             return FieldError(field: "where", value: "", rule: rule)
         case .matching, .holdings, .numbers, .range, .block: break
         }
+        // An order gives every number the same values, so a placeholder was copied from another record.
+        if let error = changes.errorOfPlaceholder { return error }
         switch operation {
         // Someone who meant to remove a tag must not release the numbers instead.
         case .release where changes.edits.contains(where: { TagEdit(rawValue: $0.name) != nil }):

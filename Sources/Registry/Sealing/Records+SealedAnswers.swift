@@ -2,14 +2,6 @@ import Numbering
 
 /// What a node tells its clients about the private data that it can't read.
 extension Records {
-    /// Returns the carriers whose numbers a caller can list, but whose private data this node can't read.
-    package func sealedCarriers(for caller: Caller) -> [OCN] {
-        guard tables.companies.keys != nil else { return [] }
-        let listed =
-            caller.role.isForAllCarriers ? knownCharter?.companies.flatMap(\.carriers) : caller.ocn.map { [$0] }
-        return (listed ?? []).filter { !caller.isBarred(from: $0) && refusalOfPrivateData(of: $0) != nil }
-    }
-
     /// Says who can read a `SealedText`. Returns `nil` if this node can, or has given up its key.
     package func refusal(ofReading text: String) -> Refusal? { Envelope(text: text).flatMap(sealer.refusal) }
 

@@ -20,6 +20,7 @@ struct SealedAnswerTests {
     private let rival: WebFixture
     private let cluster: SharedCluster
     private let number: String = "/numbers/+12122200771"
+    private let sealed: String = "(sealed: no key here)"
     private let customer: String
 
     init() async throws {
@@ -94,7 +95,7 @@ struct SealedAnswerTests {
             check(try await node.ask(.get, served, as: visitor), served)
         }
         let shown = try await node.must(.get, "/v1" + number)
-        #expect(["notes", "tags", "reference", "custom"].allSatisfy { shown[$0] == nil })
+        #expect(["notes", "tags", "reference", "plan"].allSatisfy { shown.cell($0) == sealed })
         for path in [number + "/port", order] {
             #expect(try await own.call(.get, "/v1" + path).text.contains(#""match""#) == !isKeyLost)
             let text = try await node.call(.get, "/v1" + path).text
@@ -154,23 +155,20 @@ struct SealedAnswerTests {
 
     @Test("Neither a file nor a form from another company's node clears anything")
     func roundTrips() async throws {
-        var files = [
-            try await rival.call(.get, "/v1/numbers/export"),
-            try await own.call(.get, "/v1/numbers/export", as: cluster.alpha.token),
-        ]
-        for path in ["/numbers.csv", "/numbers?format=csv"] {
-            files.append(try await rival.ask(.get, path, as: .carrier))
+        var files = try await rival.exports() + rival.exports(as: cluster.gamma.token).prefix(1)
+        for path in ["/numbers.csv", "/numbers?format=csv", "/numbers?format=csv&column=notes&column=custom.plan"] {
+            files.append(try await rival.ask(.get, path, as: .carrier).text)
         }
         for file in files {
             for node in [own, rival] {
-                let report = try await node.must(.post, Self.load, file.text)
+                let report = try await node.must(.post, Self.load, file)
                 #expect(report["unchanged"] == .number("3"), "\(report)")
             }
         }
+        #expect(try await own.must(.get, "/v1/customers/hush-1")["name"]?.string == "Hush Corp")
         #expect(
-            try await own.call(.get, "/v1/numbers/export?ocn=9104", as: cluster.alpha.token).text.contains("hush note")
+            try await own.call(.get, "/v1/numbers/export", as: cluster.alpha.token).text.contains("hush note")
         )
-        #expect(try await rival.must(.get, "/v1/session")["sealedCarriers"] == .array([.string("9104")]))
 
         let page = try await rival.ask(.get, number, as: .carrier).text
         let form = try #require(PageForm.all(in: page, at: number).first { $0.action.hasSuffix("/update") })
@@ -183,6 +181,53 @@ struct SealedAnswerTests {
         #expect(saved["cnam"]?.string == "DESK" && saved["notes"]?.string == "hush note")
     }
 
+    @Test("A record that is edited and sent back keeps its sealed values of every type")
+    func sentBack() async throws {
+        for (name, type, value) in [
+            ("seats", #""number""#, "3"), ("paid", #""yes-no""#, "yes"), ("tier", #""choice", "choices": ["a"]"#, "a"),
+        ] {
+            try await own.must(.post, "/v1/fields", #"{"name": "\#(name)", "type": \#(type)}"#)
+            try await own.must(.patch, "/v1" + number, #"{"\#(name)": "\#(value)"}"#)
+        }
+        let names = ["notes", "tags", "reference", "custom"]
+        let (before, shown) = (try await own.must(.get, "/v1" + number), try await rival.must(.get, "/v1" + number))
+        let body = JSONValue.object(names.map { .init($0, shown[$0] ?? .null) })
+        for node in [own, rival] {
+            try await node.must(.patch, "/v1" + number, String(decoding: body.bytes, as: UTF8.self))
+        }
+        let file = try await rival.exports()[0].replacing("sip:a@", with: "sip:z@").replacing(
+            sealed,
+            with: " \(sealed.uppercased()) "
+        )
+        #expect(try await own.must(.post, Self.load, file)["changed"] == .number("1"))
+        let after = try await own.must(.get, "/v1" + number)
+        #expect(names.map { after[$0] } == names.map { before[$0] })
+    }
+
+    @Test("The placeholder never becomes a value")
+    func misplaced() async throws {
+        let (before, free) = (try await own.must(.get, "/v1" + number), "+12122200773")
+        for body in [#"{"notes": "\#(sealed) and more"}"#, #"{"tags": ["\#(sealed)", "fax"]}"#] {
+            #expect(try await own.call(.patch, "/v1" + number, body).text.contains("can't add to"))
+        }
+        let file = "number,ocn,state,notes\n\(free),9104,assigned,\(sealed)\n"
+        let order = #"{"operation": "update", "where": {"all": true}, "fields": {"notes": "\#(sealed)"}}"#
+        let replies = [
+            try await own.call(.post, "/v1/orders", order),
+            try await own.call(.post, Self.load, "number,account_number\n\(free),\(sealed)\n"),
+            try await own.call(.post, "/v1/numbers/\(free)/allocate", #"{"plan": "\#(sealed)"}"#),
+            try await own.call(.post, Self.load, file),
+            try await own.call(.post, Self.load, file.replacing("assigned", with: "administrative")),
+            try await own.call(.post, "/v1/numbers/take-over", file, as: cluster.alpha.token),
+        ]
+        for reply in replies { #expect(reply.text.contains("instead of a value"), "\(reply.text)") }
+        for cells in ["\(sealed),hush-1", "Hush Corp,\(sealed)"] {
+            try await own.must(.post, Self.load, "number,account_name,account_number\n+12122200771,\(cells)\n")
+        }
+        #expect(try await own.must(.get, "/v1" + number) == before)
+        #expect(try await !own.call(.get, "/v1/customers").text.contains(sealed))
+    }
+
     @Test("A file from the time of a handover clears nothing, and adds no customer twice")
     func pendingHandover() async throws {
         let (buyer, token) = (WebFixture(own, at: cluster.beta.registry), own.core.telnyxToken)
@@ -191,23 +236,25 @@ struct SealedAnswerTests {
         }
         try await rival.must(.post, "/v1/mergers", #"{"from": "9104", "to": "073H"}"#, as: cluster.gamma.token)
         await cluster.gamma.registry.mergers.workOnce()
-        let export = try await buyer.call(.get, "/v1/numbers/export", as: token).text
-        let chosen = ["notes", "tags", "reference", "plan"].map { "number,\($0)\n+12122200771,\n" }
+        let exports = try await buyer.exports(as: token)
+        let owner = try await "/v1/customers/" + buyer.must(.get, "/v1" + number, as: token).cell("customer")
+        let name = try await buyer.must(.get, owner, as: token).cell("name")
         let line = "number,customer_name,account_number\n+12122200773,Hush Corp,hush-1\n"
         #expect(try await load(line).contains("member company alpha"))
 
         await cluster.alpha.registry.runDueWork()
-        try await buyer.must(.patch, "/v1" + number, #"{"cnam": "DESK"}"#, as: token)
         let before = try await buyer.must(.get, "/v1" + number, as: token)
-        for file in [export] + chosen { #expect(try await load(file).contains("because of a handover"), "\(file)") }
+        for file in exports { #expect(try await load(file).contains(#""unchanged":3"#), "\(file)") }
         #expect(try await buyer.must(.get, "/v1" + number, as: token) == before)
         _ = try await load(line)
         #expect(try await buyer.must(.get, "/v1/numbers/+12122200773", as: token)["customer"] == before["customer"])
 
-        // A later export can clear a value, and any file can clear one that the buyer has set.
+        let saved = try await buyer.call(.patch, owner, #"{"name": "\#(name)", "reference": null}"#, as: token)
+        #expect(saved.text.contains("instead of a value"))
+
+        // A blank cell is one that somebody has cleared.
         _ = try await load(buyer.call(.get, "/v1/numbers/export", as: token).text.replacing("hush note", with: ""))
-        try await buyer.must(.patch, "/v1" + number, #"{"reference": "own"}"#, as: token)
-        _ = try await load(chosen[2])
+        _ = try await load("number,reference\n+12122200771,\n")
         let after = try await buyer.must(.get, "/v1" + number, as: token)
         #expect(
             before["notes"]?.string == "hush note" && after["notes"]?.string == nil && after["reference"]?.string == nil
@@ -218,8 +265,9 @@ struct SealedAnswerTests {
     func formerCarrier() async throws {
         let company = MemberCompany(name: "alpha", carriers: [])
         _ = try await cluster.alpha.registry.companies.update(company, cluster.alpha.request).done()
-        let export = try await rival.call(.get, "/v1/numbers/export").text
-        #expect(try await own.call(.post, Self.load, export).text.contains("exported without its key"))
+        for file in try await rival.exports() {
+            #expect(try await own.must(.post, Self.load, file)["unchanged"] == .number("3"))
+        }
         #expect(try await own.must(.get, "/v1" + number)["notes"]?.string == "hush note")
     }
 
@@ -263,6 +311,9 @@ struct SealedAnswerTests {
                 #expect(reply.status == 200 && !reply.hasPrivateText, "\(path)")
             }
         }
+        let download = try await node.ask(.get, "/numbers?format=csv", as: .carrier).text
+        #expect(try await node.must(.post, Self.load, download)["unchanged"] == .number("3"))
+        #expect(try await node.must(.get, "/v1/customers/\(customer)").cell("name").hasSuffix(sealed))
         let nameless = try await node.call(.patch, "/v1/customers/\(customer)", #"{"reference": "7"}"#)
         #expect(nameless.text.contains("1 to 100") && !nameless.hasPrivateText)
         #expect(try await node.ask(.get, number, as: .carrier).text.contains(#"name="notes""#))
@@ -348,6 +399,17 @@ extension WebFixture {
         return try await ask(method, path, body: body, headers: headers)
     }
 
+    /// The node's own export, and one that a client makes from the list, as the command line of 0.5.0 does.
+    fileprivate func exports(as token: String? = nil) async throws -> [String] {
+        let columns = ["number", "version", "notes", "tags", "reference", "plan"]
+        let items = try await must(.get, "/v1/numbers", as: token)["items"]?.elements ?? []
+        let rows = [columns] + items.map { columns.map($0.cell) }
+        return [
+            try await call(.get, "/v1/numbers/export", as: token).text,
+            rows.map { $0.map { "\"\($0)\"" }.joined(separator: ",") + "\n" }.joined(),
+        ]
+    }
+
     @discardableResult
     fileprivate func must(_ method: HTTPRequest.Method, _ path: String, _ body: String? = nil, as token: String? = nil)
         async throws -> JSONValue
@@ -361,4 +423,13 @@ extension WebFixture {
 extension WebFixture.Reply {
     /// Every envelope starts with an A, and each format has its own way to write the control character before it.
     fileprivate var hasPrivateText: Bool { text.contains("sl1A") || text.contains("hush") || text.contains("Hush") }
+}
+
+extension JSONValue {
+    /// A number's field as a client would put it in a table, where a missing value is blank.
+    fileprivate func cell(_ name: String) -> String {
+        let value = self[name] ?? self["custom"]?[name] ?? .null
+        if case .number(let text) = value { return text }
+        return (value.elements ?? [value]).compactMap(\.string).joined(separator: ",")
+    }
 }

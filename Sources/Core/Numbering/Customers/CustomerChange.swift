@@ -11,7 +11,8 @@ package struct CustomerChange: Hashable, Codable, Sendable {
     package init?(_ stored: CustomerRecord, toMatch row: ListedCustomer) {
         let mail = MailAddress(stored.contact?.mail ?? "")
         old = ListedCustomer(
-            name: stored.readable.name,
+            // A download has the ID for a name that is sealed, which is nothing new.
+            name: stored.name.unlessSealed ?? stored.id.description,
             reference: stored.reference,
             mail: mail == nil ? nil : stored.contact?.mail
         )

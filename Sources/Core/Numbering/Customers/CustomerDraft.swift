@@ -20,7 +20,10 @@ public struct CustomerDraft: Hashable, Sendable {
     /// Why no customer can have exactly these values.
     package var problem: FieldError? {
         func problem(_ field: String, _ text: String, atMost count: Int) -> FieldError? {
-            FieldText.problem(in: text, length: 1...count).map { FieldError(field: field, value: text, rule: $0) }
+            if SealedPlaceholder.occurs(in: text) { return SealedPlaceholder.error(in: field) }
+            return FieldText.problem(in: text, length: 1...count).map {
+                FieldError(field: field, value: text, rule: $0)
+            }
         }
         if let problem = problem("name", name ?? "", atMost: 100) { return problem }
         if case let reference?? = reference {

@@ -7,6 +7,8 @@ public struct NumberChanges: Hashable, Sendable {
     package var custom: [CustomValue] = []
     /// Whether a number that changes its customer keeps its reachability entries.
     package var keepsReachability: Bool = false
+    /// A field that has no edit because its text was the `SealedPlaceholder`.
+    private(set) var placeholderField: String?
 
     /// The name under which `keepsReachability` is given along with the fields.
     package static let keepingName: String = "keepReachability"
@@ -49,10 +51,18 @@ public struct NumberChanges: Hashable, Sendable {
                 guard !custom.contains(where: { $0.name == defined.name }) else {
                     throw FieldError(field: defined.key, value: "", rule: "must be given only once")
                 }
-                custom.append(try defined.value(text))
+                if try SealedPlaceholder.matches(text, in: defined.key) {
+                    placeholderField = defined.key
+                } else {
+                    custom.append(try defined.value(text))
+                }
                 continue
             }
-            Self.set(try FieldEdit(field, text: text, plan: plan), in: &edits)
+            if try SealedPlaceholder.matches(text, in: name) {
+                placeholderField = name
+            } else {
+                Self.set(try FieldEdit(field, text: text, plan: plan), in: &edits)
+            }
         }
         self.edits = edits + (try Self.tagEdits(values))
         self.custom = custom.sorted { $0.name < $1.name }

@@ -59,6 +59,7 @@ public struct AllocateNumber: Sendable {
         {
             return .refuse(refusal)
         }
+        if let error = changes.errorOfPlaceholder { return .refuse(.field(error)) }
         let provenance = context.provenance(of: .allocateNumber, after: current?.provenance)
         var record = NumberRecord(
             id: id,

@@ -72,6 +72,7 @@ package struct SyncNumber: Sendable {
                 ).decide
             )
         case .administrative:
+            if let error = allocate.changes.errorOfPlaceholder { throw .field(error) }
             try path.follow(
                 SetAdministrative(
                     context: context(for: .setAdministrative),

@@ -16,11 +16,13 @@ extension NumberRecord {
         }
     }
 
+    func isSealed(_ field: NumberField, for caller: Caller?) -> Bool {
+        isSealed(field.property) && field.access.admits(caller, with: stake(of: caller))
+    }
+
     /// The names of the fields, and keys of the custom ones, that a caller would see if this node could read them.
     package func sealedFields(for caller: Caller?) -> [String] {
-        NumberField.sealable.filter { isSealed($0.property) && $0.access.admits(caller, with: stake(of: caller)) }.map(
-            \.name
-        )
+        NumberField.sealable.filter { isSealed($0, for: caller) }.map(\.name)
             + custom.filter { $0.text.isSealed && shows($0.handling.privacy, to: caller) }.map(\.key)
     }
 }
@@ -52,10 +54,11 @@ extension PortOrderRecord {
 }
 
 extension CustomerRecord {
-    /// Every customer needs a name, so a sealed one goes by its ID.
+    /// Every customer needs a name, so a sealed one goes by its ID. The placeholder keeps a client from saving that,
+    /// along with the missing reference and contact.
     public var readable: CustomerRecord {
         var customer = self
-        customer.name = name.unlessSealed ?? id.description
+        customer.name = name.unlessSealed ?? "\(id) \(SealedPlaceholder.text)"
         return customer
     }
 }

@@ -78,6 +78,10 @@ extension NumberList.Entry {
     package var describedCustomer: (text: String, customer: ListedCustomer?)? {
         let own = values.first { $0.field == .customer }?.text
         let isID = own.flatMap { CustomerID($0) } != nil
+        // A sealed custom field, such as `account_name`, can be one of these columns too.
+        for case let cell? in [own, customer[.name], customer[.reference]] where SealedPlaceholder.occurs(in: cell) {
+            return isID ? nil : (cell, nil)
+        }
         // Next to one of the other two, a column that is headed `Customer` has what that one lacks.
         let account =
             isID ? own : customer[.reference] ?? (customer[.name] == nil || customer[.name] == own ? nil : own)

@@ -315,7 +315,9 @@ public struct InventoryList: MappableList {
         for (field, column) in fields {
             texts[field.name] = Self.said(try places.text(of: field, column, record)) ?? ""
         }
-        return try NumberChanges(texts, plan: plan, fields: mapping.customFields)
+        let changes = try NumberChanges(texts, plan: plan, fields: mapping.customFields)
+        if let error = changes.errorOfPlaceholder { throw error }
+        return changes
     }
 }
 

@@ -32,7 +32,10 @@ extension API {
         public let reachability = Member("reachability", .list(.object(Reachability.self)), default: [])
         public let gusi = Member("gusi", optional: .text)
         public let businessClass = Member("business_class", nullableChoice: BusinessClass.self)
-        public let notes = Member("notes", nullable: .text)
+        public let notes = Member(
+            "notes", nullable: .text,
+            "In a shared cluster, a note, tag, reference or custom value that this node can't read is `\(SealedPlaceholder.text)`. Sending that back leaves the value as it is."
+        )
         public let tags = Member("tags", .list(.text), default: [])
         public let reference = Member("reference", nullable: .text)
         public let customer = Member("customer", nullable: .text)

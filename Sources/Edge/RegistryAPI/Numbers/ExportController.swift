@@ -24,12 +24,7 @@ struct ExportController: Controller {
         // Fetch the first page before streaming, while an error can still set the HTTP status.
         let first = try await numbers.list(holdings, caller: caller).get()
         let start = holdings
-        let columns = ExportColumns(
-            for: caller.role,
-            custom: await records.customFields.latest(for: caller),
-            of: holdings.ocn,
-            sealedCarriers: records.sealedCarriers(for: caller)
-        )
+        let columns = ExportColumns(for: caller.role, custom: await records.customFields.latest(for: caller))
         let tableFormat = TableWriter.Format(rawValue: format.rawValue)
         let body = Hummingbird.ResponseBody { writer in
             var holdings = start
@@ -66,10 +61,8 @@ struct ExportController: Controller {
         }
         for entry in page.items {
             table?.write(
-                columns.fields.map { field in
-                    guard field.isVisible(to: caller, in: entry.record) else { return "" }
-                    return numbers.text(of: field, entry, now: page.asOf) ?? ""
-                } + columns.custom.map { entry.record.text(of: $0, shownTo: caller) }
+                columns.fields.map { numbers.cell(of: $0, entry, for: caller, now: page.asOf) }
+                    + columns.custom.map { entry.record.cell(ofCustom: $0.key, for: caller) }
             )
         }
         return ByteBuffer(bytes: (page.next == nil ? table?.finish() : table?.take()) ?? [])

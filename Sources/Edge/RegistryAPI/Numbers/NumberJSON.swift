@@ -50,13 +50,13 @@ extension JSONWriter {
         }
         if record.shows(.audited, to: caller) {
             plain(Self.rows.audited, record)
-            if record.tags.first?.isSealed != true { member("tags", record.tags) }
+            member("tags", record.tags.first?.isSealed == true ? [SealedPlaceholder.text] : record.tags)
         }
         if record.shows(.private, to: caller) {
             plain(Self.rows.own, record)
             member("customer", record.customer?.description)
         }
-        if !record.custom.isEmpty { custom(record.custom(shownTo: caller)) }
+        if !record.custom.isEmpty { custom(record.custom(exportedTo: caller)) }
         certificate(record.certificate, certificateAddress, now: now)
         if let port = record.port, record.showsPort(to: caller) {
             name("port")
@@ -87,10 +87,8 @@ extension JSONWriter {
 
     private mutating func plain(_ rows: [PlainField], _ record: NumberRecord) {
         for row in rows {
-            let text = row.get(record)
-            if text?.isSealed == true { continue }
             name(row.name)
-            if let text { string(text) } else { null() }
+            if let text = row.get(record) { string(text.orPlaceholder) } else { null() }
         }
     }
 

@@ -47,10 +47,8 @@ struct SessionController: Controller {
         let caller = try call.identifiedCaller()
         var session: Versioned<SessionRecord>?
         if let id = call.session { session = try sessions.list(of: caller).get().first { $0.record.id == id } }
-        let sealed = records.sealedCarriers(for: caller)
         return Reply {
             $0.identity = identity(caller)
-            $0.sealedCarriers = sealed.isEmpty ? nil : sealed
             $0.session = session.map { Self.model($0.record, current: call.session) }
         }
     }

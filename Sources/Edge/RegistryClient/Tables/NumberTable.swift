@@ -13,6 +13,13 @@ package enum NumberTable {
         return columns.map { text(record[$0] ?? .null, of: $0) }
     }
 
+    /// Whether a record's row lacks a value that the node couldn't read.
+    package static func hasPlaceholder(_ record: JSONValue, columns: [String]) -> Bool {
+        (flattened(record).members ?? []).contains {
+            ($0.value.elements?.first ?? $0.value).string == SealedPlaceholder.text && columns.contains($0.name)
+        }
+    }
+
     /// Returns a record with its custom fields beside the others.
     package static func flattened(_ record: JSONValue) -> JSONValue {
         guard let custom = record["custom"]?.members else { return record }

@@ -58,7 +58,7 @@ extension Site {
         ]
         if NumberField.location.isVisible(to: caller, in: record) { model["place"] = record.location ?? "" }
         if let carrier = carrierModel(record.ocn) { model["carrier"] = carrier }
-        if NumberField.reference.isVisible(to: caller, in: record) { model["reference"] = record.reference ?? "" }
+        model["reference"] = numbers.cell(of: .reference, entry, for: caller, now: now)
         if let caller, let id = record.customer, let customer = customers.known(id, caller: caller) {
             model["customer"] = ["path": "/customers/\(id)", "name": customer.name] as Model
         }

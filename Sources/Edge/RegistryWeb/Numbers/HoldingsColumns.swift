@@ -37,24 +37,17 @@ struct HoldingsColumns: Sendable {
     var remembered: [String] { request.query[Self.parameter] == nil && shown != standard ? shown : [] }
 
     /// The shown columns, followed by the IDs that an import needs in place of names, and the version with its time, which marks it as ours.
-    private var downloaded: [String] {
+    var downloaded: [String] {
         let (customer, isForAll) = (NumberField.customer.name, request.caller?.role.isForAllCarriers ?? false)
         return [NumberField.number.name] + shown.map { $0 == customer ? Self.customerName : $0 }
             + shown.filter { $0 == customer } + (isForAll ? [NumberField.ocn.name] : [])
             + [NumberField.version.name, NumberField.updatedAt.name].filter { !shown.contains($0) }
     }
 
-    /// The shown columns, or every field that an import can read back, as far as this node can read them.
-    func exported(isWhole: Bool, of ocn: OCN?, for caller: Caller) -> [String] {
-        let columns = ExportColumns(
-            for: caller.role,
-            custom: request.customFields,
-            of: ocn,
-            sealedCarriers: request.records.sealedCarriers(for: caller)
-        )
-        if isWhole { return columns.fields.map(\.name) + columns.custom.map(\.key) }
-        let sealed = columns.sealed.isEmpty ? [] : columns.sealed + [Self.customerName]
-        return downloaded.filter { !sealed.contains(CustomField.name(inKey: $0) ?? $0) }
+    /// Every field that an import can read back.
+    var exported: [String] {
+        let columns = ExportColumns(for: request.caller?.role, custom: request.customFields)
+        return columns.fields.map(\.name) + columns.custom.map(\.key)
     }
 
     /// Makes the browser keep the columns that the user has just chosen.
@@ -86,11 +79,9 @@ struct HoldingsColumns: Sendable {
     /// Returns a cell as a file has it.
     func stored(_ name: String, of entry: Versioned<NumberRecord>) -> String {
         if name == Self.customerName { return text(NumberField.customer.name, of: entry) }
-        let record = entry.record
         guard let field = NumberField(rawValue: name) else {
-            return record.custom(shownTo: request.caller).first { $0.key == name }?.text ?? ""
+            return entry.record.cell(ofCustom: name, for: request.caller)
         }
-        guard field.isVisible(to: request.caller, in: record) else { return "" }
-        return request.site.numbers.text(of: field, entry, now: request.now) ?? ""
+        return request.site.numbers.cell(of: field, entry, for: request.caller, now: request.now)
     }
 }

@@ -175,12 +175,11 @@ struct HoldingsPages: Sendable {
     /// Streams every field or the shown columns of the matching numbers, in the format that imports accept.
     private func export(_ request: PageRequest, isWhole: Bool) async throws -> Response {
         let (site, caller) = (request.site, try request.person())
-        let filters = try await Self.filters(request.query, request, limit: 1)
-        let read = reader(filters, caller, site)
+        let read = reader(try await Self.filters(request.query, request, limit: 1), caller, site)
         // Report a refusal as a page, before the download starts.
         _ = try await read(nil, 1, false)
         let columns = HoldingsColumns(request)
-        let names = columns.exported(isWhole: isWhole, of: filters.ocn, for: caller)
+        let names = isWhole ? columns.exported : columns.downloaded
         return TableDownload("numbers", columns: names.map { CustomField.name(inKey: $0) ?? $0 }, request).response(
             from: String?.none
         ) {

@@ -24,27 +24,6 @@ extension RegistryClient {
         return fields
     }
 
-    func exportColumns(for user: Model<API.WhoAmI>, of ocn: String?) async throws -> ExportColumns {
-        ExportColumns(
-            for: user.identity.role,
-            custom: try await customFields(),
-            of: ocn.flatMap { OCN(written: $0) },
-            sealedCarriers: user.sealedCarriers ?? []
-        )
-    }
-
-    /// Refuses columns that would be blank, because importing them would clear the values.
-    func refuseSealed(_ columns: [String], of ocn: String?) async throws {
-        let user = try await v1.sessions.whoAmI()
-        guard user.sealedCarriers != nil else { return }
-        let sealed = try await exportColumns(for: user, of: ocn).sealed.filter(columns.contains)
-        guard sealed.isEmpty else { throw UsageProblem(Self.sentence(aboutSealed: sealed)) }
-    }
-
-    static func sentence(aboutSealed columns: [String]) -> String {
-        "This node can't read these fields of another company's numbers: \(columns.joined(separator: ", ")). To export them, name the carrier with --ocn at one of its company's nodes."
-    }
-
     /// Reads the option `--fields`.
     func columns(named text: String?) async throws -> [String]? {
         guard let names = text?.split(separator: ",").map(String.init) else { return nil }

@@ -57,13 +57,14 @@ struct NumberExport: AsyncParsableCommand {
             let columns = try await columns(client)
             // Write to a temporary name, and rename the file only when it is complete.
             let handle = try file.map { try NumberExport.create($0 + ".partial") }
-            var count = 0
+            var (count, sealedCount) = (0, 0)
             let format = format ?? (file?.lowercased().hasSuffix(".xlsx") == true ? .xlsx : .csv)
             var writer = TableWriter.Format(rawValue: format.rawValue).map { TableWriter($0, columns: columns) }
             for try await page in client.v1.numbers.list.pages({ $0.filters = holdings.filters }) {
                 let records = page.items.map(\.json)
                 try NumberExport.write(text(records, columns, &writer), to: handle)
                 count += records.count
+                sealedCount += records.count { NumberTable.hasPlaceholder($0, columns: columns) }
                 if !quiet, Terminal.isInteractive, file != nil {
                     FileHandle.standardError.write(Data("\r\(ProgressText.grouped(count)) numbers".utf8))
                 }
@@ -78,17 +79,21 @@ struct NumberExport: AsyncParsableCommand {
                 if Terminal.isInteractive { FileHandle.standardError.write(Data("\r".utf8)) }
                 Terminal.say("\(ProgressText.grouped(count)) numbers exported.")
             }
+            guard sealedCount > 0 else { return }
+            Terminal.say(
+                """
+                Warning: this node can't read the private values of \(ProgressText.grouped(sealedCount)) of the numbers, so the \
+                export has "\(SealedPlaceholder.text)" in their place. An import leaves those values as they are. To get \
+                them, export at a node that has the key that seals them.
+                """
+            )
         }
     }
 
     private func columns(_ client: RegistryClient) async throws -> [String] {
-        if let chosen = try await client.columns(named: fields) {
-            try await client.refuseSealed(chosen, of: holdings.ocn)
-            return chosen
-        }
-        let columns = try await client.exportColumns(for: client.v1.sessions.whoAmI(), of: holdings.ocn)
-        if !columns.sealed.isEmpty { Terminal.say(RegistryClient.sentence(aboutSealed: columns.sealed)) }
-        return columns.names
+        if let chosen = try await client.columns(named: fields) { return chosen }
+        return try await ExportColumns(for: client.v1.sessions.whoAmI().identity.role, custom: client.customFields())
+            .names
     }
 
     private func text(_ records: [JSONValue], _ columns: [String], _ writer: inout TableWriter?) -> [UInt8] {

@@ -104,7 +104,6 @@ struct NumberList: AsyncParsableCommand {
                 $0[text: \.asOf] = asOf
             }
             let columns = try await client.columns(named: fields) ?? NumberCommand.columns
-            if fields != nil, output.format == .csv { try await client.refuseSealed(columns, of: holdings.ocn) }
             try await RecordPrinter("number", columns: columns, output).list(pages) { NumberTable.flattened($0.json) }
         }
     }

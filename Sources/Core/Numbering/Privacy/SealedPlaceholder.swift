@@ -1,0 +1,63 @@
+/// What a number's answers and exports have in place of a value that the node can't read.
+///
+/// Clients can't tell a missing value from an empty one, and would clear it when they send the record back. Sending
+/// this back leaves the field as it is.
+package enum SealedPlaceholder {
+    /// It is no valid tag, and has no character that separates cells or starts a formula.
+    package static let text: String = "(sealed: no key here)"
+
+    /// Whether an input has the placeholder, in any case.
+    package static func occurs(in input: String) -> Bool {
+        input.utf8.count >= text.utf8.count && input.utf8.contains(UInt8(ascii: "("))
+            && input.lowercased().utf8.firstRange(of: text.utf8) != nil
+    }
+
+    /// Whether an input is the placeholder.
+    ///
+    /// - Throws: `FieldError` if it has more text, whose author meant to add to the value and would replace it.
+    static func matches(_ input: String, in field: String) throws(FieldError) -> Bool {
+        guard occurs(in: input) else { return false }
+        guard input.split(whereSeparator: \.isWhitespace).joined(separator: " ").lowercased() == text else {
+            let rule = "can't add to \(text); read the value at a node that has its key, or replace all of it"
+            throw FieldError(field: field, value: "", rule: rule)
+        }
+        return true
+    }
+
+    /// The error for a field that needs the value itself.
+    static func error(in field: String) -> FieldError {
+        FieldError(
+            field: field,
+            value: "",
+            rule: "has \(text) instead of a value; get the value from a node that has its key"
+        )
+    }
+}
+
+extension String {
+    /// The text, or the placeholder if this node can't read it.
+    package var orPlaceholder: String { isSealed ? SealedPlaceholder.text : self }
+}
+
+extension NumberRecord {
+    /// Returns the cell of a field that isn't visible to a caller.
+    package func placeholder(for field: NumberField, shownTo caller: Caller?) -> String {
+        isSealed(field, for: caller) ? SealedPlaceholder.text : ""
+    }
+
+    /// Returns the custom values that a caller may see, including those that this node can't read.
+    package func custom(exportedTo caller: Caller?) -> [CustomValue] {
+        custom.filter { shows($0.handling.privacy, to: caller) }.map {
+            CustomValue(name: $0.name, text: $0.text.orPlaceholder, handling: $0.handling)
+        }
+    }
+
+    package func cell(ofCustom key: String, for caller: Caller?) -> String {
+        custom(exportedTo: caller).first { $0.key == key }?.text ?? ""
+    }
+}
+
+extension NumberChanges {
+    /// Why the changes can't fill a new record, which has no value for a placeholder to keep.
+    package var errorOfPlaceholder: FieldError? { placeholderField.map(SealedPlaceholder.error) }
+}
