@@ -16,7 +16,7 @@ BILLING = f"""number,Account Name,Account No,notes,tags,reference
 {PORTED},Quokka Dental,quokka-4711,,,
 """
 JOB_SIZE = 12_000
-PLACEHOLDER = "(sealed: no key here)"
+PLACEHOLDER = "(sealed under another key)"
 
 
 def setUpModule():
@@ -270,6 +270,8 @@ class KeyAdoption(SealingTest):
         self.import_billing()
         self.export_at_a_rival_and_import(released)
         self.assertIn("values of 1 of the numbers", self.export_at_a_rival_and_import(PROGRAM).stderr)
+        self.beta.run(f"number export --format json --file export.json {self.billing}")
+        self.assertIn("JSON can't be imported", self.beta.attempt(f"number import export.json {self.billing}").stderr)
         self.assertIn(b"wombat", self.backup_without_markers(self.alpha).read_bytes())
 
     def export_at_a_rival_and_import(self, program):

@@ -20,7 +20,7 @@ struct SealedAnswerTests {
     private let rival: WebFixture
     private let cluster: SharedCluster
     private let number: String = "/numbers/+12122200771"
-    private let sealed: String = "(sealed: no key here)"
+    private let sealed: String = "(sealed under another key)"
     private let customer: String
 
     init() async throws {
@@ -202,6 +202,32 @@ struct SealedAnswerTests {
         #expect(try await own.must(.post, Self.load, file)["changed"] == .number("1"))
         let after = try await own.must(.get, "/v1" + number)
         #expect(names.map { after[$0] } == names.map { before[$0] })
+    }
+
+    @Test("Other spaces and punctuation don't turn the placeholder into an edit")
+    func altered() async throws {
+        for cell in [
+            sealed.replacing(" ", with: "\u{A0}"), sealed.replacing(" ", with: "  "), "Sealed; under another key",
+        ] {
+            let file = "number,notes,tags,reference,plan\n+12122200771" + String(repeating: "," + cell, count: 4)
+            #expect(try await own.must(.post, Self.load, file)["unchanged"] == .number("1"), "\(cell)")
+        }
+        let note = "Cabinet sealed, under the mat is another key"
+        #expect(try await own.must(.patch, "/v1" + number, #"{"notes": "\#(note)"}"#).cell("notes") == note)
+    }
+
+    @Test("The console says whose node it is, and that a number has a customer")
+    func console() async throws {
+        #expect(try await rival.ask(.get, "/login").text.contains("run by <strong>gamma</strong>"))
+        #expect(try await rival.ask(.get, "/numbers", as: .carrier).text.contains(">\(customer)</a>"))
+    }
+
+    @Test("A merger's dry run says when it doesn't count the customers")
+    func hiddenCounts() async throws {
+        try await cluster.requireApprovals()
+        let (path, body) = ("/v1/mergers?dryRun=true", #"{"from": "9104", "to": "073H"}"#)
+        #expect(try await rival.must(.post, path, body, as: cluster.gamma.token)["hidesCounts"] == .bool(true))
+        #expect(try await own.must(.post, path, body, as: cluster.alpha.token)["hidesCounts"] == nil)
     }
 
     @Test("The placeholder never becomes a value")

@@ -4,12 +4,22 @@
 /// this back leaves the field as it is.
 package enum SealedPlaceholder {
     /// It is no valid tag, and has no character that separates cells or starts a formula.
-    package static let text: String = "(sealed: no key here)"
+    package static let text: String = "(sealed under another key)"
 
-    /// Whether an input has the placeholder, in any case.
+    private static let letters: [UInt8] = normalized(text)
+
+    /// Spreadsheets and editors alter case, spaces and punctuation, so those don't count.
+    private static func normalized(_ input: String) -> [UInt8] {
+        Array(input.lowercased().filter { $0.isLetter || $0.isNumber }.utf8)
+    }
+
+    /// Whether an input has the placeholder.
     package static func occurs(in input: String) -> Bool {
-        input.utf8.count >= text.utf8.count && input.utf8.contains(UInt8(ascii: "("))
-            && input.lowercased().utf8.firstRange(of: text.utf8) != nil
+        guard input.utf8.count >= letters.count else { return false }
+        // Every imported cell comes here, and hardly any has these letters in order.
+        var missing = letters[...]
+        for byte in input.utf8 where byte | 0x20 == missing.first { missing.removeFirst() }
+        return missing.isEmpty && normalized(input).firstRange(of: letters) != nil
     }
 
     /// Whether an input is the placeholder.
@@ -17,7 +27,7 @@ package enum SealedPlaceholder {
     /// - Throws: `FieldError` if it has more text, whose author meant to add to the value and would replace it.
     static func matches(_ input: String, in field: String) throws(FieldError) -> Bool {
         guard occurs(in: input) else { return false }
-        guard input.split(whereSeparator: \.isWhitespace).joined(separator: " ").lowercased() == text else {
+        guard normalized(input) == letters else {
             let rule = "can't add to \(text); read the value at a node that has its key, or replace all of it"
             throw FieldError(field: field, value: "", rule: rule)
         }
@@ -29,7 +39,8 @@ package enum SealedPlaceholder {
         FieldError(
             field: field,
             value: "",
-            rule: "has \(text) instead of a value; get the value from a node that has its key"
+            rule:
+                "has \(text) instead of a value, which only an update of the same number can keep; get the value from a node that has its key"
         )
     }
 }

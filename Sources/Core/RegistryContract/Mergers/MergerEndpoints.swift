@@ -50,6 +50,10 @@ extension API {
             "remaining", nullable: .object(MergerTotals.self),
             "What the old carrier still had when the merger completed. Null until then."
         )
+        package let hidesCounts: Member<Bool?> = Member(
+            "hidesCounts", optional: .boolean,
+            "True if the carrier is another member's, so that all totals but those of blocks and numbers read 0."
+        )
         public let conflicts = Member("conflicts", .list(.object(MergerFinding.self)))
         public let node = Member("node", .count, "The node that runs or ran the merger.")
         public let startedAt = Member("startedAt", .time)

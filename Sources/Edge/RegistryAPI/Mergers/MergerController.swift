@@ -19,7 +19,7 @@ struct MergerController: Controller {
         let answer = await registry.mergers.start(scope, try call.command())
         let entry = try answer.get(call.requestID)
         let status: HTTPResponse.Status = entry.record.state == .planned ? .ok : .accepted
-        return Reply(model(entry), status: status, isReplay: answer.isReplay)
+        return Reply(model(entry, call), status: status, isReplay: answer.isReplay)
     }
 
     private func list(
@@ -31,21 +31,23 @@ struct MergerController: Controller {
             limit: query.limit,
             caller: try call.identifiedCaller()
         )
-        return Reply(try answer.get(), cursor: \.uuid, item: model)
+        return Reply(try answer.get(), cursor: \.uuid) { model($0, call) }
     }
 
     private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.Merger> {
         let caller = try call.identifiedCaller()
-        return Reply(model(try await registry.mergers.show(try call.identifier(of: "merger"), caller: caller).get()))
+        return Reply(
+            model(try await registry.mergers.show(try call.identifier(of: "merger"), caller: caller).get(), call)
+        )
     }
 
     private func stop(_ call: APIRequest) async throws(Problem) -> Reply<API.Merger> {
         let command = try call.command()
         let answer = await registry.mergers.stop(try call.identifier(of: "merger"), command)
-        return Reply(model(try answer.get(call.requestID)), isReplay: answer.isReplay)
+        return Reply(model(try answer.get(call.requestID), call), isReplay: answer.isReplay)
     }
 
-    private func model(_ entry: Versioned<MergerRecord>) -> Model<API.Merger> {
+    private func model(_ entry: Versioned<MergerRecord>, _ call: APIRequest) -> Model<API.Merger> {
         let merger = entry.record
         return Model {
             $0.id = merger.state == .planned ? nil : merger.id.uuid
@@ -56,6 +58,7 @@ struct MergerController: Controller {
             $0.planned = totals(merger.planned)
             $0.moved = totals(merger.moved)
             $0.remaining = merger.state == .completed ? totals(merger.remaining) : nil
+            if call.caller.map(merger.hidesCounts) == true { $0.hidesCounts = true }
             $0.conflicts = merger.conflicts.map(finding)
             $0.node = Int(merger.provenance.node)
             $0.startedAt = merger.startedAt

@@ -129,7 +129,11 @@ struct RouteResponder: HTTPResponder {
         } catch {
             let thing = SessionToken.isToken(token) ? "session" : "API key"
             switch error {
-            case .unknownToken: throw Problem(.unauthorised, "This registry does not recognize the \(thing).")
+            case .unknownToken:
+                let status = records.status
+                let isJoining = status.membership.member(status.node)?.isVoter == false
+                let advice = isJoining ? " This node is still joining and may not have it yet, so try again later." : ""
+                throw Problem(.unauthorised, "This registry does not recognize the \(thing)." + advice)
             case .revoked: throw Problem(.unauthorised, "The \(thing) was ended or revoked.")
             case .expired: throw Problem(.unauthorised, "The \(thing) has expired.")
             }

@@ -56,6 +56,8 @@ package final class TableFile<List: NumberingList> {
         } catch TableProblem.noHeading(let line, let text) {
             let advice =
                 switch List.self {
+                case _ where text.hasPrefix("{") || text.hasPrefix("["):
+                    ". JSON can't be imported, so export the records as CSV or as a workbook."
                 case is BlockList.Type, is AreaCodeList.Type:
                     ". If the list is not from North America, name its country with --country."
                 case is CountryBlockList.Type:

@@ -59,8 +59,9 @@ extension Site {
         if NumberField.location.isVisible(to: caller, in: record) { model["place"] = record.location ?? "" }
         if let carrier = carrierModel(record.ocn) { model["carrier"] = carrier }
         model["reference"] = numbers.cell(of: .reference, entry, for: caller, now: now)
-        if let caller, let id = record.customer, let customer = customers.known(id, caller: caller) {
-            model["customer"] = ["path": "/customers/\(id)", "name": customer.name] as Model
+        if let caller, let id = record.customer, NumberField.customer.isVisible(to: caller, in: record) {
+            let name = customers.known(id, caller: caller)?.name ?? "\(id)"
+            model["customer"] = ["path": "/customers/\(id)", "name": name] as Model
         }
         model["isPorting"] = record.showsPort(to: caller) && record.settled(at: now).port?.isOpen ?? false
         return model

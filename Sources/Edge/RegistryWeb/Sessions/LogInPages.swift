@@ -28,6 +28,7 @@ struct LogInPages: Sendable {
             "domain": request.passkeyDomain,
             "hasProviders": request.site.sessions.hasProviders,
         ]
+        if let company = request.records.nodeCompany { model["nodeCompany"] = company }
         if let problem { model["problem"] = AlertModel.make(problem) }
         // Someone who has started to use a password needs the form, not the demo's buttons above it.
         if let demo = request.demo, problem == nil, request.query["name"] == nil {

@@ -45,7 +45,8 @@ struct MergerPrinter {
     static func lines(_ merger: Model<API.Merger>) -> [String] {
         let part = merger.blocks.isEmpty ? "" : " (\(merger.blocks.map(\.written).joined(separator: ", ")))"
         var table = TextTable(["records", "planned", "moved", "remaining"])
-        for (name, count) in kinds {
+        let hidesCounts = merger.hidesCounts == true
+        for (name, count) in kinds where !hidesCounts || ["blocks", "numbers"].contains(name) {
             let moved = merger.state == .planned ? "" : "\(count(merger.moved))"
             table.add([name, "\(count(merger.planned))", moved, merger.remaining.map { "\(count($0))" } ?? ""])
         }
@@ -58,6 +59,10 @@ struct MergerPrinter {
             ]
         }
         let title = "Merger of \(merger.from)\(part) into \(merger.to): \(merger[text: \.state] ?? "")"
-        return [title] + table.lines() + conflicts
+        let note =
+            hidesCounts
+            ? ["Customers and ports move too. They belong to another member company, so they are not counted here."]
+            : []
+        return [title] + table.lines() + note + conflicts
     }
 }
