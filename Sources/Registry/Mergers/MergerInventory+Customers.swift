@@ -117,7 +117,8 @@ extension MergerInventory {
             if earlier?.allSatisfy({ $0.provenance.operation == .mergeCarriers }) == true { continue }
             let rule =
                 "must wait until the customer \(id) of an earlier merger has been handed over"
-                + (hasKey(scope.source)
+                + (earlier == nil ? ", or every node has answered for its history" : "")
+                + (hasKey(scope.source) || earlier == nil
                     ? "" : ", which needs a company key; without one, edit that customer at a node of its seller")
             return .field(FieldError(field: "from", value: "\(scope.source)", rule: rule))
         }
@@ -141,7 +142,7 @@ extension MergerInventory {
         let key = RegisterKeys.key(id)
         guard let last = registers.local(key)?.version.number else { return [] }
         let history = await registers.fetchHistory(key, last - min(last, Self.historyDepth) + 1...last)
-        guard history.isFinal else { throw Setback.temporary("\(id) lacks its history") }
+        guard history.isFinal else { throw Setback.temporary("a node has not sent the history of \(id)") }
         return history.versions.compactMap { CustomerRecord(content: $0.content) }
     }
 }

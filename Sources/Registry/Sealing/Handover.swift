@@ -115,7 +115,9 @@ final class Handover: Sendable {
         else { return }
         let numbers = version.number - min(version.number - 1, MergerInventory.historyDepth)...version.number - 1
         let history = await records.registers.fetchHistory(key, numbers)
-        guard history.isFinal || !seen.isWholeCopy else { throw Setback.temporary("\(seen.id) lacks its history") }
+        guard history.isFinal || !seen.isWholeCopy else {
+            throw Setback.temporary("a node has not sent the history of \(seen.id)")
+        }
         let earlier = history.versions.compactMap { CustomerRecord(content: $0.content) }
         let known = earlier.filter { !$0.name.isSealed && !$0.isErased } + [seen]
         func merged<Value: Hashable>(_ field: (CustomerRecord) -> Value) -> Value {

@@ -230,6 +230,22 @@ struct SealedAnswerTests {
         #expect(try await own.must(.post, path, body, as: cluster.alpha.token)["hidesCounts"] == nil)
     }
 
+    @Test("An export's custom field isn't taken for the customer's name")
+    func customerLikeField() async throws {
+        try await own.must(.post, "/v1/fields", #"{"name": "account_name"}"#)
+        try await own.must(.patch, "/v1" + number, #"{"account_name": "Ledger 7"}"#)
+        for node in [own, rival] {
+            let file = try await node.exports()[0]
+            for text in [file, file.replacing(customer, with: "hush-1")] {
+                #expect(try await own.must(.post, Self.load, text)["unchanged"] == .number("3"))
+            }
+        }
+        #expect(try await own.must(.get, "/v1/customers/hush-1").cell("name") == "Hush Corp")
+        // A billing file's column still has both meanings.
+        try await own.must(.post, Self.load, "number,account_name,customer_reference\n+12122200773,New Corp,new-1\n")
+        #expect(try await own.must(.get, "/v1/customers/new-1").cell("name") == "New Corp")
+    }
+
     @Test("The placeholder never becomes a value")
     func misplaced() async throws {
         let (before, free) = (try await own.must(.get, "/v1" + number), "+12122200773")
@@ -247,8 +263,16 @@ struct SealedAnswerTests {
             try await own.call(.post, "/v1/numbers/take-over", file, as: cluster.alpha.token),
         ]
         for reply in replies { #expect(reply.text.contains("instead of a value"), "\(reply.text)") }
-        for cells in ["\(sealed),hush-1", "Hush Corp,\(sealed)"] {
-            try await own.must(.post, Self.load, "number,account_name,account_number\n+12122200771,\(cells)\n")
+        let garbled = [
+            sealed.replacing(" ", with: "Â\u{A0}"), sealed.replacing(" ", with: "&nbsp;"), String(sealed.prefix(20)),
+        ]
+        let rows = [
+            ("account_name,account_number", "\(sealed),hush-2"), ("account_name,account_number", "Other,\(sealed)"),
+            ("state,reference", "disconnected,\(sealed)"), ("cnam", sealed),
+        ]
+        for (columns, cells) in rows + garbled.map({ ("notes", $0) }) {
+            let report = try await own.must(.post, Self.load, "number,\(columns)\n+12122200771,\(cells)\n")
+            #expect(report["rejected"] == .number("1"), "\(cells)")
         }
         #expect(try await own.must(.get, "/v1" + number) == before)
         #expect(try await !own.call(.get, "/v1/customers").text.contains(sealed))
@@ -340,6 +364,9 @@ struct SealedAnswerTests {
         let download = try await node.ask(.get, "/numbers?format=csv", as: .carrier).text
         #expect(try await node.must(.post, Self.load, download)["unchanged"] == .number("3"))
         #expect(try await node.must(.get, "/v1/customers/\(customer)").cell("name").hasSuffix(sealed))
+        #expect(
+            try await !node.ask(.get, "/customers/\(customer)", as: .carrier).text.contains(#"value="\#(customer) ("#)
+        )
         let nameless = try await node.call(.patch, "/v1/customers/\(customer)", #"{"reference": "7"}"#)
         #expect(nameless.text.contains("1 to 100") && !nameless.hasPrivateText)
         #expect(try await node.ask(.get, number, as: .carrier).text.contains(#"name="notes""#))

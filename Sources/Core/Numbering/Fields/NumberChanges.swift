@@ -59,6 +59,7 @@ public struct NumberChanges: Hashable, Sendable {
                 continue
             }
             if try SealedPlaceholder.matches(text, in: name) {
+                guard NumberField.sealable.contains(field) else { throw SealedPlaceholder.error(in: name) }
                 placeholderField = name
             } else {
                 Self.set(try FieldEdit(field, text: text, plan: plan), in: &edits)

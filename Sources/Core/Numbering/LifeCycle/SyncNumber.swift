@@ -167,6 +167,8 @@ package struct SyncNumber: Sendable {
             let rule = "is not the number's present customer, so this disconnected line does not release it"
             throw .field(FieldError(field: NumberField.customer.name, value: "", rule: rule))
         }
+        // Nothing else tells whether the row is about an earlier line.
+        if let field = allocate.changes.placeholderField { throw .field(SealedPlaceholder.error(in: field)) }
         if let end = agingEnd, end < held.carrierSince {
             let rule =
                 "is of a line that ended long before you got the number; remove the row, or release the number by hand"

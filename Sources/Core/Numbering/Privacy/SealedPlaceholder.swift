@@ -13,35 +13,32 @@ package enum SealedPlaceholder {
         Array(input.lowercased().filter { $0.isLetter || $0.isNumber }.utf8)
     }
 
-    /// Whether an input has the placeholder.
+    /// Whether an input has the placeholder, even if a wrong encoding has garbled its spaces or a narrow column has cut it.
     package static func occurs(in input: String) -> Bool {
-        guard input.utf8.count >= letters.count else { return false }
+        guard input.utf8.count >= "(sealed under".utf8.count else { return false }
+        if text.utf8.starts(with: input.utf8) { return true }
         // Every imported cell comes here, and hardly any has these letters in order.
         var missing = letters[...]
         for byte in input.utf8 where byte | 0x20 == missing.first { missing.removeFirst() }
-        return missing.isEmpty && normalized(input).firstRange(of: letters) != nil
+        return missing.isEmpty
+            && normalized(input.replacing("&nbsp;", with: "")).filter(FieldText.isSmall).firstRange(of: letters) != nil
     }
 
     /// Whether an input is the placeholder.
     ///
-    /// - Throws: `FieldError` if it has more text, whose author meant to add to the value and would replace it.
+    /// - Throws: `FieldError` if it is altered. Its author may have meant to add to the value, and would replace it.
     static func matches(_ input: String, in field: String) throws(FieldError) -> Bool {
         guard occurs(in: input) else { return false }
         guard normalized(input) == letters else {
-            let rule = "can't add to \(text); read the value at a node that has its key, or replace all of it"
+            let rule = "can't add to or alter \(text); leave that as it is to keep the value, or replace all of it"
             throw FieldError(field: field, value: "", rule: rule)
         }
         return true
     }
 
     /// The error for a field that needs the value itself.
-    static func error(in field: String) -> FieldError {
-        FieldError(
-            field: field,
-            value: "",
-            rule:
-                "has \(text) instead of a value, which only an update of the same number can keep; get the value from a node that has its key"
-        )
+    static func error(in field: String, advice: String = "get the value from a node that has its key") -> FieldError {
+        FieldError(field: field, value: "", rule: "has \(text) instead of a value; \(advice)")
     }
 }
 
@@ -70,5 +67,8 @@ extension NumberRecord {
 
 extension NumberChanges {
     /// Why the changes can't fill a new record, which has no value for a placeholder to keep.
-    package var errorOfPlaceholder: FieldError? { placeholderField.map(SealedPlaceholder.error) }
+    package var errorOfPlaceholder: FieldError? {
+        let advice = "only an update of one number in service can keep that, so check the number or give the value"
+        return placeholderField.map { SealedPlaceholder.error(in: $0, advice: advice) }
+    }
 }

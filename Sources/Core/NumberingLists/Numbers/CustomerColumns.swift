@@ -41,6 +41,9 @@ package struct CustomerColumns: Hashable, Sendable {
         var places = places
         let hasCustomer = !places.find(NumberList.names(.customer)).isEmpty
         let hasCarrier = !places.find(NumberList.names(.ocn)).isEmpty
+        // In our own export, a custom field such as `account_name` says nothing about the customer.
+        let isExport = [NumberField.number, .version, .updatedAt].map(\.name).allSatisfy(places.header.columns.contains)
+        let custom = isExport ? mapping.customFields.active.map(\.name.listKey) : []
         for column in Column.allCases {
             let isExpected = hasCustomer || !columns.isEmpty
             let headings: [String] =
@@ -53,6 +56,7 @@ package struct CustomerColumns: Hashable, Sendable {
                 case .mail: isExpected ? column.headings : []
                 }
             for heading in headings where columns[column] == nil {
+                guard heading == column.rawValue.listKey || !custom.contains(heading) else { continue }
                 columns[column] = try places.take([heading])
             }
         }
@@ -78,7 +82,7 @@ extension NumberList.Entry {
     package var describedCustomer: (text: String, customer: ListedCustomer?)? {
         let own = values.first { $0.field == .customer }?.text
         let isID = own.flatMap { CustomerID($0) } != nil
-        // A sealed custom field, such as `account_name`, can be one of these columns too.
+        // A sealed custom field, such as `account_name`, can be one of these columns too. Without an ID, the row is rejected.
         for case let cell? in [own, customer[.name], customer[.reference]] where SealedPlaceholder.occurs(in: cell) {
             return isID ? nil : (cell, nil)
         }

@@ -145,7 +145,7 @@ struct CustomerPages: Sendable {
         // The invitation form on the same page has fields of the same names, for a user.
         if request.form.raw("reference") == nil { request.form = FormValues() }
         // A customer that can't be read goes by its ID, and needs a name.
-        let name = record?.name == record?.id.description ? nil : record?.name
+        let name = SealedPlaceholder.occurs(in: record?.name ?? "") ? nil : record?.name
         let fields = [
             ("name", name), ("reference", record?.reference), ("contact", record?.contact?.name),
             ("mail", record?.contact?.mail), ("telephone", record?.contact?.telephone?.description),
