@@ -61,7 +61,7 @@ extension NumberRecord {
     }
 
     package func cell(ofCustom key: String, for caller: Caller?) -> String {
-        custom(exportedTo: caller).first { $0.key == key }?.text ?? ""
+        custom.first { $0.key == key && shows($0.handling.privacy, to: caller) }?.text.orPlaceholder ?? ""
     }
 }
 
