@@ -118,20 +118,16 @@ extension MergerInventory {
             let rule =
                 "must wait until the customer \(id) of an earlier merger has been handed over"
                 + (earlier == nil ? ", or every node has answered for its history" : "")
-                + (hasKey(scope.source) || earlier == nil
+                + (records.hasCompanyKey(scope.source) || earlier == nil
                     ? "" : ", which needs a company key; without one, edit that customer at a node of its seller")
             return .field(FieldError(field: "from", value: "\(scope.source)", rule: rule))
         }
         return nil
     }
 
-    private func hasKey(_ carrier: OCN) -> Bool { records.tables.companies.keys?.holder(of: carrier) != nil }
-
     /// Whether a buyer without a key has had this very record before. No handover would put its edits back.
     private func repeatsSealedCopy(_ customer: CustomerRecord) async throws -> Bool {
-        guard customer.name.isSealed, !hasKey(scope.target) else {
-            return false
-        }
+        guard customer.name.isSealed, !records.hasCompanyKey(scope.target) else { return false }
         return try await versions(of: scope.successor(of: customer.id), in: records.stored).contains {
             $0.name == customer.name
         }

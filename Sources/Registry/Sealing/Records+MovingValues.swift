@@ -2,10 +2,13 @@ import Numbering
 
 /// What happens to private values that go to another carrier or company.
 extension Records {
+    /// Whether a carrier's company has a key, which this node need not have.
+    func hasCompanyKey(_ carrier: OCN?) -> Bool { tables.companies.keys?.holder(of: carrier) != nil }
+
     /// Returns the records from which to read values that a carrier is to get. Unless it has a company key, they are not
     /// opened, because they would then be stored in plain text on other companies' disks.
     func source(ofValuesFor carrier: OCN?) -> Records {
-        keyring.keys.isEmpty || !tables.companies.isShared || tables.companies.keys?.holder(of: carrier) != nil
+        keyring.keys.isEmpty || !tables.companies.isShared || hasCompanyKey(carrier)
             ? self : Records(forDryRunsOf: self, opensValues: false)
     }
 
@@ -13,7 +16,7 @@ extension Records {
     /// with a key can have plain ones too, from before it had the key.
     func confirmsGuess(_ conflict: MergerConflict, in scope: MergerScope) -> Bool {
         conflict.kind == .duplicateReference
-            && [scope.source, scope.target].contains { tables.companies.keys?.holder(of: $0) != nil }
+            && [scope.source, scope.target].contains(where: hasCompanyKey)
     }
 
     /// Returns `nil` if the carrier's data is not sealed, or stays with its company.

@@ -13,7 +13,7 @@ extension Records {
     /// Warns if other companies could read the private values that a file has for some carriers.
     func warnings(aboutPrivateDataOf carriers: @autoclosure () -> [OCN]) -> [String] {
         guard tables.companies.isShared,
-            let ocn = Set(carriers()).filter({ tables.companies.keys?.holder(of: $0) == nil }).min()
+            let ocn = Set(carriers()).filter({ !hasCompanyKey($0) }).min()
         else { return [] }
         return [
             "No company key seals the data of carrier \(ocn), so every member's node can read the customers, notes, tags, references and custom values in this file."
