@@ -6,6 +6,8 @@ import Places
 import Registry
 
 extension PlaceFinder: PlaceDirectory {
+    public func position(postalCode: String) -> GeographicPosition? { table.position(postalCode: postalCode) }
+
     public func place(postalCode: String) -> Place? { table.place(postalCode: postalCode) }
 
     public func places(near point: GeographicPosition, limit: Int) -> [(place: Place, distance: Double)] {

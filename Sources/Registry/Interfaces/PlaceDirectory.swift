@@ -5,6 +5,9 @@ public protocol PlaceDirectory: Sendable {
     /// Looks up a postal code in `location_zip` format locally, which takes microseconds.
     func place(postalCode: String) -> Place?
 
+    /// The position of that place, which every answer about a number has.
+    func position(postalCode: String) -> GeographicPosition?
+
     /// Like `place`, but falls back to a network lookup that takes a few seconds at most.
     func find(postalCode: String) async -> Place?
 
@@ -19,6 +22,10 @@ public protocol PlaceDirectory: Sendable {
 
     /// Returns the CO codes (NXX) of an area code that are in a town.
     func exchanges(of town: Place, in areaCode: UInt16) -> Set<UInt16>
+}
+
+extension PlaceDirectory {
+    public func position(postalCode: String) -> GeographicPosition? { place(postalCode: postalCode)?.position }
 }
 
 /// An empty place directory.

@@ -14,7 +14,7 @@ extension Numbers {
 
     /// Returns the position of a number's postal code, using only this node's local data.
     public func position(of record: NumberRecord) -> GeographicPosition? {
-        record.locationZIP.flatMap { hasPlaces(record.number) ? places.place(postalCode: $0)?.position : nil }
+        record.locationZIP.flatMap { hasPlaces(record.number) ? places.position(postalCode: $0) : nil }
     }
 
     /// The directory has only North American postal codes, so it would put 75001 in Texas instead of Paris.

@@ -39,6 +39,7 @@ struct PlaceTableTests {
             let digits = String(number)
             let code = String(repeating: "0", count: 5 - digits.count) + digits
             if let place = table.place(postalCode: code) {
+                #expect(table.position(postalCode: code) == place.position)
                 found += 1
                 #expect(place.postalCode == code)
                 try expectWellFormed(place, &withoutPosition)

@@ -40,6 +40,11 @@ public struct PlaceTable: Sendable {
         return place
     }
 
+    /// Like `place`, without building the names.
+    package func position(postalCode: String) -> GeographicPosition? {
+        Self.key(of: postalCode).flatMap(row).flatMap(position(at:))
+    }
+
     // MARK: - Rows
 
     /// Finds a postal code's row by binary search.
@@ -91,14 +96,13 @@ public struct PlaceTable: Sendable {
 
     /// Returns the place whose name is at the given offset, without a postal code or position.
     func place(named start: Int) -> Place {
-        let line = names[start...].prefix { $0 != 0x0A }
-        let parts = line.split(separator: 0x7C).map { String(decoding: $0, as: UTF8.self) }
-        precondition(parts.count == 2, "a name is a city and a region")
+        let city = names[start...].prefix { $0 != 0x7C }
+        let region = String(decoding: names[(city.endIndex + 1)...].prefix { $0 != 0x0A }, as: UTF8.self)
         return Place(
             postalCode: "",
-            city: parts[0],
-            region: parts[1],
-            country: Self.provinces.contains(parts[1]) ? "Canada" : "USA",
+            city: String(decoding: city, as: UTF8.self),
+            region: region,
+            country: Self.provinces.contains(region) ? "Canada" : "USA",
             position: nil
         )
     }
