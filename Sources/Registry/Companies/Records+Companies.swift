@@ -32,7 +32,7 @@ extension Records {
             )
         else { return caller }
         var caller = caller
-        caller.credential.boundary = boundary
+        caller.boundary = boundary
         return caller
     }
 

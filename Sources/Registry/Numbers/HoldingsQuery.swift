@@ -44,7 +44,7 @@ public struct HoldingsQuery: Hashable, Sendable {
 
     /// Limits the query to what an order with these filters would cover.
     package mutating func limit(toCompanyOf caller: Caller) {
-        if ocn == nil { carriers = caller.credential.boundary.map { Set($0.ownCarriers) } }
+        if ocn == nil { carriers = caller.boundary.map { Set($0.ownCarriers) } }
     }
 
     /// The digits that all matching numbers start with, or `nil` if no number can match.

@@ -128,8 +128,8 @@ struct JobRunner {
         guard let author = await records.withConfirmedBoundary(present) else {
             throw Setback.temporary("the rights of the job's author could not be confirmed")
         }
-        if let boundary = author.credential.boundary {
-            job.caller.credential.boundary = boundary
+        if let boundary = author.boundary {
+            job.caller.boundary = boundary
             job.caller.credential.company = author.credential.company
         }
         return author.principal == job.caller.principal && orders.denial(of: job.carriedOut, to: author) == nil

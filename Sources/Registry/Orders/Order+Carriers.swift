@@ -21,7 +21,7 @@ extension Order {
     /// Returns the order for the carriers of the caller's company, unless it names a carrier or its numbers.
     func limited(toCompanyOf caller: Caller) throws(OrderError) -> Order {
         guard caller.role == .systemAdministrator, ocn == nil, carriers == nil, spansCarriers,
-            let own = caller.credential.boundary?.ownCarriers
+            let own = caller.boundary?.ownCarriers
         else { return self }
         guard !own.isEmpty || selection.followsRelease else {
             let rule = "is required, because your company has no carrier of its own"
@@ -45,7 +45,7 @@ extension Orders {
 
     /// Returns whose numbers a trial would change, if the caller is a company's administrator.
     func carriers(changedIn results: [OrderReport.Result], by caller: Caller) -> Set<OCN> {
-        guard caller.credential.boundary != nil else { return [] }
+        guard caller.boundary != nil else { return [] }
         let carriers = results.filter(\.isDone).compactMap {
             $0.carrier ?? records.local(RegisterKeys.key($0.number), as: NumberRecord.self)?.record.ocn
         }
@@ -54,7 +54,7 @@ extension Orders {
 
     /// Names the carriers in a preview. The caller's own come last, because they are no surprise.
     package func sentences(naming carriers: Set<OCN>, to caller: Caller) -> [String] {
-        guard let boundary = caller.credential.boundary else { return [] }
+        guard let boundary = caller.boundary else { return [] }
         let (own, others) = (Set(boundary.ownCarriers), boundary.otherCarriers)
         let groups = [
             carriers.intersection(others), carriers.subtracting(own.union(others)), carriers.intersection(own),

@@ -117,7 +117,7 @@ public final class Ports: Sendable {
                 gainingRecord: records.tables.ocn(ocn)?.record
             )
             handOver.routing = routing
-            handOver.overrulesCarrier = request.isApproved || request.caller.credential.boundary?.force == .proposing
+            handOver.overrulesCarrier = request.isApproved || request.caller.boundary?.force == .proposing
             return Command(key: RegisterKeys.key(number), decide: handOver.decide)
         }
         return await records.refereed(request) { request in

@@ -80,7 +80,7 @@ public final class Records: Sendable {
     var isTimeCertain: Bool { registers.isTimeCertain }
 
     /// The node's view of the cluster.
-    public var status: ReplicaStatus { registers.status }
+    public var status: ReplicaStatus { stored.status }
 
     /// Whether the tables are loaded and writes can be decided.
     public var isReady: Bool { tables.isLoaded && registers.status.isQuorumReachable }

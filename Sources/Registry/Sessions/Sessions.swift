@@ -66,7 +66,7 @@ public final class Sessions: Sendable {
     package func authentication(by token: Substring, isWrite: Bool) async throws(AuthenticationError) -> Authentication
     {
         let found = try await authentication(by: token)
-        guard isWrite else { return found }
+        guard isWrite, records.isShared else { return found }
         let caller = await records.confirmingBoundary(of: found.caller)
         await records.startSealing()
         return Authentication(caller: caller, session: found.session)

@@ -37,6 +37,15 @@ struct SealedValueTests {
         await registry.numbers.update(number, changes: try NumberChanges(values, plan: nil, fields: fields), verizon)
     }
 
+    @Test("The mark is found at every position, also after bytes that only begin like it", arguments: 0..<40)
+    func mark(offset: Int) {
+        let start = [UInt8](repeating: 1, count: offset) + SealedText.mark.utf8
+        #expect((start + [0x41]).withUnsafeBytes(PrivateValue.mayBeSealed))
+        for plain in [start, start.dropLast() + [0x41, 1], []] {
+            #expect(!plain.withUnsafeBytes(PrivateValue.mayBeSealed))
+        }
+    }
+
     private func requestPort(_ details: PortDetails) async throws {
         _ = try await cluster.beta.registry.ports.request(
             of: number,

@@ -1,3 +1,4 @@
+import Glibc
 import Numbering
 
 /// A private value as it is encoded in a record: either plain fields, or one field with `SealedText`.
@@ -37,10 +38,11 @@ package struct PrivateValue: Equatable, Sendable {
 
     /// Whether content may have a sealed value. This is quick enough for every read.
     package static func mayBeSealed(in content: UnsafeRawBufferPointer) -> Bool {
-        let mark = mark
-        for offset in 0..<max(0, content.count - markCount)
-        where content.loadUnaligned(fromByteOffset: offset, as: UInt32.self) == mark {
-            return true
+        guard var position = content.baseAddress else { return false }
+        let (end, first) = (position + content.count, Int32(markBytes[0]))
+        while let found = UnsafeRawPointer(memchr(position, first, end - position)) {
+            if isSealed(UnsafeRawBufferPointer(start: found, count: end - found)) { return true }
+            position = found + 1
         }
         return false
     }

@@ -48,20 +48,20 @@ package struct CompanyBoundary: Hashable, Sendable {
 extension Caller {
     /// The boundary that approvals hold this caller to, if any.
     package var enforcedBoundary: CompanyBoundary? {
-        credential.boundary?.force == .enforced ? credential.boundary : nil
+        !$boundary.isEmpty && boundary?.force == .enforced ? boundary : nil
     }
 
     /// The caller as it asks for a referee's decision. It passes the authorization table, but writes nothing across its boundary.
     package var proposing: Caller {
         var caller = self
-        if enforcedBoundary != nil { caller.credential.boundary?.force = .proposing }
+        if enforcedBoundary != nil { caller.boundary?.force = .proposing }
         return caller
     }
 
     /// The caller as it makes a change that has been judged already.
     package var unbounded: Caller {
         var caller = self
-        caller.credential.boundary = nil
+        caller.boundary = nil
         return caller
     }
 

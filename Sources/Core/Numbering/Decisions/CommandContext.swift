@@ -123,7 +123,7 @@ public struct CommandContext: Hashable, Sendable {
             requestID: requestID
         )
         if isAttempt, let previous { provenance.trailingAttempts = previous.trailingAttempts &+ 1 }
-        if let boundary = caller.credential.boundary, boundary.force != .advisory { provenance.boundary = boundary }
+        if let boundary = caller.boundary, boundary.force != .advisory { provenance.boundary = boundary }
         return provenance
     }
 

@@ -49,7 +49,7 @@ public struct AddHook: Sendable {
             madeBy: context.caller.actor,
             provenance: provenance
         )
-        if ocn == nil { record.company = context.caller.credential.boundary?.company }
+        if ocn == nil { record.company = context.caller.boundary?.company }
         context.sign(&record, operation: .manageHooks, digest: digest, version: version, previous: nil)
         return .write(record)
     }

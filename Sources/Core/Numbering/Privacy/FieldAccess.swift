@@ -72,10 +72,7 @@ public struct Stake: Sendable {
 
     /// The stake in a record of a carrier, which may have a port.
     package init(of caller: Caller?, in carrier: OCN?, port: (OCN, OCN?)? = nil, isOwner: Bool = false) {
-        let between = port.map { Stake(of: caller, between: $0, and: $1) } ?? Stake()
-        self.init(isCarrier: caller?.isCarrier(carrier) == true, isPortCarrier: between.isPortCarrier, isOwner: isOwner)
-        overseesCarrier = caller?.oversees(carrier) == true
-        overseesPort = between.overseesPort
+        self = caller?.stake(in: carrier, port: port, isOwner: isOwner) ?? Stake(isOwner: isOwner)
     }
 
     /// The stake in a port.
@@ -88,5 +85,15 @@ public struct Stake: Sendable {
     package init(of caller: Caller, inCredentialOf holder: Caller, isOwner: Bool = false) {
         self.init(isCarrier: caller.isCarrier(holder.ocn), isOwner: isOwner)
         overseesCarrier = caller.role.isForAllCarriers && !caller.isBarred(from: holder)
+    }
+}
+
+extension Caller {
+    /// Every field of an answer asks for this. As a method, it borrows the caller, where an optional would copy it.
+    func stake(in carrier: OCN?, port: (OCN, OCN?)?, isOwner: Bool) -> Stake {
+        let between = port.map { Stake(of: self, between: $0, and: $1) } ?? Stake()
+        var stake = Stake(isCarrier: isCarrier(carrier), isPortCarrier: between.isPortCarrier, isOwner: isOwner)
+        (stake.overseesCarrier, stake.overseesPort) = (oversees(carrier), between.overseesPort)
+        return stake
     }
 }

@@ -46,12 +46,7 @@ extension NumberRecord {
 
     func stake(of caller: Caller?) -> Stake {
         guard let caller else { return Stake() }
-        return Stake(
-            of: caller,
-            in: ocn,
-            port: port.map { ($0.gaining, $0.losing) },
-            isOwner: caller.isServed(with: self)
-        )
+        return caller.stake(in: ocn, port: port.map { ($0.gaining, $0.losing) }, isOwner: caller.isServed(with: self))
     }
 }
 

@@ -17,6 +17,9 @@ public struct Caller: Hashable, Sendable {
     /// The customer that the caller belongs to, or `nil` if the role is not `.customer`.
     public var customer: CustomerID?
     @Boxed public var credential: Credential
+    /// Set for the administrators and auditors of a shared cluster, when they authenticate. It has its own box, because
+    /// every field of an answer asks for it, and unboxing the credential copies all of it.
+    @Boxed package var boundary: CompanyBoundary?
 
     public init(
         role: Role,

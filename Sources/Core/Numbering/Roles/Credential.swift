@@ -15,8 +15,6 @@ public struct Credential: Emptiable, Hashable, Sendable {
     package var company: String?
     /// See `AccountRecord.sponsor`.
     package var sponsor: String?
-    /// Set for the administrators and auditors of a shared cluster, when they authenticate.
-    package var boundary: CompanyBoundary?
 
     /// A credential with no details.
     public static let none = Credential()

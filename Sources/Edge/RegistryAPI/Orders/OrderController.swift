@@ -22,7 +22,7 @@ struct OrderController: Controller {
         var order = Order(operation: Order.Operation(body.operation), selection: try selection(body, unread: &unread))
         order.ocn = body.ocn
         if body[json: \.ocn] == .null, command.caller.role == .systemAdministrator, order.spansCarriers {
-            let whose = command.caller.credential.boundary == nil ? "every carrier's" : "your company's"
+            let whose = command.caller.boundary == nil ? "every carrier's" : "your company's"
             throw .field("ocn", "must not be null; omit it to change \(whose) numbers")
         }
         order.changes = try await NumberFieldValues.changes(
