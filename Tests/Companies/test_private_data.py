@@ -1,5 +1,6 @@
 """Follows "Private data" in docs/operating/COMPANIES.md with real nodes."""
 
+import datetime
 import json
 import os
 import re
@@ -10,7 +11,7 @@ import unittest
 from company import PROGRAM, Company, open_network, wait_for
 
 CARRIERS = {"alpha": "9104", "beta": "073H", "gamma": "6529"}
-NUMBER, PORTED = "+12127361000", "+12127361001"
+NUMBER, PORTED, DUE = "+12127361000", "+12127361001", "+12127361002"
 BILLING = f"""number,Account Name,Account No,notes,tags,reference
 {NUMBER},Quokka Dental,quokka-4711,quokka note,quokkatag,quokka-line
 {PORTED},Quokka Dental,quokka-4711,,,
@@ -132,6 +133,10 @@ class PrivateData(SealingTest):
         alpha, beta = self.alpha, self.beta
         details = "--name Quokka --account quokka-4711"
         alpha.run(f"port request {PORTED} --without-pin --yes {details} {self.carrier_key(alpha)}")
+        beta.run(f"number allocate {DUE} --set notes=quokka {self.billing}")
+        alpha.run(f"port request {DUE} --without-pin --yes {details} --ocn 9104")
+        soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=10)
+        beta.run(f"port approve {DUE} --due {soon:%FT%TZ} --yes {self.billing}")
         order = f"order place allocate --count {JOB_SIZE} --area-code 312 --set tags=quokkajob --yes"
         beta.launch("order", f"{order} {self.billing}")
         client = beta.processes["order"]
@@ -140,6 +145,7 @@ class PrivateData(SealingTest):
         beta.kill("node-2")
         beta.stop("order")
         shutil.rmtree(beta.folder / "cluster/node-2")
+        self.others_go_on()
 
         file = beta.folder / "cluster/company.key"
         kept = file.rename(beta.folder / "kept.key")
@@ -151,6 +157,13 @@ class PrivateData(SealingTest):
         beta.run(f"cluster join cluster {self.place(4)} --company beta --node {alpha.url} --replace 2")
         self.start(beta, 4)
         self.beta_has_its_port_and_job()
+
+    def others_go_on(self):
+        gamma = self.gamma
+        gamma.run("number allocate +12127363000 --ocn 6529")
+        self.assertIn("073H", gamma.run(f"number route {NUMBER}").stdout)
+        wait_for("the stored port", lambda: "completePort" in gamma.run(f"number history {DUE} --format json").stdout)
+        wait_for("the new route", lambda: "9104" in gamma.run(f"number route {DUE}").stdout)
 
     def job_is_running(self):
         return "working" in self.beta.run(f"order list {self.billing}").stdout
@@ -264,6 +277,8 @@ class KeyAdoption(SealingTest):
             elif re.match(r"0\.5\.", self.alpha.execute(released, "--version").stdout):
                 self.wait_for_state(self.beta, f"Not sealed. Node {node} runs 0.5.0")
             company.stop(f"node-{node}")
+            other = self.alpha if company is self.gamma else self.gamma
+            other.run(f"number allocate +1212736300{node} --ocn {CARRIERS[other.name]}")
             self.start(company, node)
         self.wait_for_state(self.beta, "stored before sealing stays readable")
         self.wait_for_state(self.alpha, "no company.key")
