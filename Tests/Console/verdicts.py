@@ -35,7 +35,7 @@ def verdict_tests(demo, pages):
         page.shows("6 numbers belong to Example Dental and match. 2 numbers belong to another customer.")
         page.find("#verdict .btn-accent").send_keys(Keys.TAB)
         assert page.driver.switch_to.active_element.value_of_css_property("outline-style") == "solid"
-        page.press("Approve the 6").press("Reject the 2").shows("The port of 2 numbers was rejected")
+        page.press("Approve 6, reject 2").shows("The port of 2 numbers that didn't match was rejected")
         states = [row["state"] for row in demo.call("GET", "/v1/port-orders/" + order["id"], gaining)["numbers"]]
         assert states == ["approved"] * 6 + ["rejected"] * 2, states
         for number in NUMBERS[8:]:

@@ -12,6 +12,7 @@ public struct AddressedNotice: Hashable, Sendable {
     package var notBefore: Timestamp?
     /// The only nodes that send the notice, if its address is sealed.
     package var senders: [UInt16]?
+    package var advice: PortAdvice?
 }
 
 /// The notices that one version of a number or a port order causes.
@@ -46,6 +47,11 @@ extension Messages {
         ocn.map { Recipients(records).desk(of: $0).map { .mail($0.mail) } } ?? []
     }
 
+    func desk(of ocn: OCN?) -> [Addressee] {
+        guard let ocn else { return [] }
+        return addresses(of: ocn).map { Addressee(address: $0, reader: .desk(ocn)) }
+    }
+
     func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "OCN \(ocn)" }
 
     /// Addresses a notice about a port. A call waits for the morning, unless a port that is `due` can't.
@@ -53,10 +59,12 @@ extension Messages {
         _ event: NotificationEvent,
         cause: String,
         to addressee: Addressee,
+        advice: PortAdvice?,
         at time: Timestamp,
         due: Timestamp? = nil
     ) -> AddressedNotice {
         var notice = AddressedNotice(event: event, cause: cause, address: addressee.address, senders: addressee.senders)
+        notice.advice = advice
         if case .voice(let line) = notice.address {
             notice.notBefore = TimeZones.zone(of: line, in: records).morning(forCallAt: time, due: due)
         }
@@ -66,53 +74,55 @@ extension Messages {
     // MARK: - Numbers
 
     private func notices(_ cause: NoticeCause) -> [AddressedNotice] {
-        cause.record.notices(after: cause.former, company: company).flatMap { notice in
-            notice.audience.flatMap { addressees(of: $0, notice, cause) }.oncePerAddress { $0 }
-                .map { addressee in
-                    let (event, time) = (notice.event, cause.record.provenance.time)
-                    return switch event {
-                    case .portRequested, .portPending:
-                        portNotice(event, cause: notice.cause, to: addressee, at: time, due: cause.record.port?.dueAt)
-                    case .portCompleted, .portRejected, .portStopped:
-                        portNotice(event, cause: notice.cause, to: addressee, at: time)
-                    default:
-                        AddressedNotice(
-                            event: event,
-                            cause: notice.cause,
-                            address: addressee.address,
-                            senders: addressee.senders
-                        )
-                    }
+        cause.record.notices(after: cause.former, company: company).flatMap { notice -> [AddressedNotice] in
+            let (event, adviser) = (notice.event, PortAdviser(notice, of: cause.record, self))
+            let announced: Timestamp? =
+                switch event {
+                case .portRequested, .portPending: cause.record.port?.dueAt
+                default: nil
                 }
+            let readers = notice.audience.flatMap { addressees(of: $0, notice, cause, isAboutPort: adviser != nil) }
+            return readers.oncePerAddress { $0 }.map { addressee -> AddressedNotice in
+                guard let adviser else {
+                    return AddressedNotice(
+                        event: event,
+                        cause: notice.cause,
+                        address: addressee.address,
+                        senders: addressee.senders
+                    )
+                }
+                let (advice, time) = (adviser.advice(to: addressee.reader), cause.record.provenance.time)
+                return portNotice(event, cause: notice.cause, to: addressee, advice: advice, at: time, due: announced)
+            }
         }
     }
 
     private func addressees(
         of audience: NumberNotice.Audience,
         _ notice: NumberNotice,
-        _ cause: NoticeCause
+        _ cause: NoticeCause,
+        isAboutPort: Bool
     ) -> [Addressee] {
         // A port or a release removes the owner from the record, so find the owner to notify in the previous version.
         let owned = notice.concernsFormerOwner ? cause.former ?? cause.record : cause.record
-        var found: [ContactAddress]
         switch audience {
         case .subscriber:
             if case .released = notice.event, !owned.hasSubscriber { return [] }
-            found = [owned.lineAddress] + owned.contacts.addresses
+            var found = [isAboutPort ? owned.portAddress : owned.lineAddress] + owned.contacts.addresses
             if case .contactChanged = notice.event, let former = owned.contacts.former { found.append(former) }
+            return found.map(owned.subscriber(at:))
         case .customer: return owned.customer.map(Recipients(records).addressees) ?? []
-        case .carrier: found = addresses(of: cause.record.ocn)
-        case .losingCarrier: found = addresses(of: notice.losing)
-        case .gainingCarrier: found = addresses(of: notice.gaining)
+        case .carrier: return desk(of: cause.record.ocn)
+        case .losingCarrier: return desk(of: notice.losing)
+        case .gainingCarrier: return desk(of: notice.gaining)
         }
-        return found.map { Addressee(address: $0) }
     }
 
     // MARK: - Port orders
 
     private func notices(_ cause: PortOrderCause) async -> [AddressedNotice] {
         let order = cause.order
-        let due = TimeZones.zone(of: order, in: records).words(order.dueAt)
+        let zone = TimeZones.zone(of: order, in: records)
         var addressed: [AddressedNotice] = []
         for notice in order.notices(after: cause.former) {
             let all = OrderedNumbers(
@@ -121,13 +131,26 @@ extension Messages {
                 order: order.id,
                 reference: order.reference?.unlessSealed
             )
-            let desks = notice.carriers.flatMap { addresses(of: $0) }.map { OrderListener(address: $0, numbers: all) }
-            let owners = await listeners(to: notice.numbers, of: order, includingLines: notice.isForLines)
+            let due = zone.words(notice.kind == .dateProposed ? order.proposedDueAt ?? order.dueAt : order.dueAt)
+            let adviser = await PortAdviser(notice, of: order, self)
+            let desks = notice.carriers.flatMap(desk).map { OrderListener(addressee: $0, numbers: all) }
+            let owners = await listeners(
+                to: notice.isForOwners ? notice.numbers : [],
+                of: order,
+                includingLines: notice.isForLines
+            )
             let announced = notice.kind == .requested || notice.kind == .moved ? order.dueAt : nil
             for listener in (desks + owners).oncePerAddress(\.addressee) {
                 let event = order.event(notice.kind, listener.numbers, due: due, company: company)
                 addressed.append(
-                    portNotice(event, cause: notice.cause, to: listener.addressee, at: order.updatedAt, due: announced)
+                    portNotice(
+                        event,
+                        cause: notice.cause,
+                        to: listener.addressee,
+                        advice: adviser.advice(to: listener.addressee.reader),
+                        at: order.updatedAt,
+                        due: announced
+                    )
                 )
             }
         }

@@ -18,12 +18,6 @@ public struct OrderListener: Sendable {
     public var address: ContactAddress { addressee.address }
 }
 
-extension OrderListener {
-    init(address: ContactAddress, numbers: OrderedNumbers) {
-        self.init(addressee: Addressee(address: address), numbers: numbers)
-    }
-}
-
 extension Messages {
     /// Returns the port order versions written since the given time, in time order, skipping rows that were already
     /// seen.
@@ -80,8 +74,8 @@ extension Messages {
             guard let entry = records.local(RegisterKeys.key(number), as: NumberRecord.self) else { continue }
             var addressees: [Addressee] = []
             for record in await owned(entry) {
-                var own = record.contacts.addresses.map { Addressee(address: $0) }
-                let line = Addressee(address: record.lineAddress)
+                var own = record.contacts.addresses.map(record.subscriber(at:))
+                let line = record.subscriber(at: record.portAddress)
                 // All nodes must agree whether the line is told, so a sealed address doesn't count.
                 var isUnreached: Bool { own.allSatisfy { $0.senders != nil } }
                 // A subscriber without contacts can be reached only at the number itself, even if the number belongs to a

@@ -31,18 +31,31 @@ extension Messages {
         return owners
     }
 
+    private func advice(to reader: Addressee.Reader, on reversal: PortReversalRecord, _ zone: CivilZone) -> PortAdvice?
+    {
+        guard case .desk(let ocn) = reader else { return nil }
+        let step: PortAdvice.Step =
+            switch reversal.state {
+            case .requested: .answerReversal(by: zone.words(deadline: reversal.respondBy))
+            case .completed: ocn == reversal.port.losing ? .testCalls : .disconnect
+            default: .nothing
+            }
+        return PortAdvice(step, link: link(to: "/port-reversals/" + reversal.id.uuid, for: ocn))
+    }
+
     private func notices(_ reversal: PortReversalRecord) async -> [AddressedNotice] {
         let numbers = reversal.numbers.isEmpty ? .sortedOnce(reversal.skipped.values.joined()) : reversal.numbers
         guard let notice = reversal.notice, let first = numbers.first else { return [] }
         let all = OrderedNumbers(first: first, count: numbers.count, order: reversal.id)
-        var listeners = notice.carriers.flatMap { addresses(of: $0) }.map { OrderListener(address: $0, numbers: all) }
+        var listeners = notice.carriers.flatMap(desk).map { OrderListener(addressee: $0, numbers: all) }
         if notice.kind == .completed {
             listeners += await self.listeners(to: numbers, id: reversal.id, includingLines: true) {
                 await owners(of: $0, around: reversal.port)
             }
-            // As with a single port, the number itself is always told.
+            // As with a single port, the number itself is always told, but only once.
             if !reversal.isWholeOrder, let entry = records.local(RegisterKeys.key(first), as: NumberRecord.self) {
-                listeners.append(OrderListener(address: entry.record.lineAddress, numbers: all))
+                listeners.removeAll { $0.address == entry.record.lineAddress }
+                listeners.append(OrderListener(addressee: Addressee(address: entry.record.portAddress), numbers: all))
             }
         }
         let (gaining, losing) = (company(reversal.port.gaining), company(reversal.port.losing))
@@ -51,6 +64,7 @@ extension Messages {
                 .portReversal(notice, listener.numbers, gaining: gaining, losing: losing),
                 cause: "port reversal \(reversal.id.uuid)",
                 to: listener.addressee,
+                advice: advice(to: listener.addressee.reader, on: reversal, TimeZones.zone(of: first, in: records)),
                 at: reversal.provenance.time
             )
         }

@@ -6,6 +6,19 @@ struct Addressee: Hashable {
     let address: ContactAddress
     /// The only nodes that send there, if the address is sealed.
     var senders: [UInt16]?
+    var reader: Reader = .owner(hasLogin: false)
+
+    enum Reader: Hashable {
+        case desk(OCN)
+        case owner(hasLogin: Bool)
+    }
+}
+
+extension NumberRecord {
+    /// Addresses the number's subscriber at one of its contacts, or at the line itself.
+    func subscriber(at address: ContactAddress) -> Addressee {
+        Addressee(address: address, reader: .owner(hasLogin: password != nil))
+    }
 }
 
 extension Array {
@@ -53,7 +66,7 @@ public struct Recipients {
     /// Returns the email addresses of those people, as far as this node writes to them. They may repeat.
     func addressees(of id: CustomerID) -> [Addressee] {
         let contact = contact(of: id) { MailAddress($0.mail).map { .mail($0) } }
-        return users(of: id).map { Addressee(address: .mail($0.mail)) } + contact
+        return users(of: id).map { Addressee(address: .mail($0.mail), reader: .owner(hasLogin: true)) } + contact
     }
 
     /// Returns the phone of a customer's contact, if any. A number that the registry doesn't know may not take texts.

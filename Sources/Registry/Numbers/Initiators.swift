@@ -85,7 +85,7 @@ extension PortOrderRecord {
             default: return order.removals.contains { $0.numbers.isSortedAndContains(version.number) }
             }
         }
-        // An earlier due date withdraws an approval, and the next approval is another version of the number.
+        // Up to 0.5.0, an earlier due date withdraws an approval, and the next approval is another version of the number.
         if version.provenance.operation == .approvePort, reschedulings > port.orderReschedulings { return false }
         return isTaken(in: self) && !(former.map(isTaken) ?? false)
     }

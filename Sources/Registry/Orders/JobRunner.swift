@@ -195,14 +195,24 @@ struct JobRunner {
             return numbers.compactMap { number in outcomes[number].map { .init(number: number, outcome: $0) } }
         }
 
-        return try await orders.deciding(order, numbers, job.request) { listed in
+        // A lock takes its watch when its command is built. The watch collects nothing until it observes.
+        let watch = RouteWatch(isCounting: job.countsRoutes)
+        return try await RouteWatch.$current.binding(watch) { () async throws(OrderError) in
+            try await decide(numbers, of: order, in: &job, watch)
+        }
+    }
+
+    private func decide(_ numbers: [TelephoneNumber], of order: Order, in job: inout OrderJob, _ watch: RouteWatch)
+        async throws(OrderError) -> [OrderReport.Result]
+    {
+        try await orders.deciding(order, numbers, job.request) { listed in
             var items = listed
             if case .holdings(let query) = job.selection {
                 for index in items.indices {
                     items[index].require(query.ocn, job.resolved(query).customer, at: records.now)
                 }
             }
-            let (isTrial, watch) = (job.step == .checking, RouteWatch(isCounting: job.countsRoutes))
+            let isTrial = job.step == .checking
             let results = await watch.observing {
                 isTrial ? await orders.dryRun(of: items, spent: job.quota) : await orders.decide(items)
             }

@@ -165,7 +165,11 @@ extension Orders {
         let held = await self.numbers.holds(liftedBy: action, among: numbers, context.caller)
         let exit = action.exit(self.numbers.orderBook, context.caller)
         return numbers.map {
-            Item(number: $0, command: action.command(on: $0, context, isOnHold: held.contains($0)), exit: exit)
+            Item(
+                number: $0,
+                command: action.watchedCommand(on: $0, context, isOnHold: held.contains($0), in: records),
+                exit: exit
+            )
         }
     }
 

@@ -6,6 +6,8 @@ package struct PortIn: Sendable {
     package var draft: PortOrderDraft
     /// The PINs of single numbers, which take precedence over the draft's.
     package var pins: [TelephoneNumber: PINText] = [:]
+    /// The accounts and dates of single numbers, which take precedence over the draft's and over `accounts`.
+    package var rows: [TelephoneNumber: PortRow] = [:]
     /// The account number at each losing carrier. The draft's goes only to the first one that has to approve.
     package var accounts: [OCN: String?] = [:]
     /// The customer that the routing names, if it is to be added.
@@ -29,7 +31,7 @@ package struct PortInPlan: Sendable {
         case order(PortOrderRecord)
     }
 
-    /// The numbers that have one losing carrier, country and PIN.
+    /// The numbers that have one losing carrier, country, PIN, account and date.
     package struct Group: Sendable {
         /// It is `nil` only if a PIN without numbers was refused.
         package internal(set) var losing: OCN?
@@ -45,6 +47,10 @@ package struct PortInPlan: Sendable {
         package internal(set) var unrouted: [TelephoneNumber] = []
         package internal(set) var idle: [TelephoneNumber] = []
         package internal(set) var ignoredFields: [NumberField] = []
+        /// Whether the account number comes from the numbers' own rows.
+        package internal(set) var hasOwnAccount: Bool = false
+        /// Whether other rows name their accounts, and the losing carrier gets nothing to check for these.
+        package internal(set) var lacksAccount: Bool = false
         package internal(set) var draft: PortOrderDraft
         /// The request that places the order, or `nil` for a single port.
         var orderRequest: RegistryRequest?

@@ -7,7 +7,15 @@ extension PortIns {
     private enum GroupKey: Hashable {
         case placed(slot: Int)
         case single(TelephoneNumber)
-        case shared(losing: OCN, country: UInt16, pin: PINText?, only: TelephoneNumber?)
+        case shared(losing: OCN, country: UInt16, pin: PINText?, only: TelephoneNumber?, RowKey)
+    }
+
+    private struct RowKey: Hashable {
+        let account: String?
+        let dueAt: Timestamp?
+
+        /// One account's numbers can be in several zones, so dates are compared as they were written.
+        init(_ row: PortRow?) { (account, dueAt) = (row?.account, row?.dueAt(in: .utc, otherwise: nil)) }
     }
 
     /// Returns the records that the ports start from.
@@ -47,7 +55,14 @@ extension PortIns {
                 // Only carriers place orders.
                 keys[number] =
                     request.caller.role.isServed
-                    ? .single(number) : .shared(losing: losing, country: number.callingCode, pin: pin, only: only)
+                    ? .single(number)
+                    : .shared(
+                        losing: losing,
+                        country: number.callingCode,
+                        pin: pin,
+                        only: only,
+                        RowKey(portIn.rows[number])
+                    )
             } else {
                 plan.obstacles[number] = NumberRecord.obstacles(
                     toOrdering: record,
@@ -61,16 +76,16 @@ extension PortIns {
         var members = Dictionary(grouping: listed.filter { keys[$0] != nil }) { keys[$0] }
         guard members.count <= PortIn.maximumGroups else {
             let rule =
-                "would need \(members.count) ports or orders, one for each losing carrier and PIN, and for each number with a chosen PIN, but the limit is \(PortIn.maximumGroups); split the list"
+                "would need \(members.count) ports or orders, one for each losing carrier, PIN, account and date, and for each number with a chosen PIN, but the limit is \(PortIn.maximumGroups); split the list"
             throw FieldError(field: "numbers", value: "", rule: rule)
         }
         var free = slots.indices.filter { placed[$0] == nil }[...]
         for first in listed {
             guard let key = keys[first], let numbers = members.removeValue(forKey: key)?.sorted() else { continue }
             var group = PortInPlan.Group(losing: held[first]?.ocn, numbers: numbers, draft: portIn.draft(for: numbers))
-            if let due = portIn.localDue.flatMap({ Timestamp(typed: $0, in: orders.calendar(of: numbers).zone) }) {
-                group.draft.dueAt = due
-            }
+            let zone = orders.calendar(of: numbers).zone
+            let common = portIn.localDue.flatMap { Timestamp(typed: $0, in: zone) } ?? group.draft.dueAt
+            group.draft.dueAt = portIn.rows[first]?.dueAt(in: zone, otherwise: common) ?? common
             switch key {
             case .placed(let slot):
                 group.orderRequest = slots[slot]
@@ -83,9 +98,10 @@ extension PortIns {
                         "needs a port order, as do a reference, remarks and routing by number, and only a carrier can place one"
                 )
             case .single: if let port = requested[first] { group.note(port, isReplay: true) }
-            case .shared(let losing, let country, nil, _)
+            case .shared(let losing, let country, nil, _, let row)
             where placed.values.contains(where: {
                 $0.losing == losing && $0.pin == nil && $0.numbers.first?.callingCode == country
+                    && RowKey($0.numbers.first.flatMap { portIn.rows[$0] }) == row
             }):
                 throw RequestFailure.rejected(.requestIDReused(.requestPort))
             case .shared: if group.draft.needsOrder { group.orderRequest = free.popFirst().map { slots[$0] } }
@@ -93,6 +109,7 @@ extension PortIns {
             plan.groups.append(group)
         }
         try portIn.keepApart(&plan.groups, names: records.tables.company)
+        try portIn.applyRows(to: &plan.groups)
         return held
     }
 
@@ -123,6 +140,39 @@ extension PortIn {
         (part.numbers, part.pin, part.routing.numbers) = (numbers, pins[numbers[0]] ?? draft.pin, [:])
         for number in numbers { part.routing.numbers[number] = draft.routing.numbers[number] }
         return part
+    }
+
+    /// Gives each group the details of its rows, of which any one can have the name or the postal code.
+    fileprivate func applyRows(to groups: inout [PortInPlan.Group]) throws(FieldError) {
+        let hasAccounts = rows.values.contains { $0.account != nil }
+        var carriers: [String?: OCN] = [:]
+        for (index, group) in groups.enumerated() {
+            var own = PortDetails.none
+            for number in group.draft.numbers ?? [] {
+                guard let details = rows[number]?.details else { continue }
+                for case (let what, let one?, let other?) in [
+                    ("name", own.name, details.name), ("postal code", own.postalCode, details.postalCode),
+                ]
+                where one != other && one.listKey != other.listKey {
+                    let rule =
+                        "must have one \(what) for each account, but \(number) has another than the rest of its account"
+                    throw FieldError(field: "numbers", value: "", rule: rule)
+                }
+                own = own.completed(from: details)
+            }
+            // With the name and the account number, a second carrier could request the customer's other numbers.
+            if own.accountNumber != nil, let losing = group.losing, let first = group.numbers.first,
+                carriers.updateValue(losing, forKey: rows[first]?.account) ?? losing != losing
+            {
+                let rule =
+                    "must have one losing carrier for each account number, but \(first) has another than the rest of its account; give it its own account number, or port it with another list"
+                throw FieldError(field: "numbers", value: "", rule: rule)
+            }
+            let details = own.completed(from: group.draft.details)
+            (groups[index].draft.details, groups[index].hasOwnAccount) = (details, own.accountNumber != nil)
+            groups[index].lacksAccount =
+                hasAccounts && group.draft.pin == nil && details.accountNumber == nil && details.name == nil
+        }
     }
 
     /// Keeps one carrier's account number and PIN from the others, even if all of its numbers are left out later.

@@ -287,11 +287,19 @@ public final class PortOrders: Sendable {
         _ step: ChangePortOrder.Step,
         numbers: [TelephoneNumber]? = nil,
         remarks: String? = nil,
+        seenReschedulings: UInt32? = nil,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortOrderRecord>> {
         await .of {
             let remarks = try PortDetails.text(remarks, "remarks", atMost: PortDetails.remarksLength)
-            return await ports.changeOrder(id, step, numbers: numbers, remarks: remarks, request)
+            return await ports.changeOrder(
+                id,
+                step,
+                numbers: numbers,
+                remarks: remarks,
+                seenReschedulings: seenReschedulings,
+                request
+            )
         }
     }
 

@@ -13,6 +13,8 @@ public struct PortEntry: Sendable {
     public enum Task: Hashable, Sendable {
         /// Approve or reject a port-out.
         case respond
+        /// Accept or decline an earlier date for a port-out.
+        case answerDate
         /// Correct and resubmit a failed port-in, or dismiss it.
         case correct
         /// Resolve a conflict with the other carrier.
@@ -52,6 +54,8 @@ public struct PortEntry: Sendable {
     public private(set) var isReversed = false
     /// The numbers that the losing carrier rejected from an order, by reason.
     public private(set) var rejections: [PortOrderRemoval] = []
+    /// When the request for an earlier date lapses, if there is one.
+    private var proposalLapsesAt: Timestamp?
     /// The carrier that must answer a request to reverse a port.
     private var respondent: OCN?
     let customer: CustomerID?
@@ -110,7 +114,8 @@ public struct PortEntry: Sendable {
         cause = order.lastFailure?.cause
         rejections = order.removals.filter { $0.state == .rejected }
         self.customer = customer
-        nextEventAt = state == .requested ? min(order.respondBy, order.closesAt) : state.isOpen ? order.dueAt : nil
+        proposalLapsesAt = order.proposalLapsesAt
+        nextEventAt = state == .requested ? order.answerDeadline : state.isOpen ? order.dueAt : nil
         failure = order.lastFailure.flatMap { last in
             let until = last.at.adding(days: policy.resubmissionDays)
             guard order.needsCorrection, uncorrected > 0, now < until else { return nil }
@@ -153,6 +158,8 @@ public struct PortEntry: Sendable {
             entry.task = .resolveConflict
         } else if state == .requested, let ocn, ocn == losing {
             entry.task = .respond
+        } else if let proposalLapsesAt, let ocn, ocn == losing {
+            (entry.task, entry.deadline) = (.answerDate, proposalLapsesAt)
         } else if let failure, ocn == gaining {
             entry.task = .correct
             // The numbers that failed in an order can port with the others only if they are corrected in time.

@@ -14,6 +14,9 @@ public struct PortEvent: Sendable {
         case restored
         case resubmitted
         case rescheduled(to: Timestamp)
+        case dateProposed(Timestamp)
+        /// The proposed date was declined or withdrawn, or it lapsed.
+        case dateKept
         case rerouted
         case expired
         case completed
@@ -247,6 +250,10 @@ extension PortOrderRecord {
                 add(.approved, isByUser ? provenance.time : former.respondBy, party, count: approved)
             }
             if dueAt != former.dueAt { add(.rescheduled(to: dueAt), provenance.time, changedBy) }
+            if let proposedDueAt, proposedDueAt != former.proposedDueAt {
+                add(.dateProposed(proposedDueAt), provenance.time, .gaining)
+            }
+            if let end = endOfProposal(in: former) { add(.dateKept, end.time, end.party) }
             if provenance.operation == .setRouting, !provenance.isResealed {
                 add(.rerouted, provenance.time, provenance.party(.gaining))
             }

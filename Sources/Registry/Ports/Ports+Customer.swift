@@ -110,7 +110,7 @@ extension Ports {
         let action: NumberAction = isLocked ? .lock(nil) : .unlock(nil)
         return await allNumbers(of: id, for: isLocked ? .lockNumber : .unlockNumber, request.caller).flatMap { all in
             let context = context(forMany: request)
-            let commands = all.map { action.command(on: $0, context) }
+            let commands = all.map { action.watchedCommand(on: $0, context, in: records) }
             let results = await runInParts(commands, on: all)
             guard let exit = action.exit(orderBook, request.caller) else { return .done(results, isReplay: false) }
             return .done(await exit.rerun(commands, blockedIn: results), isReplay: false)

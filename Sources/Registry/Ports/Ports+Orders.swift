@@ -5,23 +5,42 @@ import Wire
 /// Handles actions on a port that belongs to a port order, by applying the actions to the port order.
 extension Ports {
     /// Applies a carrier's action to all or some numbers of an order.
+    ///
+    /// A first approval of exactly the matching numbers rejects the mismatched ones, unless it `isForOneNumber`. Any other
+    /// approval can be one of several, so it only keeps silence from approving them.
     func changeOrder(
         _ id: Identifier,
         _ step: ChangePortOrder.Step,
         numbers: [TelephoneNumber]?,
         remarks: String? = nil,
+        seenReschedulings: UInt32? = nil,
+        isForOneNumber: Bool = false,
         _ request: RegistryRequest
     ) async -> Answer<Versioned<PortOrderRecord>> {
         let present = await PortOrderRecord.latest(id, in: records)
         guard case .done(let entry, _) = present else { return present }
         let order = entry.record
         var change = change(of: order, step, numbers: numbers, request)
-        change.remarks = remarks
+        (change.remarks, change.seenReschedulings) = (remarks, seenReschedulings)
         change.customer = await orderBook.customer(of: numbers, for: request.caller)
+        if step == .approve, let approved = change.numbers, order.agreed.isEmpty,
+            request.caller.sides(with: order.losing, against: order.gaining),
+            let verdict = await records.verdict(on: order)
+        {
+            // A node that lags or can't read the customers would take a mismatch for an unchecked number.
+            let canTell = records.status.isCaughtUp && records.refusalOfPrivateData(of: order.losing) == nil
+            change.mismatched = canTell ? verdict.numbers(where: \.isMismatch) : order.asked
+            change.rejectsMismatched =
+                canTell && !isForOneNumber && records.mayCompare(request.caller, as: order.losing)
+                && approved == verdict.numbers { $0 == .match }
+        }
         let answer: Answer<Versioned<PortOrderRecord>> =
             await records.run(RegisterKeys.key(portOrder: id), change.decide)
         if case .done(let changed, _) = answer, !records.isDryRun {
-            await orderBook.settleFirst(change.numbers ?? order.numbers, under: changed.record)
+            await orderBook.settleFirst(
+                [TelephoneNumber].sortedOnce((change.numbers ?? order.numbers) + change.mismatched),
+                under: changed.record
+            )
         }
         let caller = request.caller
         guard caller.role.isServed else { return answer.map { $0.visible(to: caller) } }
@@ -72,7 +91,7 @@ extension Ports {
         case .approve, .restore, .resubmit: return .rejected(.portOrdered(order))
         }
         return await throughOrder(number, request) {
-            await self.changeOrder(order, change, numbers: [number], remarks: remarks, $0)
+            await self.changeOrder(order, change, numbers: [number], remarks: remarks, isForOneNumber: true, $0)
         }
     }
 

@@ -225,17 +225,7 @@ public final class Ports: Sendable {
 
     /// Returns the business calendar for a number's location, which governs the deadlines of the number's port.
     /// Without a number, the zone is UTC.
-    public func calendar(of number: TelephoneNumber?) -> BusinessCalendar {
-        let plan = records.tables.policy.numbering.customs(of: number?.callingCode)
-        // A plan file lists its own extra holidays.
-        var calendar = BusinessCalendar(
-            zone: number.map { TimeZones.zone(of: $0, in: records) } ?? .utc,
-            holidays: plan.has(.builtIn) ? policy.holidays : [],
-            plan: plan
-        )
-        calendar.kind = number.flatMap(plan.kind)
-        return calendar
-    }
+    public func calendar(of number: TelephoneNumber?) -> BusinessCalendar { records.calendar(of: number) }
 
     /// Returns the calendar of a port order: that of its first number, with the rules of its strictest kind of number.
     package func calendar(ofOrder numbers: [TelephoneNumber]) -> BusinessCalendar {

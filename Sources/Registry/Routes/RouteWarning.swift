@@ -7,6 +7,13 @@ package struct RouteWarning: Sendable {
         case addressRemoved = "address-removed"
         case formerLRN = "former-lrn"
         case unchecked = "routes-unchecked"
+        /// A port lock leaves a port pending. These three differ in the step that can stop it.
+        case portToReject = "port-to-reject"
+        case portToDispute = "port-to-dispute"
+        case portToCancel = "port-to-cancel"
+
+        package var isAboutPort: Bool { [.portToReject, .portToDispute, .portToCancel].contains(self) }
+        package var code: String { isAboutPort ? "port-pending" : rawValue }
     }
 
     package let kind: Kind
@@ -21,6 +28,7 @@ package struct RouteWarning: Sendable {
     package func detail(_ written: (TelephoneNumber) -> String = { "\($0)" }) -> String {
         let numbers =
             example.map { written($0) + (count > 1 ? " and \(count - 1) more" : "") } ?? RouteImpact.numbers(count)
+        let pending = "The lock doesn't stop the pending port of \(numbers). "
         return switch kind {
         case .noRoute:
             "After this change, calls to \(numbers) have no route. They fail until the carrier sets an LRN or a SIP address."
@@ -29,6 +37,13 @@ package struct RouteWarning: Sendable {
         case .formerLRN:
             "After this change, calls to \(numbers) go to the default LRN from the time of the port-in. Set another LRN if that switch is retired."
         case .unchecked: "Not every route could be checked. List the numbers without a route afterward."
+        case .portToReject: pending + "To stop it, reject the port before its response deadline."
+        case .portToDispute:
+            pending
+                + "To stop it, dispute the port or reject it in its order, by noon of the business day before it is due."
+        case .portToCancel:
+            pending
+                + "Ask the subscriber, the customer, the gaining carrier or a system administrator to cancel the port."
         }
     }
 }

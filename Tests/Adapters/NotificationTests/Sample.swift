@@ -48,6 +48,8 @@ enum Sample {
             .portOrderRequested(numbers, gaining: text, due: text),
             .portOrderApproved(numbers, gaining: text, due: text),
             .portOrderMoved(.init(first: number, count: 1, order: numbers.order), gaining: text, due: text),
+            .portOrderDateProposed(numbers, gaining: text, due: text),
+            .portOrderDateKept(numbers, gaining: text, due: text),
             .portOrderCompleted(numbers, gaining: text, losing: text),
             .portOrderStopped(numbers, gaining: text, reason: text),
             .wrongPINs(number: number, until: noon), .portLockChanged(number: number, isLocked: true),

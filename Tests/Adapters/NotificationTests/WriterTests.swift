@@ -50,6 +50,35 @@ struct WriterTests {
         #expect("\(writer.content(event, channel: .sms))".contains("on Sat, Jan 31, 11:59 PM ET."))
     }
 
+    @Test(
+        "A carrier's email has its deadline, what silence means, and a link",
+        arguments: [nil, "https://own.example/"]
+    )
+    func advice(origin: String?) {
+        let event = NotificationEvent.portRequested(
+            number: Sample.number("12125550123"),
+            gaining: "X",
+            deadline: Sample.noon
+        )
+        let advice = PortAdvice(
+            .answer(by: "<Monday>", .approves, mismatches: 3),
+            link: .init(origin: origin, path: "/p")
+        )
+        let message = MessageWriter(origin: "https://any.example").message(
+            event,
+            advice: advice,
+            cause: "c",
+            to: .mail("a@b.c")
+        )
+        guard case .mail(let subject, let text, let html) = message.content else {
+            Issue.record("the notice is no email")
+            return
+        }
+        let link = origin == nil ? "https://any.example/p" : "https://own.example/p"
+        #expect(subject.hasPrefix("Answer needed") && html.contains("href=\"\(link)\"") && !html.contains("<Monday>"))
+        for part in ["by <Monday>", "approved automatically", "3 numbers", link] { #expect(text.contains(part)) }
+    }
+
     @Test("Voice calls spell out codes and numbers")
     func spelled() {
         let code = NotificationEvent.accessCode(code: "7Q4M-K2XD", expires: Sample.noon)

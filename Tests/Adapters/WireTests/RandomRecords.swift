@@ -210,6 +210,7 @@ extension Maker {
         port.isSimple = chance()
         port.routing = portRouting()
         port.didSetCallerName = chance()
+        port.proposedDueAt = optional { $0.time() }
         return port
     }
 
@@ -269,6 +270,8 @@ extension Maker {
         record.changedBy = optional { $0.element(PortParty.allCases) }
         record.hasLooseEnds = chance()
         record.hasIdleNumbers = chance()
+        record.needsAnswer = chance()
+        if record.state == .approved { record.proposedDueAt = time() }
         record.reschedulings = element([0, 1, 300])
         record.corrects = optional { $0.identifier() }
         record.isDismissed = chance()

@@ -146,14 +146,16 @@ struct PortOrderTests {
     }
 
     @Test(
-        "An earlier due date needs new approval and a later one does not; the losing carrier can delay a few days"
+        "An earlier due date is only proposed and a later one applies; the losing carrier can delay a few days"
     )
     func moves() throws {
         let agreed = try #require(change(try requested(), .approve, PortFixture.losing).written)
         let earlier = Self.dueAt.adding(days: -1)
         let later = Self.dueAt.adding(days: 7)
         #expect(change(agreed, .move(to: later), PortFixture.gaining).written?.state == .approved)
-        #expect(change(agreed, .move(to: earlier), PortFixture.gaining).written?.state == .requested)
+        let asked = try #require(change(agreed, .move(to: earlier), PortFixture.gaining).written)
+        #expect(asked.state == .approved && asked.dueAt == Self.dueAt && asked.proposedDueAt == earlier)
+        #expect(asked.settled(at: earlier).proposedDueAt == nil && asked.settled(at: earlier).state == .approved)
         #expect(change(agreed, .move(to: later), PortFixture.losing).refusal?.code == "field")
         let soon = try requested(dueAt: Fixture.noon.adding(days: 1))
         let moved = change(soon, .move(to: soon.dueAt.adding(days: 1)), PortFixture.losing).written

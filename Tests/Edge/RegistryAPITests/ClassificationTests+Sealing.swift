@@ -18,11 +18,11 @@ extension ClassificationTests {
         "NumberPort": """
         state gaining losing hasPIN requestedAt respondBy dueAt conflictUntil silence approvedAt cause wasDisputed
         changedAt changedBy cancelledIn order orderReschedulings formerCause isDismissed isSimple routing
-        didSetCallerName
+        didSetCallerName proposedDueAt
         """,
         "PortOrderRecord": """
         id gaining losing state asked agreed removals placedAt respondBy dueAt silence hasIdleNumbers changedAt
-        changedBy corrects isDismissed routing pin reschedulings hasLooseEnds
+        changedBy corrects isDismissed routing pin reschedulings hasLooseEnds proposedDueAt needsAnswer
         """,
         "PortRouting": "routingNumber reachability cnam customer",
         "PortReversalRecord":

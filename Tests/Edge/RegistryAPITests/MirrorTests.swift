@@ -74,8 +74,9 @@ struct MirrorTests {
         try await step(id, "reject", as: verizon, #"{"numbers": ["\#(numbers[1])"], "cause": "not-authorised"}"#)
         try await step(id, "move", as: telnyx, #"{"dueAt": "2026-02-12T22:00-05:00"}"#)
         try await expectAgreement()
+        #expect(try await events(.port, of: numbers[0]).last?["port"]?["proposedDueAt"] == "2026-02-13T03:00:00.000Z")
+        try await step(id, "move", as: verizon, #"{"dueAt": "2026-02-12T22:00-05:00"}"#)
         try await step(id, "cancel", as: telnyx, #"{"numbers": ["\#(numbers[2])"]}"#)
-        // The losing carrier does not answer again, so the order is auto-approved, and later completes.
         for days in [6, 30] {
             api.core.clock.advance(seconds: days * 86_400)
             while await registry.portOrders.workOnce() > 0 {}
@@ -84,7 +85,7 @@ struct MirrorTests {
         #expect(
             try await steps(of: numbers[0]) == [
                 "requestPort requested 2026-02-15", "approvePort approved 2026-02-15",
-                "requestPort requested 2026-02-13", "approvePort approved 2026-02-13",
+                "requestPort approved 2026-02-15", "requestPort approved 2026-02-13",
                 "completePort completed 2026-02-13",
             ]
         )

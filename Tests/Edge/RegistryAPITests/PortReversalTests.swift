@@ -91,7 +91,8 @@ struct PortReversalTests {
         #expect(try await owned.notified(of: "port-reversal-requested") == [mail("desk@073h.example")])
         // Asking for what the other carrier has asked for is an agreement.
         #expect(try await api.must(.post, Self.reverse, as: owned.telnyx, "{}")["state"]?.string == "completed")
-        let told = try ["desk@9104.example", "desk@073h.example", "cat@acme.example"].map(mail) + [ported.lineAddress]
+        let told =
+            try ["desk@9104.example", "desk@073h.example", "cat@acme.example"].map(mail) + [.voice(ported.number)]
         #expect(await owned.notified(of: "port-reversal-completed") == Set(told))
         let events = try record().events(after: ported).map { "\($0.kind) \($0.carriers)" }
         #expect(events == ["port [9104, 073H]", "release [073H]", "allocate [9104]"])

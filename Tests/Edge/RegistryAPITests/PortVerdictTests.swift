@@ -59,14 +59,16 @@ struct PortVerdictTests: MergerFixture {
         )
     }
 
-    @Test("The rest of an order keeps its verdict after the matching part is approved")
+    @Test("The rest of an order keeps its verdict after the matching numbers are approved one by one")
     func rest() async throws {
         let path = "/v1/port-orders/" + (try await order(#""accountNumber": "acme","#)["id"]?.string ?? "")
         #expect(
             try await api.must(.get, path, as: owned.verizon)["verdictDetail"]
                 == "2 numbers belong to Acme and match. 3 numbers belong to another customer."
         )
-        try await api.must(.post, path + "/approve", as: owned.verizon, #"{"numbers": \#(numbers[..<2])}"#)
+        for number in numbers[..<2] {
+            try await api.must(.post, path + "/approve", as: owned.verizon, #"{"numbers": ["\#(number)"]}"#)
+        }
         #expect(
             try await api.must(.get, path, as: owned.verizon)["verdictDetail"]
                 == "3 numbers belong to another customer."

@@ -1,4 +1,5 @@
 import Foundation
+import Numbering
 import TestTiers
 import Testing
 
@@ -36,6 +37,14 @@ struct ModelTests {
         let world = try await World(seed: seed)
         try await world.run([World.Action(1) { try await $0.freeAndReclaim() }], steps: 20)
         #expect(world.oracle.numbers.values.contains { $0.versions.contains(where: \.facts.isReclaimed) })
+        report(world.violations)
+    }
+
+    @Test("An approved number ports, and a refused or locked one doesn't", arguments: Budget.seeds(brief: 2, deep: 20))
+    func negotiatedOrders(seed: UInt64) async throws {
+        let world = try await World(seed: seed)
+        try await world.run([World.Action(1) { try await $0.negotiateOrder() }], steps: 30)
+        #expect(world.oracle.numbers.values.contains { $0.versions.contains { $0.facts.port?.proposedDueAt != nil } })
         report(world.violations)
     }
 

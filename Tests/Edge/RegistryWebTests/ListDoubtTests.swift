@@ -3,18 +3,18 @@ import Testing
 
 /// Lists that the console doesn't take as they are.
 struct ListDoubtTests {
-    @Test("A list with a port date places nothing until that column is ignored")
+    @Test("A list with a date under an unknown heading places nothing until that column is ignored")
     func portDate() async throws {
         let web = try await WebFixture()
-        var form = ["csv": "Phone Number,PIN,Port Date\n2122200123,48203917,2031-03-15", "ocn": "073H"]
+        var form = ["csv": "Phone Number,PIN,Go Live\n2122200123,48203917,2031-03-15", "ocn": "073H"]
         let asked = try await web.post("/ports/new", as: .systemAdministrator, form)
         #expect(
-            asked.status == 422 && asked.text.contains("value=\"port date=ignore\">")
+            asked.status == 422 && asked.text.contains("value=\"go live=ignore\">")
                 && !asked.text.contains("48203917")
         )
-        (form["listColumn"], form["run"]) = ("port date=ignore", "dry")
+        (form["listColumn"], form["run"]) = ("go live=ignore", "dry")
         let answered = try await web.post("/ports/new", as: .systemAdministrator, form).text
-        #expect(answered.contains(/port date=ignore"\s+checked/) && !answered.contains("may matter"))
+        #expect(answered.contains(/go live=ignore"\s+checked/) && !answered.contains("may matter"))
     }
 
     @Test("An overlong list is refused without showing its PINs")

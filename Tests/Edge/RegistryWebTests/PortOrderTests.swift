@@ -38,6 +38,20 @@ struct PortOrderTests {
         #expect(try await web.ask(.get, "/ports?view=scheduled", as: .carrier).text.contains(path))
     }
 
+    @Test("An approval is refused if the date has changed since the page was shown")
+    func changedDate() async throws {
+        let web = try await WebFixture()
+        let (orders, now, gaining) = (web.core.registry.portOrders, web.core.clock.now, web.core.telnyxCaller)
+        let draft = PortOrderDraft(numbers: [WebFixture.number], dueAt: now.adding(days: 7))
+        let id = try #require(try await orders.place(draft, RegistryFixture.request("place", gaining)).done().order)
+            .record.id
+        let path = "/port-orders/" + id.uuid
+        #expect(try await web.ask(.get, path, as: .carrier).text.contains(#"name="reschedulings" value="0""#))
+        _ = try await orders.change(id, .move(to: now.adding(days: 1)), RegistryFixture.request("move", gaining)).done()
+        #expect(try await web.post(path + "/approve", as: .carrier, ["reschedulings": "0"]).status == 412)
+        #expect(try await web.post(path + "/approve", as: .carrier, ["reschedulings": "1"]).status == 303)
+    }
+
     @Test("A long order has pages, and a list in which no number can be read is not taken for all of them")
     func pages() async throws {
         let web = try await WebFixture()

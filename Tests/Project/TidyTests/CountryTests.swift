@@ -34,7 +34,7 @@ struct CountryTests {
             "rely on the plan of +1 having no record that could change",
             ["PutBlock", "PutCountry", "NumberClaim", "Numbers", "Numbers+Majority", "DemoModel"]
         ),
-        ("apply the policy's holidays, which are only for +1", ["Ports"]),
+        ("apply the policy's holidays, which are only for +1", ["Records+Calendar"]),
     ]
 
     private static func knowsNorthAmerica(_ text: String) -> Bool {

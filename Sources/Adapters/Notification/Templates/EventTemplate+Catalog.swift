@@ -25,6 +25,8 @@ extension EventTemplate {
         case .portOrderRequested: portOrderRequested
         case .portOrderApproved: portOrderApproved
         case .portOrderMoved: portOrderMoved
+        case .portOrderDateProposed: portOrderDateProposed
+        case .portOrderDateKept: portOrderDateKept
         case .portOrderCompleted: portOrderCompleted
         case .portOrderStopped: portOrderStopped
         case .portReversal(let notice, _, _, _): portReversal(notice.kind)
@@ -46,10 +48,6 @@ extension EventTemplate {
     )
 
     static let notYou = "If you did not request this, contact your carrier immediately."
-
-    /// The warning used in port notices. The warning addresses the subscriber explicitly, because carriers' porting
-    /// staff also receive port notices.
-    static let notYourPort = "If you are the subscriber and did not request this, contact your carrier immediately."
 
     private static let notYourPassword = "If this was not you, contact your carrier or administrator immediately."
 
@@ -211,25 +209,19 @@ extension EventTemplate {
     private static let portRequested = EventTemplate(
         subject: "Request to port {number} to {gaining}",
         mail: [
-            "A request was submitted to port {number} to {gaining}.",
-            "The current carrier has until {deadline} to respond.",
-            notYourPort,
+            "A request was submitted to port {number} to {gaining}. It is decided by {deadline}."
         ],
-        sms: "{service}: a port of {number} to {gaining} was requested. "
-            + "The current carrier has until {deadline} to respond.",
-        voice: ["This is {service}. A port to {gaining} was requested for the number", "{number}", notYourPort]
+        sms: "{service}: a port of {number} to {gaining} was requested, and is decided by {deadline}.",
+        voice: ["This is {service}. A port to {gaining} was requested for the number", "{number}"]
     )
 
     private static let portPending = EventTemplate(
         subject: "{number} will be ported to {gaining}",
         mail: [
-            "{number} will be ported to {gaining} on {completes}.",
-            "Until then, the subscriber can stop the port on the number's page at {service}.",
-            notYourPort,
+            "{number} will be ported to {gaining} on {completes}."
         ],
-        sms: "{service}: {number} will be ported to {gaining} on {completes}. "
-            + "If you did not request this, log in to stop it.",
-        voice: ["This is {service}. A port to {gaining} is scheduled for the number", "{number}", notYourPort]
+        sms: "{service}: {number} will be ported to {gaining} on {completes}.",
+        voice: ["This is {service}. A port to {gaining} is scheduled for the number", "{number}"]
     )
 
     private static let portCompleted = EventTemplate(
@@ -237,10 +229,9 @@ extension EventTemplate {
         mail: [
             "{number} was ported from {losing} to {gaining}.",
             "Any porting {pin} or certificate that the number had is no longer valid.",
-            notYourPort,
         ],
-        sms: "{service}: {number} was ported from {losing} to {gaining}. " + notYou,
-        voice: ["This is {service}. A port to {gaining} was completed for the number", "{number}", notYourPort]
+        sms: "{service}: {number} was ported from {losing} to {gaining}.",
+        voice: ["This is {service}. A port to {gaining} was completed for the number", "{number}"]
     )
 
     private static let portRejected = EventTemplate(
@@ -255,7 +246,6 @@ extension EventTemplate {
         mail: [
             "The port of {number} to {gaining} was canceled. The number stays with its current carrier.",
             "If the port used a {pin}, that {pin} is no longer valid.",
-            "If this is your number and you did not expect this, contact your carrier immediately.",
         ],
         sms: "{service}: the port of {number} to {gaining} was canceled.",
         voice: ["This is {service}. A port to {gaining} was canceled for the number", "{number}"]
@@ -274,7 +264,7 @@ extension EventTemplate {
     private static let portLocked = EventTemplate(
         subject: "A port lock was set on {number}",
         mail: [
-            "A port lock was set on {number}. It can't be ported to another carrier until the lock is removed.",
+            "A port lock was set on {number}. No new port to another carrier can start until the lock is removed.",
             notYou,
         ],
         sms: "{service}: a port lock was set on {number}. " + notYou,

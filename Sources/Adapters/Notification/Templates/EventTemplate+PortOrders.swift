@@ -1,31 +1,23 @@
 /// The English templates for port orders. `{others}` is empty if only one of the recipient's numbers is affected.
 ///
-/// Port order notices go to carriers' porting staff as well as to subscribers and customers' users.
+/// Carriers and owners get the same facts, followed by their own `PortAdvice`.
 extension EventTemplate {
-    private static let orderLine = "Port order {order}"
-
     static let portOrderRequested = EventTemplate(
         subject: "Request to port {number}{others} to {gaining}",
         mail: [
-            "{gaining} placed an order to port {number}{others} on {due}.",
-            "Until a minute before then, the subscriber or customer can log in to {service} and stop the port.",
-            notYourPort,
-            orderLine,
+            "{gaining} placed an order to port {number}{others} on {due}."
         ],
-        sms: "{service}: {gaining} placed an order to port {number}{others} on {due}. " + notYou,
+        sms: "{service}: {gaining} placed an order to port {number}{others} on {due}.",
         voice: [
             "This is {service}. {gaining} placed an order to port the number",
             "{number}{others}",
-            notYourPort,
         ]
     )
 
     static let portOrderApproved = EventTemplate(
         subject: "Port of {number}{others} was approved for {due}",
         mail: [
-            "The port was approved. {number}{others} will be ported to {gaining} on {due}.",
-            "Until a minute before then, the subscriber or customer can log in to {service} and stop the port.",
-            orderLine,
+            "The port was approved. {number}{others} will be ported to {gaining} on {due}."
         ],
         sms: "{service}: port approved. {number}{others} will be ported to {gaining} on {due}.",
         voice: ["This is {service}. A port to {gaining} was approved for the number", "{number}{others}"]
@@ -33,9 +25,25 @@ extension EventTemplate {
 
     static let portOrderMoved = EventTemplate(
         subject: "Port of {number}{others} was rescheduled to {due}",
-        mail: ["The port of {number}{others} to {gaining} was rescheduled. The new due date is {due}.", orderLine],
+        mail: ["The port of {number}{others} to {gaining} was rescheduled. The new due date is {due}."],
         sms: "{service}: the port of {number}{others} to {gaining} was rescheduled to {due}.",
         voice: ["This is {service}. A port to {gaining} was rescheduled for the number", "{number}{others}"]
+    )
+
+    static let portOrderDateProposed = EventTemplate(
+        subject: "Earlier date for the port of {number}{others}",
+        mail: ["{gaining} asks to port {number}{others} earlier, on {due}."],
+        sms: "{service}: {gaining} asks to port {number}{others} earlier, on {due}.",
+        voice: ["This is {service}. {gaining} asks for an earlier port of the number", "{number}{others}"]
+    )
+
+    static let portOrderDateKept = EventTemplate(
+        subject: "Port of {number}{others} stays due on {due}",
+        mail: [
+            "The request for an earlier date has ended without being accepted. The port of {number}{others} to {gaining} stays due on {due}."
+        ],
+        sms: "{service}: the port of {number}{others} to {gaining} stays due on {due}.",
+        voice: ["This is {service}. The date stays the same for the port of the number", "{number}{others}"]
     )
 
     static let portOrderCompleted = EventTemplate(
@@ -43,14 +51,11 @@ extension EventTemplate {
         mail: [
             "The port of {number}{others} from {losing} to {gaining} is complete.",
             "Any porting {pin} or certificate that a ported number had is no longer valid.",
-            notYourPort,
-            orderLine,
         ],
-        sms: "{service}: the port of {number}{others} from {losing} to {gaining} is complete. " + notYou,
+        sms: "{service}: the port of {number}{others} from {losing} to {gaining} is complete.",
         voice: [
             "This is {service}. A port to {gaining} was completed for the number",
             "{number}{others}",
-            notYourPort,
         ]
     )
 
@@ -59,7 +64,6 @@ extension EventTemplate {
         mail: [
             "{number}{others} will not be ported to {gaining}. {reason}",
             "If more numbers are removed from this order within the same hour, you may not get another notice.",
-            orderLine,
         ],
         sms: "{service}: {number}{others} will not be ported to {gaining}. {reason}",
         voice: ["This is {service}. A port to {gaining} was stopped for the number", "{number}{others}"]

@@ -13,8 +13,7 @@ extension EventTemplate {
     private static let portReversalRequested = EventTemplate(
         subject: "Request to reverse the port of {number}{others}",
         mail: [
-            "The other carrier asks you to reverse the port of {number}{others} from {losing} to {gaining}. {reason}",
-            "Log in to {service} to approve or decline the request. Without your approval, the port stands.",
+            "The other carrier asks you to reverse the port of {number}{others} from {losing} to {gaining}. {reason}"
         ],
         sms: "{service}: you are asked to reverse the port of {number}{others} from {losing} to {gaining}.",
         voice: ["This is {service}. You are asked to reverse the port of the number", "{number}{others}"]

@@ -8,13 +8,17 @@ public struct MessageWriter: Sendable {
     private let zone: @Sendable (TelephoneNumber) -> CivilZone
     /// Returns what a number's country calls a porting PIN. Without a number, that is the home country.
     private let pinWord: @Sendable (TelephoneNumber?) -> String?
+    /// The console's URL, for links that can lead to any node.
+    private let origin: String?
 
     /// Creates a writer. The registry name in `service` is truncated to 40 characters.
     public init(
         service: String = "e164.space",
+        origin: String? = nil,
         zone: @escaping @Sendable (TelephoneNumber) -> CivilZone = { _ in .utc },
         pinWord: @escaping @Sendable (TelephoneNumber?) -> String? = { _ in nil }
     ) {
+        self.origin = origin
         self.zone = zone
         self.pinWord = pinWord
         self.service = String(Escaping.plain(service).prefix(40))
@@ -24,13 +28,19 @@ public struct MessageWriter: Sendable {
     ///
     /// `cause` identifies what happened, such as a record's key and version. The same cause yields the same message ID.
     public func message(_ event: NotificationEvent, cause: String, to recipient: Recipient) -> Message {
+        message(event, advice: nil, cause: cause, to: recipient)
+    }
+
+    package func message(_ event: NotificationEvent, advice: PortAdvice?, cause: String, to recipient: Recipient)
+        -> Message
+    {
         // One bulk order can lock thousands of numbers, and their notices must not fill the room for urgent messages.
         let isAboutPort = if case .portLockChanged = event { false } else { event.name.hasPrefix("port-") }
         return Message(
             id: MessageID(cause: "\(event.name)\u{0}\(cause)", recipient: recipient),
             recipient: recipient,
             event: event.name,
-            content: content(event, channel: recipient.channel),
+            content: content(event, advice: advice, channel: recipient.channel),
             isSecret: event.code != nil,
             priority: event.code != nil || isAboutPort ? .urgent : .ordinary
         )
@@ -38,26 +48,48 @@ public struct MessageWriter: Sendable {
 
     /// Renders an event for one channel.
     public func content(_ event: NotificationEvent, channel: Channel) -> MessageContent {
+        content(event, advice: nil, channel: channel)
+    }
+
+    private func content(_ event: NotificationEvent, advice: PortAdvice?, channel: Channel) -> MessageContent {
         let template = EventTemplate.english(event)
         let values = values(of: event)
+        let steps = (advice?.step.paragraphs ?? []).map(Escaping.plain)
         switch channel {
         case .mail:
+            let subject =
+                (advice?.step.needsAnswer == true ? "Answer needed: " : "")
+                + template.subject.filled(values, fit: Escaping.plain)
+            let ending = steps + [values["reference"].map { "Reference: " + Escaping.plain($0) }].compactMap(\.self)
+            let links = [advice?.link.flatMap(url)].compactMap(\.self)
+            let markup = ending.map(Escaping.markup) + links.map(Escaping.markup).map { "<a href=\"\($0)\">\($0)</a>" }
             return .mail(
-                subject: template.subject.filled(values, fit: Escaping.plain),
-                text: template.mail.map { $0.filled(values, fit: Escaping.plain) }.joined(separator: "\n\n") + "\n",
-                html: html(template, values)
+                subject: subject,
+                text: (template.mail.map { $0.filled(values, fit: Escaping.plain) } + ending + links).joined(
+                    separator: "\n\n"
+                ) + "\n",
+                html: html(template, values, subject: Escaping.markup(subject), ending: markup)
             )
         // Webhooks have their own event format. If a notification is ever addressed to a webhook, use the SMS text.
         case .sms, .webhook:
-            return .sms(template.sms.filled(values, fit: Escaping.plain))
+            return .sms(([template.sms.filled(values, fit: Escaping.plain)] + steps).joined(separator: " "))
         case .voice:
             let spelled = values.merging(spelledValues(of: event)) { $1 }
-            return .voice(template.voice.map { $0.filled(spelled, fit: Escaping.plain) })
+            return .voice(template.voice.map { $0.filled(spelled, fit: Escaping.plain) } + steps)
         }
     }
 
-    private func html(_ template: EventTemplate, _ values: [String: String]) -> String {
-        let subject = template.subject.filled(values, fit: Escaping.markup)
+    private func url(of link: PortAdvice.Link) -> String? {
+        guard let origin = link.origin ?? origin, origin.hasPrefix("https://") || origin.hasPrefix("http://") else {
+            return nil
+        }
+        return Escaping.plain((origin.hasSuffix("/") ? String(origin.dropLast()) : origin) + link.path)
+    }
+
+    /// `subject` and `ending` are markup.
+    private func html(_ template: EventTemplate, _ values: [String: String], subject: String, ending: [String])
+        -> String
+    {
         let paragraphs = template.mail.map { paragraph in
             let text = paragraph.filled(values, fit: Escaping.markup)
             // Emphasize a paragraph that contains only the one-time code, so that it is easy to read.
@@ -68,7 +100,7 @@ public struct MessageWriter: Sendable {
             <!DOCTYPE html>
             <html lang="en"><head><meta charset="utf-8"><title>\(subject)</title></head>
             <body style="font-family: sans-serif; max-width: 40em">
-            \(paragraphs.joined(separator: "\n"))
+            \((paragraphs + ending.map { "<p>\($0)</p>" }).joined(separator: "\n"))
             <p style="color: #666">\(Escaping.markup(service))</p>
             </body></html>
 
@@ -113,6 +145,8 @@ public struct MessageWriter: Sendable {
             values.merge(["number": number.description, "gaining": gaining, "reason": reason]) { $1 }
         case .portOrderRequested(let numbers, let gaining, let due),
             .portOrderApproved(let numbers, let gaining, let due),
+            .portOrderDateProposed(let numbers, let gaining, let due),
+            .portOrderDateKept(let numbers, let gaining, let due),
             .portOrderMoved(let numbers, let gaining, let due):
             values.merge(Self.values(of: numbers)) { $1 }
             values.merge(["gaining": gaining, "due": due]) { $1 }
@@ -141,8 +175,8 @@ public struct MessageWriter: Sendable {
     }
 
     private static func values(of numbers: OrderedNumbers) -> [String: String] {
-        let order = numbers.order.uuid + (numbers.reference.map { ", reference " + $0 } ?? "")
-        return ["number": numbers.first.description, "others": numbers.others, "order": order]
+        ["number": numbers.first.description, "others": numbers.others, "reference": numbers.reference]
+            .compactMapValues(\.self)
     }
 
     /// The values that a voice call spells out character by character.
@@ -156,7 +190,6 @@ public struct MessageWriter: Sendable {
     private static func text(_ time: Timestamp) -> String { CivilZone.utc.words(time, showsYear: true) }
 
     private func text(_ deadline: Timestamp, _ number: TelephoneNumber) -> String {
-        let zone = self.zone(number)
-        return zone.words(zone.lastMinute(before: deadline))
+        zone(number).words(deadline: deadline)
     }
 }

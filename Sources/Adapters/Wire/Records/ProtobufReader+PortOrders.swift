@@ -32,6 +32,9 @@ extension ProtobufReader {
             case .bytes(25): fields.routing = try portRouting()
             case .bytes(26): fields.routingColumns.append(try portRoutingColumn())
             case .varint(27): fields.hasIdleNumbers = try flag()
+            case .varint(28): fields.proposedDueAt = try time("proposed_due_at")
+            case .varint(29): fields.proposedIn = try number("proposed_in")
+            case .varint(30): fields.needsAnswer = try flag()
             default: try skip(tag)
             }
         }
@@ -108,6 +111,9 @@ private struct PortOrderFields {
     var reschedulings: UInt32 = 0
     var hasLooseEnds = false
     var hasIdleNumbers = false
+    var proposedDueAt: Timestamp?
+    var proposedIn: UInt32 = 0
+    var needsAnswer: Bool = false
     var pin: PortOrderPIN?
     var corrects: Identifier?
     var isDismissed = false
@@ -142,6 +148,11 @@ private struct PortOrderFields {
         record.reschedulings = reschedulings
         record.hasLooseEnds = hasLooseEnds
         record.hasIdleNumbers = hasIdleNumbers
+        record.needsAnswer = needsAnswer
+        // An older node keeps a proposal's bytes when it changes the date or closes the order.
+        if proposedIn == reschedulings, state == .requested || state == .approved {
+            record.proposedDueAt = proposedDueAt
+        }
         record.pin = pin
         record.corrects = corrects
         record.isDismissed = isDismissed

@@ -76,6 +76,7 @@ extension ProtobufReader {
             case .varint(84): fields.orderReschedulings = try reader.number("port.order_reschedulings")
             case .bytes(86): fields.routing = try reader.portRouting()
             case .varint(87): fields.didSetCallerName = try reader.flag()
+            case .varint(88): fields.proposedDueAt = try reader.time("port.proposed_due_at")
             default: try reader.skip(tag)
             }
         }
@@ -123,6 +124,7 @@ private struct PortFields {
     var cancelledIn: PortState?
     var order: Identifier?
     var orderReschedulings: UInt32 = 0
+    var proposedDueAt: Timestamp?
     var details = PortDetails.none
     var formerCause: PortCause?
     var isDismissed = false
@@ -158,6 +160,7 @@ private struct PortFields {
         port.isSimple = isSimple
         port.routing = routing
         port.didSetCallerName = didSetCallerName
+        port.proposedDueAt = proposedDueAt
         return port
     }
 }

@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastPortOrderField: UInt32 = 27
+    static let lastPortOrderField: UInt32 = 30
 
     mutating func write(_ record: PortOrderRecord) {
         write(record.provenance, record.requests)
@@ -35,6 +35,9 @@ extension ProtobufWriter {
         if record.routing.common != .none { message(25) { $0.write(record.routing.common) } }
         for column in record.routing.columns { message(26) { $0.write(column) } }
         flag(27, record.hasIdleNumbers)
+        time(28, record.proposedDueAt)
+        if record.proposedDueAt != nil { varint(29, UInt64(record.reschedulings)) }
+        flag(30, record.needsAnswer)
     }
 
     private mutating func write(_ removal: PortOrderRemoval) {

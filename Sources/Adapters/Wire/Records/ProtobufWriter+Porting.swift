@@ -39,6 +39,7 @@ extension ProtobufWriter {
         flag(85, !port.isSimple)
         if port.routing != .none { message(86) { $0.write(port.routing) } }
         flag(87, port.didSetCallerName)
+        time(88, port.proposedDueAt)
     }
 
     mutating func write(_ details: PortDetails) {

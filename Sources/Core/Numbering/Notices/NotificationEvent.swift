@@ -41,6 +41,10 @@ public enum NotificationEvent: Hashable, Sendable {
     case portOrderApproved(OrderedNumbers, gaining: String, due: String)
     /// The order was rescheduled.
     case portOrderMoved(OrderedNumbers, gaining: String, due: String)
+    /// The gaining carrier asks for the earlier date `due`.
+    case portOrderDateProposed(OrderedNumbers, gaining: String, due: String)
+    /// That request was declined or withdrawn, or it lapsed.
+    case portOrderDateKept(OrderedNumbers, gaining: String, due: String)
     case portOrderCompleted(OrderedNumbers, gaining: String, losing: String)
     /// The numbers were removed from their port order. `reason` explains why in a complete sentence.
     case portOrderStopped(OrderedNumbers, gaining: String, reason: String)
@@ -84,6 +88,8 @@ public enum NotificationEvent: Hashable, Sendable {
         case .portOrderRequested: "port-order-requested"
         case .portOrderApproved: "port-order-approved"
         case .portOrderMoved: "port-order-moved"
+        case .portOrderDateProposed: "port-order-date-proposed"
+        case .portOrderDateKept: "port-order-date-kept"
         case .portOrderCompleted: "port-order-completed"
         case .portOrderStopped: "port-order-stopped"
         case .portReversal(let notice, _, _, _): "port-reversal-" + notice.kind.rawValue

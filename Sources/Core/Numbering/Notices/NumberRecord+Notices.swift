@@ -43,4 +43,9 @@ extension NumberRecord {
 
     /// The address for sending a message to the number itself.
     public var lineAddress: ContactAddress { type == .landline ? .voice(number) : .sms(number) }
+
+    /// The same for a notice about a port. A customer's line may be a desk phone, so it gets a text only if it is known to be mobile.
+    package var portAddress: ContactAddress {
+        customer != nil && !hasSubscriber && type != .mobile ? .voice(number) : lineAddress
+    }
 }

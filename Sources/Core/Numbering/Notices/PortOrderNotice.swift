@@ -8,6 +8,10 @@ public struct PortOrderNotice: Hashable, Sendable {
         case approved
         /// The order was rescheduled.
         case moved
+        /// An earlier date awaits the losing carrier's answer.
+        case dateProposed
+        /// The request for an earlier date has ended, and the agreed date stands.
+        case dateKept
         /// The numbers will not be ported. `reason` is a full sentence.
         case stopped(reason: String)
         case completed
@@ -24,6 +28,9 @@ public struct PortOrderNotice: Hashable, Sendable {
     /// Whether to notify subscribers who can be reached only at the number being ported. Subscribers without a separate
     /// contact address get only essential messages.
     public var isForLines: Bool { kind != .approved }
+
+    /// Whether subscribers and customers are told. Nothing changes for them until a new date is accepted.
+    package var isForOwners: Bool { kind != .dateProposed && kind != .dateKept }
 }
 
 /// The numbers in a port order that one message is about.
@@ -75,6 +82,10 @@ extension PortOrderRecord {
         // An order can return to an earlier due date, which is a new event.
         let schedule = " \(dueAt.millisecondsSinceEpoch)" + (reschedulings > 0 ? " \(reschedulings)" : "")
         if dueAt != former.dueAt, former.state != .placing { add(.moved, numbers, others(than: changedBy), schedule) }
+        if proposedDueAt != nil, proposedDueAt != former.proposedDueAt {
+            add(.dateProposed, numbers, [losing], schedule)
+        }
+        if let end = endOfProposal(in: former) { add(.dateKept, numbers, others(than: end.party), schedule) }
         switch (former.state, state) {
         case (.placing, .requested), (.placing, .approved): add(.requested, numbers, [losing], "")
         case (.requested, .approved), (.requested, .moving): add(.approved, numbers, others(than: changedBy), schedule)
@@ -102,6 +113,8 @@ extension PortOrderRecord {
         case .requested: .portOrderRequested(numbers, gaining: gaining, due: due)
         case .approved: .portOrderApproved(numbers, gaining: gaining, due: due)
         case .moved: .portOrderMoved(numbers, gaining: gaining, due: due)
+        case .dateProposed: .portOrderDateProposed(numbers, gaining: gaining, due: due)
+        case .dateKept: .portOrderDateKept(numbers, gaining: gaining, due: due)
         case .stopped(let reason): .portOrderStopped(numbers, gaining: gaining, reason: reason)
         case .completed: .portOrderCompleted(numbers, gaining: gaining, losing: company(losing))
         }

@@ -2,7 +2,7 @@
 public struct ChangePortOrder: Sendable {
     /// The action to take.
     public enum Step: Hashable, Sendable {
-        /// The losing carrier approves the order.
+        /// The losing carrier approves numbers. An approval that names no numbers also accepts a proposed date.
         case approve
         /// The losing carrier rejects numbers. The cause must be valid for a rejection if the numbers are not yet
         /// approved, and valid for a dispute if they are. For an order that was placed with a PIN, the cause must be
@@ -10,9 +10,9 @@ public struct ChangePortOrder: Sendable {
         case reject(PortCause)
         /// The gaining carrier withdraws numbers, or a subscriber stops the port of a number.
         case cancel
-        /// Reschedules the whole order. The gaining carrier can choose any due date, but an earlier due date needs a
-        /// new approval from the losing carrier. The losing carrier can postpone the order up to the last day that the
-        /// rules allow.
+        /// Reschedules the whole order. The gaining carrier can choose any due date, but once numbers are approved, an
+        /// earlier one is only proposed. The losing carrier accepts that by naming it, and declines it by naming the
+        /// agreed date. It can also postpone the order up to the last day that the rules allow.
         case move(to: Timestamp)
     }
 
@@ -25,6 +25,13 @@ public struct ChangePortOrder: Sendable {
     /// The customer that all of `numbers` belong to, or `nil` if they have no common customer or the customer was not
     /// looked up.
     public var customer: CustomerID?
+    /// The order's `reschedulings` as the caller saw them. Unlike its version, they don't change in the background.
+    package var seenReschedulings: UInt32?
+    /// For an approval, the numbers that may not match the losing carrier's records, in ascending order. They are no part
+    /// of the request, because a retry finds others.
+    package var mismatched: [TelephoneNumber] = []
+    /// Whether an approval rejects the mismatched numbers that it leaves out. Otherwise, they keep waiting for an answer.
+    package var rejectsMismatched: Bool = false
     public var policy: PortingPolicy
     /// The business calendar of the numbers' location.
     public var calendar: BusinessCalendar
@@ -64,6 +71,9 @@ public struct ChangePortOrder: Sendable {
                 throw refusal
             }
             try order.refuseIfClosed()
+            if let seenReschedulings, seenReschedulings != order.reschedulings {
+                throw .versionMismatch(current: version)
+            }
             let time = max(context.now, order.updatedAt)
             try apply(to: &order, at: time, by: party)
             if let remarks, party != .subscriber {
@@ -148,7 +158,12 @@ public struct ChangePortOrder: Sendable {
         if case .move(let dueAt) = step {
             return try move(&order, to: dueAt, at: time, by: party)
         }
-        let chosen = numbers ?? order.numbers
+        var chosen = numbers ?? order.numbers
+        if case .reject = step, case let rejected = order.rejected, !rejected.isEmpty {
+            // Programs reject the mismatched numbers after approving the others, which has rejected them already.
+            chosen = chosen.subtracting(rejected)
+            if chosen.isEmpty { return }
+        }
         if let stranger = chosen.first(where: { order.fate(of: $0) != .waits }) {
             throw .field(FieldError(field: "numbers", value: "\(stranger)", rule: "must be part of the port order"))
         }
@@ -157,15 +172,32 @@ public struct ChangePortOrder: Sendable {
         }
         switch step {
         case .approve:
-            guard order.state == .requested else {
-                throw .portState(order.state.portState)
-            }
-            order.agree(to: chosen.intersection(order.asked), at: time, by: party)
+            try approve(chosen, in: &order, at: time, by: party)
         case .reject(let cause):
             try check(cause, for: chosen, of: order, at: time)
             order.remove(chosen, as: .rejected, cause: cause, at: time, by: party)
         case .cancel, .move:
             order.remove(chosen, as: .cancelled, at: time, by: party)
+        }
+    }
+
+    private func approve(
+        _ chosen: [TelephoneNumber],
+        in order: inout PortOrderRecord,
+        at time: Timestamp,
+        by party: PortParty
+    ) throws(Refusal) {
+        if let proposed = order.proposedDueAt, numbers == nil {
+            order.reschedule(to: proposed, at: time, by: party)
+        } else if order.state != .requested {
+            throw .portState(order.state.portState)
+        }
+        order.agree(to: chosen.intersection(order.asked), at: time, by: party)
+        let passedOver = mismatched.intersection(order.asked)
+        guard !passedOver.isEmpty else { return }
+        (order.needsAnswer, order.silence) = (true, .refuses)
+        if rejectsMismatched, context.denial(of: .rejectPort, resource: .init(ocn: order.losing)) == nil {
+            order.remove(passedOver, as: .rejected, cause: order.details.causeOfMismatch, at: time, by: party)
         }
     }
 
@@ -209,21 +241,16 @@ public struct ChangePortOrder: Sendable {
             return try move(&order, with: pin, to: dueAt, at: time, by: party)
         }
         let last = calendar.end(ofBusinessDays: policy.otherDays, after: order.placedAt)
-        if party == .losing, dueAt < order.dueAt || dueAt > max(last, order.dueAt) {
+        if party == .losing, dueAt != order.proposedDueAt, dueAt < order.dueAt || dueAt > max(last, order.dueAt) {
             let rule =
                 "must be \(order.dueAt) to \(max(last, order.dueAt)); ask the other carrier for a different due date"
             throw .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
         }
-        let isEarlier = dueAt < order.dueAt
+        if party == .gaining, dueAt < order.dueAt, !order.agreed.isEmpty {
+            return order.reschedule(to: order.dueAt, proposing: dueAt, at: time, by: party)
+        }
         order.reschedule(to: dueAt, at: time, by: party)
         order.silence = policy.silence(of: order, calendar)
-        guard isEarlier, party == .gaining, !order.agreed.isEmpty else {
-            return
-        }
-        order.asked = order.numbers
-        order.agreed = []
-        order.respondBy = calendar.end(ofBusinessDays: policy.responseDays, after: time)
-        order.state = .requested
     }
 
     /// Reschedules an order that was placed with a PIN. The order still needs no approval, but the new due date cannot

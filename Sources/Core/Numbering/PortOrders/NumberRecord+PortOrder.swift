@@ -53,15 +53,17 @@ extension NumberRecord {
         } else if !order.asked.isSortedAndContains(number) {
             return self
         } else if port.state == .approved {
-            // Only an earlier due date withdraws an approval.
+            // Only an earlier due date at a node up to 0.5.0 withdraws an approval.
             guard order.reschedulings > port.orderReschedulings else { return self }
             port.move(to: .requested, at: order.changedAt, by: .gaining)
             port.approvedAt = nil
         }
+        // An answer can end auto-approval, and only a new date brings it back.
+        if order.silence == .refuses || order.reschedulings > port.orderReschedulings { port.silence = order.silence }
         port.orderReschedulings = order.reschedulings
         port.respondBy = order.respondBy
         port.dueAt = order.dueAt
-        port.silence = order.silence
+        port.proposedDueAt = order.proposedDueAt
         var record = self
         record.port = port
         return record

@@ -184,6 +184,6 @@ extension PortingPolicy {
     func silence(of order: PortOrderRecord, _ calendar: BusinessCalendar) -> PortSilence {
         // A due date at any time on the last business day of the standard porting interval satisfies that interval.
         let earliest = calendar.end(ofBusinessDays: otherDays, after: order.placedAt).adding(days: -1)
-        return order.dueAt >= earliest && !order.hasIdleNumbers ? silence : .refuses
+        return order.dueAt >= earliest && !order.hasIdleNumbers && !order.needsAnswer ? silence : .refuses
     }
 }

@@ -35,17 +35,21 @@ public struct PortOrderRecord: RegistryRecord {
     public var respondBy: Timestamp
     /// The due date: when the numbers are or were ported.
     public var dueAt: Timestamp
+    /// An earlier date that the gaining carrier has asked for. `dueAt` stands until the losing carrier accepts it.
+    package var proposedDueAt: Timestamp?
     public var silence: PortSilence
     /// Whether the order was placed with released or unregistered numbers, so that silence never approves it (rule T6).
     package var hasIdleNumbers = false
+    /// Whether the losing carrier has approved some numbers and passed over mismatched ones, so that silence approves no more.
+    package var needsAnswer: Bool = false
     /// The PIN that was provided, or `nil` if the order needs the losing carrier's approval.
     public var pin: PortOrderPIN?
     /// When the order entered its current state. `changedBy` is the party that caused the state change, or `nil` if a
     /// deadline caused it.
     public var changedAt: Timestamp
     public var changedBy: PortParty?
-    /// How often the due date was changed. Between two changes, a number only goes from `asked` to `agreed`, so this
-    /// count tells which of two copies of a number's progress is newer.
+    /// How often the due date or the proposed one was changed. Between two changes, a number only goes from `asked` to
+    /// `agreed`, so this count tells which of two copies of a number's progress is newer.
     public var reschedulings: UInt32 = 0
     /// Whether the records of some numbers may not show the order's latest step yet.
     public var hasLooseEnds = false
@@ -97,17 +101,28 @@ public struct PortOrderRecord: RegistryRecord {
         asked.isEmpty ? agreed : agreed.isEmpty ? asked : agreed.merged(with: asked)
     }
 
+    /// The numbers that the losing carrier has rejected, in ascending order.
+    package var rejected: [TelephoneNumber] {
+        .sortedOnce(removals.filter { $0.state == .rejected }.flatMap(\.numbers))
+    }
+
     /// The count of numbers currently in the order.
     public var count: Int { asked.count + agreed.count }
 
     /// The time from which the order can no longer be changed.
     public var closesAt: Timestamp { dueAt.adding(milliseconds: -Self.cutoff) }
 
+    /// When it becomes too late to accept the proposed date.
+    package var proposalLapsesAt: Timestamp? { proposedDueAt?.adding(milliseconds: -Self.cutoff) }
+
+    /// The time by which the losing carrier must answer for the numbers in `asked`.
+    package var answerDeadline: Timestamp { min(respondBy, closesAt) }
+
     /// The time of the next time-driven change, or `nil` if there is none.
     public var nextEventAt: Timestamp? {
         switch state {
-        case .placing, .approved: closesAt
-        case .requested: min(respondBy, closesAt)
+        case .placing, .approved: min(closesAt, proposalLapsesAt ?? .latest)
+        case .requested: min(answerDeadline, proposalLapsesAt ?? .latest)
         case .moving, .completed, .rejected, .cancelled, .expired: nil
         }
     }
@@ -122,6 +137,14 @@ public struct PortOrderRecord: RegistryRecord {
         case .moving, .completed: return .moves(at: dueAt)
         case .rejected, .cancelled, .expired: return .left(nil)
         }
+    }
+
+    /// If this version drops the previous one's proposal and keeps the date, returns when and by whom. Nobody ends one that lapses.
+    package func endOfProposal(in former: PortOrderRecord) -> (time: Timestamp, party: PortParty?)? {
+        guard let lapse = former.proposalLapsesAt, proposedDueAt == nil, dueAt == former.dueAt, state.isOpen else {
+            return nil
+        }
+        return lapse <= updatedAt ? (lapse, nil) : (updatedAt, changedBy)
     }
 
     // MARK: - Time-driven changes
@@ -140,6 +163,7 @@ public struct PortOrderRecord: RegistryRecord {
 
     private mutating func settleNext(at time: Timestamp) {
         switch state {
+        case _ where time == proposalLapsesAt: reschedule(to: dueAt, at: time, by: nil)
         case .approved: move(to: .moving, at: time, by: nil)
         case .requested where respondBy <= time && silence == .approves: agree(to: asked, at: time, by: nil)
         // The losing carrier did not respond for these numbers in time.
@@ -163,12 +187,18 @@ public struct PortOrderRecord: RegistryRecord {
         if asked.isEmpty { move(to: .approved, at: time, by: party) }
     }
 
-    mutating func reschedule(to dueAt: Timestamp, at time: Timestamp, by party: PortParty) {
-        if dueAt != self.dueAt {
+    /// Sets both dates, which ends any earlier proposal.
+    mutating func reschedule(
+        to dueAt: Timestamp,
+        proposing earlier: Timestamp? = nil,
+        at time: Timestamp,
+        by party: PortParty?
+    ) {
+        if dueAt != self.dueAt || earlier != proposedDueAt {
             reschedulings += 1
             hasLooseEnds = true
         }
-        self.dueAt = dueAt
+        (self.dueAt, proposedDueAt) = (dueAt, earlier)
         changedAt = time
         changedBy = party
     }
@@ -215,5 +245,6 @@ public struct PortOrderRecord: RegistryRecord {
         changedAt = time
         changedBy = party
         if state == .moving { hasLooseEnds = true }
+        if !state.isOpen { proposedDueAt = nil }
     }
 }

@@ -22,6 +22,8 @@ extension CivilZone {
         return "\(weekday)\(isDayFirst ? "" : ",") \(day(time, showsYear: showsYear)), \(clock) \(zone)"
     }
 
+    package func words(deadline: Timestamp) -> String { words(lastMinute(before: deadline)) }
+
     /// The local date, such as `Jan 9` or `Jan 9, 2027`.
     package func day(_ time: Timestamp, showsYear: Bool = false) -> String {
         let text = reading(time).description

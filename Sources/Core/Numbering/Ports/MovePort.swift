@@ -95,6 +95,8 @@ public struct MovePort: Sendable {
             guard let port = record.port else {
                 throw .portState(.idle)
             }
+            // Approving an order's matching numbers may have rejected this one already.
+            if case .reject = step, port.order != nil, port.state == .rejected { return .repeated(record) }
             // A number that was removed from a port order can be ported only through a new order or port request.
             guard port.order == nil || port.isOpen else {
                 throw .portState(port.state)

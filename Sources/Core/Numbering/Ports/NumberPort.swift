@@ -17,6 +17,8 @@ public struct NumberPort: Hashable, Sendable {
     public var respondBy: Timestamp?
     /// The due date: when the number is or was ported.
     public var dueAt: Timestamp
+    /// A copy of the order's `proposedDueAt`, so that webhooks and the change feed report it.
+    package var proposedDueAt: Timestamp?
     /// When an unresolved conflict expires and ends the port.
     public var conflictUntil: Timestamp?
     /// What happens if the losing carrier does not respond.
@@ -112,6 +114,11 @@ public struct NumberPort: Hashable, Sendable {
         }
     }
 
+    /// The time until which the losing carrier can dispute its approval, or `nil` if it can't at `now`.
+    package func disputeDeadline(_ calendar: BusinessCalendar, at now: Timestamp) -> Timestamp? {
+        state == .approved && !wasDisputed ? calendar.disputeDeadline(before: dueAt, at: now) : nil
+    }
+
     /// Moves the port to a new state on behalf of `party`.
     mutating func move(to state: PortState, at time: Timestamp, by party: PortParty?) {
         cancelledIn = state == .cancelled ? self.state : nil
@@ -121,6 +128,7 @@ public struct NumberPort: Hashable, Sendable {
             cause = nil
             details.answer = nil
         }
+        if !state.isOpen { proposedDueAt = nil }
         self.state = state
         isDismissed = false
         changedAt = time
@@ -222,5 +230,13 @@ public enum PortCause: String, CaseIterable, Sendable {
     /// Whether only the losing carrier can resolve the conflict. Source: NANC 375, causes 50 and 51.
     public var isForLosingCarrierToEnd: Bool {
         self == .requestNotReceived || self == .notConfirmed
+    }
+}
+
+extension BusinessCalendar {
+    /// Returns `nil` if the time to dispute a port with this due date is over.
+    package func disputeDeadline(before dueAt: Timestamp, at now: Timestamp) -> Timestamp? {
+        let end = noonOfBusinessDay(before: dueAt)
+        return now < end ? end : nil
     }
 }

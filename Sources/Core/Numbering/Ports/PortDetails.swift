@@ -89,6 +89,9 @@ public struct PortDetails: Hashable, Sendable {
         }
     }
 
+    /// The cause for rejecting a number that belongs to somebody other than these details describe.
+    package var causeOfMismatch: PortCause { accountNumber == nil ? .notAuthorised : .accountNumberMismatch }
+
     /// Validates a single line of text that the two carriers exchange. Returns `nil` if the text is empty.
     public static func text(_ text: String?, _ field: String, atMost count: Int) throws(FieldError) -> String? {
         guard let text, !text.isEmpty else {

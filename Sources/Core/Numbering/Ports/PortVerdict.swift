@@ -11,8 +11,8 @@ public enum PortMatch: String, CaseIterable, Sendable {
     package var isMismatch: Bool { self != .match && self != .unchecked }
 }
 
-/// Compares a port request with the losing carrier's customers. It is never stored and decides nothing, so the gaining
-/// carrier can't use it to guess account numbers.
+/// Compares a port request with the losing carrier's customers. It is never stored and has no effect until that carrier
+/// answers, so the gaining carrier can't use it to guess account numbers.
 package struct PortVerdict: Sendable {
     package typealias Line = (number: TelephoneNumber, customer: CustomerRecord?, reference: String?)
 

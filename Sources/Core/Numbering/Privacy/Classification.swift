@@ -64,7 +64,8 @@ extension PortOrderRecord: ClassifiedRecord {
         .portParties,
         [
             "id", "gaining", "losing", "state", "asked", "agreed", "removals", "placedAt", "respondBy", "dueAt",
-            "silence", "hasIdleNumbers", "changedAt", "changedBy", "corrects", "isDismissed", "routing",
+            "proposedDueAt", "needsAnswer", "silence", "hasIdleNumbers", "changedAt", "changedBy", "corrects",
+            "isDismissed", "routing",
         ]
     )
     public static let narrower = [

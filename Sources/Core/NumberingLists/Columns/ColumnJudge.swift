@@ -30,7 +30,7 @@ struct ColumnJudge: Sendable {
             case .blocks: [namedStatus, states, endDate, partOfBlock, secondHolder, hiddenStatus]
             case .lookUp: [otherNumbers]
             case .order: [otherNumbers, selection]
-            case .port: [otherNumbers, portDate, selection, accounts]
+            case .port, .portIn: [otherNumbers, portDate, selection, accounts]
             }
         let doubts = tests.compactMap { $0(column) }
         return doubts.first { $0.weight == .stop } ?? doubts.first
@@ -162,7 +162,11 @@ struct ColumnJudge: Sendable {
         guard cells.words.count > 1, !isRouting(heading), Int(heading.name) == nil, cells.days.isEmpty,
             heading.namesCustomer || cells.hasNames && !heading.isAbout(.attribute, .carrier, .contact)
         else { return nil }
-        let remedy = "port each account with a list of its own, or ignore the column"
+        let way =
+            if case .portIn = use { "head it Account Number or Account Name" } else {
+                "port each account with a list of its own"
+            }
+        let remedy = way + ", or ignore the column"
         return doubt(column, "may say that the numbers belong to several accounts", remedy: remedy)
     }
 
@@ -180,7 +184,13 @@ struct ColumnJudge: Sendable {
     // MARK: - When
 
     private func portDate(_ column: Column) -> ColumnDoubt? {
-        guard case .port(let due) = use else { return nil }
+        let due: String?
+        let way: String
+        switch use {
+        case .port(let given): (due, way) = (given, "enter the due date yourself, with one list for each date")
+        case .portIn(let given): (due, way) = (given, "head it Port Date")
+        default: return nil
+        }
         let (heading, days) = (column.heading, column.cells.days)
         let isNamed = heading.isAbout(.portDay) && !heading.isAbout(.feature, .attribute)
         let isAhead = days.joined().contains { day in mapping.now.map { day > $0 } ?? true }
@@ -191,7 +201,7 @@ struct ColumnJudge: Sendable {
             guard isNamed || isAhead, !days.allSatisfy({ $0.contains(where: dueDays.contains) }) else { return nil }
         }
         guard isNamed || !heading.isAbout(.otherDeadline) else { return nil }
-        let remedy = "enter the due date yourself, with one list for each date, or ignore the column"
+        let remedy = way + ", or ignore the column"
         let stops = isAhead && due == nil && (isNamed || !heading.isAbout(.end))
         return doubt(column, stops: stops, "may say when the numbers are to port", remedy: remedy)
     }

@@ -46,9 +46,12 @@ public struct ColumnSurvey: Sendable {
         (self.places, self.numbers, self.isInService) = (places, numbers, isInService)
         judge = ColumnJudge(use: use, mapping: mapping, fields: Set(targets.values), numbers: numbers, places: places)
         let isExport = OwnHeadings.isExport(places.header, mapping)
+        let read = PortRowColumns.headings(among: headings.isEmpty ? places.header.columns : headings, mapping).values
+            .joined()
         columns = places.unmapped.compactMap { place in
             let heading = place < headings.count ? headings[place] : places.name(place)
             guard mapping.columns[heading.listKey] == nil, mapping.columns["\(place + 1)"] == nil,
+                !read.contains(heading.listKey),
                 !isExport || !(use.isList || OwnHeadings.has(heading))
             else { return nil }
             let label = mapping.namesPositions || heading.listKey.isEmpty ? "\(place + 1)" : heading

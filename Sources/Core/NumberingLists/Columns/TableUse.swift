@@ -11,6 +11,8 @@ package enum TableUse: Hashable, Sendable {
     case order
     /// A list of numbers to port, with the due date as the user entered it.
     case port(due: String?)
+    /// The same, where each row can have its own account and date.
+    case portIn(due: String?)
 
     var isList: Bool { self != .numberImport && self != .migration && self != .blocks }
 }

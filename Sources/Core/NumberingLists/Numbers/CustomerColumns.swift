@@ -106,7 +106,12 @@ extension NumberList.Entry {
         filled(customer[.mail])?.split { ",;: <>()[]\"".contains($0) }.map(String.init).first { MailAddress($0) != nil }
     }
 
-    private func filled(_ cell: String?) -> String? {
+    private func filled(_ cell: String?) -> String? { CustomerColumns.filled(cell) }
+}
+
+extension CustomerColumns {
+    /// Returns a cell with plain spaces, or `nil` if it is blank or says that there is no value.
+    static func filled(_ cell: String?) -> String? {
         let words = (cell ?? "").unicodeScalars.split {
             $0 == " " || !("!"..."~").contains($0) && $0.properties.isWhitespace
         }

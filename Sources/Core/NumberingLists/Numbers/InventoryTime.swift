@@ -62,7 +62,7 @@ struct InventoryTime {
     }
 
     /// Converts a recognized format to ISO 8601 and returns other text unchanged. Returns `nil` for an ambiguous date.
-    private func standard(_ text: String) -> String? {
+    func standard(_ text: String) -> String? {
         if let day = WrittenDay(text) { return day.text(order) }
         let digits = Array(text.utf8)
         guard digits.count == 8 || digits.count == 14, digits.allSatisfy({ (0x30...0x39).contains($0) }) else {

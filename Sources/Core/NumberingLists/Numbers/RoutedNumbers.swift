@@ -12,12 +12,16 @@ public struct RoutedNumbers: Sendable {
         public let values: [NumberField: String]
     }
 
+    package typealias Row = (numbers: [String], row: PortRow)
+
     /// All numbers as they were written, with their ranges expanded. The caller parses them.
     public let texts: [String]
     /// The line of each of the `texts`.
     let lines: [Int]
     /// Empty if the list has no routing column.
     public let groups: [Group]
+    /// Empty unless the list is for a port-in, and has columns for accounts or dates.
+    package private(set) var portRows: [Row] = []
     /// The headings or positions of the columns that have data but were neither read nor ignored by the user.
     public let unusedColumns: [String]
     /// A sentence for each doubt about a column that didn't stop the reading.
@@ -42,7 +46,7 @@ public struct RoutedNumbers: Sendable {
             (groups, unusedColumns) = ([], [])
             return
         }
-        let columns: RoutingColumns
+        var columns: RoutingColumns
         do throws(FieldError) {
             columns = try RoutingColumns(first, width: rows.map(\.record.fields.count).max() ?? 0, mapping)
         } catch {
@@ -51,7 +55,14 @@ public struct RoutedNumbers: Sendable {
         // A malformed row is reported as an invalid number, and its cells may be in the wrong columns.
         rows.removeAll { $0.record.problem != nil || !$0.list.places.fits($0.record) }
         groups = columns.fields.isEmpty ? [] : try Self.groups(of: rows, columns)
+        let accounts: PortRowColumns?
+        do throws(FieldError) {
+            accounts = try PortRowColumns(&columns.places, rows.map(\.record), mapping)
+        } catch {
+            throw .invalid(error, line: nil)
+        }
         unusedColumns = columns.unused(in: rows)
+        if let accounts { portRows = try accounts.rows(in: rows) }
     }
 
     private static func groups(of rows: [NumberTexts.TableRow], _ columns: RoutingColumns) throws(NumberTexts.Problem)
@@ -111,7 +122,7 @@ private struct RoutingColumns {
 
     private(set) var fields: [(field: NumberField, place: Int)] = []
     let reader: NumberReader
-    private var places: ColumnPlaces
+    var places: ColumnPlaces
     private let numberPlaces: Set<Int>
 
     /// `row` is any row of the table, and `width` is the most cells that a row has.
@@ -127,7 +138,11 @@ private struct RoutingColumns {
             let heading = place < row.headings.count ? row.headings[place] : ""
             return heading.isEmpty || (mapping.namesPositions && mapping.columns[position] != nil) ? position : heading
         }
-        places = try ColumnPlaces(CSVHeader(names), mapping: mapping, targets: NumberColumns.targets + Self.targets)
+        places = try ColumnPlaces(
+            CSVHeader(names),
+            mapping: mapping,
+            targets: NumberColumns.targets + Self.targets + PortRowColumns.targets(mapping)
+        )
         for field in PortRouting.Changes.fields {
             let names = NumberList.names(field).union(Self.moreNames[field] ?? [])
             if let place = try places.take(names), !numberPlaces.contains(place) {

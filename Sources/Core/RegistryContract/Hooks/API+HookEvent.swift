@@ -52,6 +52,7 @@ extension API {
         public let losing = Member("losing", nullable: .ocn)
         public let gaining = Member("gaining", .ocn)
         public let dueAt = Member("dueAt", .time)
+        public let proposedDueAt = Port().proposedDueAt
         public let cause = Member("cause", nullableChoice: PortCause.self)
         public let order = Member("order", optional: .text, "The port order that the port belongs to.")
         public let orderReference = Member("orderReference", optional: .text, "The gaining carrier's ID for the order.")

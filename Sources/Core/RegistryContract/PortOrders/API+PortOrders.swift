@@ -10,6 +10,7 @@ extension API {
         public let losing = Member("losing", nullable: .ocn)
         public let dueAt = Member("dueAt", .time)
         public let dueAtLocal = Member.localTime("dueAtLocal")
+        public let proposedDueAt = Port().proposedDueAt
         public let hasPIN = Member("hasPIN", optional: .boolean)
         public let respondBy = Member("respondBy", nullable: .time)
         public let respondByLocal = Member.localTime("respondByLocal")

@@ -15,6 +15,9 @@ extension API {
         public let accounts = Member(
             "accounts", optional: .list(.object(LosingAccount.self), limit: PortBatch.maximumCount),
             "The account number at each losing carrier. accountNumber goes only to the first one that has to approve.")
+        public let numberDetails = Member(
+            "numberDetails", optional: .list(.object(NumberDetails.self), limit: PortOrderRecord.maximumCount),
+            "The account and due date of some numbers, which override the request's. Each account and date is a group.")
         public let routing = Member.portRouting
         public let numberRouting = Member.numberRouting
         public let addCustomer = Member(
@@ -35,6 +38,16 @@ extension API {
         public let pin = Member("pin", .pin)
     }
 
+    public struct NumberDetails: RequestBody {
+        public static let shape = Shape(Self())
+        public let numbers = NumberRoutingDraft().numbers
+        public let details = ServiceRecordDraft()
+        public let dueAt = Member(
+            "dueAt", optional: .line(atMost: 40),
+            "A time, in the numbers' zone unless it has an offset. A bare date takes the time of the request's dueAt, or 10 PM."
+        )
+    }
+
     public struct LosingAccount: RequestBody {
         public static let shape = Shape(Self())
         public let losing = Member("losing", .ocn)
@@ -50,7 +63,7 @@ extension API {
         public let warnings = Member.warnings
     }
 
-    /// The numbers that have one losing carrier, country and PIN.
+    /// The numbers that have one losing carrier, country, PIN, account and date.
     public struct PortInGroup: ResponseBody {
         public static let shape = Shape(Self())
         public let losing = Member("losing", nullable: .ocn)
@@ -61,6 +74,8 @@ extension API {
         public let numbers = Member("numbers", .list(.number))
         public let hasPIN = Member("hasPIN", .boolean)
         public let accountNumber = Member("accountNumber", nullable: .text)
+        public let name = ServiceRecord().name
+        public let postalCode = ServiceRecord().postalCode
         public let dueAt = Member("dueAt", nullable: .time, "Null until the PIN of a single port has been tried.")
         public let dueAtLocal = Member.localTime("dueAtLocal")
         public let silence = Member("silence", nullableChoice: PortSilence.self)

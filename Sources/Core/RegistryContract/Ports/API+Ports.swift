@@ -11,6 +11,10 @@ extension API {
         public let requestedAt = Member("requestedAt", .time)
         public let respondBy = Member("respondBy", nullable: .time)
         public let dueAt = Member("dueAt", .time)
+        public let proposedDueAt = Member(
+            "proposedDueAt", optional: .time,
+            "An earlier date that the gaining carrier has asked for. dueAt stands until the losing carrier accepts it."
+        )
         public let conflictUntil = Member("conflictUntil", nullable: .time)
         public let silence = Member("silence", .openChoice(PortSilence.self))
         public let approvedAt = Member("approvedAt", nullable: .time)

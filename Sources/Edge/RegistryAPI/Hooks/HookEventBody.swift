@@ -43,6 +43,7 @@ public enum HookEventBody {
             $0.losing = port.losing
             $0.gaining = port.gaining
             $0.dueAt = port.dueAt
+            if let proposed = port.proposedDueAt { $0.proposedDueAt = proposed }
             $0.cause = port.cause
             if let order = port.order { $0.order = order.uuid }
             if let orderReference { $0.orderReference = orderReference }

@@ -13,6 +13,7 @@ extension Model<API.PortOrderSummary> {
             $0.losing = order.losing
             $0.dueAt = order.dueAt
             $0.dueAtLocal = zone.clock(order.dueAt)
+            if let proposed = order.proposedDueAt { $0.proposedDueAt = proposed }
             // An order with a PIN needs no response from the losing carrier.
             $0.hasPIN = order.pin != nil
             $0.respondBy = order.pin == nil ? order.respondBy : nil

@@ -99,7 +99,8 @@ struct PortOrderController: Controller {
     }
 
     private func status(_ entry: Versioned<PortOrderRecord>) -> Model<API.PortOrderStatus> {
-        Model(entry.record, portOrders.zone(of: entry.record)).warning(
+        let zone = portOrders.zone(of: entry.record)
+        return Model(entry.record, zone).warning(.dateProposed(in: entry.record, zone)).warning(
             .noRoute(callRoutes.unrouted(in: entry.record), at: "the gaining carrier")
         ).warning(.notInService(callRoutes.idle(in: entry.record)))
     }

@@ -66,7 +66,17 @@ struct PortInController: Controller {
                 ($0, pin)
             }
         }
-        (portIn.pins, portIn.isSimple) = (try list.pins(pins, configuration), body.simple)
+        (portIn.pins, portIn.isSimple) = (try list.values("PINs", pins, configuration), body.simple)
+        var rows: [(String, PortRow)] = []
+        for entry in body.numberDetails ?? [] {
+            let (details, limit) = (try PortDetails(entry.details), PortOrderRecord.maximumCount - rows.count)
+            let row: PortRow
+            do throws(FieldError) { row = try PortRow(details: details, due: entry.dueAt) } catch {
+                throw Problem(error)
+            }
+            rows += try configuration.expanded(entry.numbers, limit: limit).map { ($0, row) }
+        }
+        portIn.rows = try list.values("accounts or dates", rows, configuration)
         for account in body.accounts ?? [] { portIn.accounts[account.losing] = account.accountNumber }
         try portIn.readCustomer(isNew: body.addCustomer, reference: body.customerReference)
         return portIn
@@ -84,6 +94,7 @@ struct PortInController: Controller {
             ($0.numbers, $0.hasPIN, $0.accountNumber) = (
                 group.numbers, group.draft.pin != nil, group.draft.details.accountNumber
             )
+            ($0.name, $0.postalCode) = (group.draft.details.name, group.draft.details.postalCode)
             ($0.dueAt, $0.silence) = (group.dueAt, group.silence)
             $0.dueAtLocal = group.dueAt.map { portOrders.calendar(of: group.numbers).zone.clock($0) }
             ($0.routingNumbers, $0.routing) = (group.routingNumbers, Model<API.PlannedRouting>(group.routing.common))

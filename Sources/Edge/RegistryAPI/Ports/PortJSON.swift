@@ -18,6 +18,7 @@ extension JSONWriter {
         member("requestedAt", port.requestedAt)
         member("respondBy", port.respondBy)
         member("dueAt", port.dueAt)
+        if let proposed = port.proposedDueAt { member("proposedDueAt", proposed) }
         member("conflictUntil", port.conflictUntil)
         member("silence", port.silence.rawValue)
         member("approvedAt", port.approvedAt)

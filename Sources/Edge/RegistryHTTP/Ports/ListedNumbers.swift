@@ -20,19 +20,25 @@ package struct ListedNumbers: Sendable {
         if numbers.isEmpty, let first = unread.first { throw first.problem }
     }
 
-    /// Returns the PINs by number, given by entry.
-    package func pins(_ entries: [(text: String, pin: PINText)], _ configuration: APIConfiguration) throws(Problem)
-        -> [TelephoneNumber: PINText]
+    /// Returns values by number that were given by entry. `kind` names them in the plural, such as `PINs`.
+    package func values<Value: Equatable>(
+        _ kind: String,
+        _ entries: [(String, Value)],
+        _ configuration: APIConfiguration
+    ) throws(Problem)
+        -> [TelephoneNumber: Value]
     {
         let listed = Set(numbers)
-        var pins: [TelephoneNumber: PINText] = [:]
-        for (text, pin) in entries where !invalidTexts.contains(text) {
+        var values: [TelephoneNumber: Value] = [:]
+        for (text, value) in entries where !invalidTexts.contains(text) {
             let number = try configuration.number(text)
-            guard listed.contains(number) else { throw .field("numbers", "must include \(number), which has a PIN") }
-            guard pins.updateValue(pin, forKey: number) ?? pin == pin else {
-                throw .field("numbers", "must not have two different PINs for \(number)")
+            guard listed.contains(number) else {
+                throw .field("numbers", "must include \(number), which is among the \(kind)")
+            }
+            guard values.updateValue(value, forKey: number) ?? value == value else {
+                throw .field("numbers", "must not have two different \(kind) for \(number)")
             }
         }
-        return pins
+        return values
     }
 }

@@ -34,13 +34,32 @@ package struct PortWarning: Sendable {
         )
     }
 
+    /// Returns `nil` unless an earlier date awaits the losing carrier's answer.
+    package static func dateProposed(in order: PortOrderRecord, _ zone: CivilZone) -> Self? {
+        order.proposedDueAt.map {
+            Self(
+                code: "date-proposed",
+                detail:
+                    "The gaining carrier has asked to port on \(zone.words($0)). The order stays due on \(zone.words(order.dueAt)) unless the losing carrier accepts that."
+            )
+        }
+    }
+
     package static func all(of group: PortInPlan.Group, at carrier: String, terms: (String) -> String = { $0 })
         -> [Self]
     {
         [
             noRoute(group.unrouted, at: carrier, terms: terms), losingValues(in: group.ignoredFields),
-            notInService(group.idle),
+            notInService(group.idle), noAccount(group.lacksAccount ? group.numbers : []),
         ].compactMap(\.self)
+    }
+
+    private static func noAccount(_ numbers: [TelephoneNumber]) -> Self? {
+        guard !numbers.isEmpty else { return nil }
+        return Self(
+            code: "no-account",
+            detail: "The list names no account for \(name(numbers)), so the losing carrier has nothing to check."
+        )
     }
 
     private static func name(_ numbers: [TelephoneNumber]) -> String {

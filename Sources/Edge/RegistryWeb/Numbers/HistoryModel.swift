@@ -131,7 +131,7 @@ extension PortOutcome {
         switch self {
         case .ported: "Ported"
         case .autoApproved: "Port auto-approved"
-        case .rescheduled: "Port rescheduled"
+        case .rescheduled: "Port schedule updated"
         case .expired: "Port expired"
         case .stopped: "Port stopped"
         }

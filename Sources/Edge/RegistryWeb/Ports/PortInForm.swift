@@ -20,7 +20,7 @@ struct PortInForm {
         if let problem = pins.list.problem { throw PageRequest.explanation(of: problem) }
         let routed = try request.routedNumbers(
             in: pins.list.text,
-            for: .port(due: form["due"]),
+            for: .portIn(due: form["due"]),
             limit: PortOrderRecord.maximumCount
         )
         unusedColumns = PortRoutingForm.unusedColumns(of: routed)
@@ -49,7 +49,9 @@ struct PortInForm {
             draft.corrects = try form.read("corrects", "must be a port order's ID") { Identifier(uuid: $0) }
             draft.routing = try await PortRoutingForm(request: request).orderChanges(with: routed)
             portIn = PortIn(draft)
-            (portIn.pins, portIn.isSimple) = (try list.pins(listed, api), !form.flag("complex"))
+            (portIn.pins, portIn.isSimple) = (try list.values("PINs", listed, api), !form.flag("complex"))
+            let rows = routed.portRows.flatMap { numbers, row in numbers.map { ($0, row) } }
+            portIn.rows = try list.values("accounts or dates", rows, api)
             try portIn.readCustomer(
                 isNew: form.flag("addCustomer"),
                 reference: form.flag("addCustomer") ? form["customerReference"] : nil
@@ -91,7 +93,10 @@ struct PortInForm {
             ],
             draft.routing.common
         )
-        for number in list.numbers { add([number.digits, portIn.pins[number]?.secret], draft.routing.numbers[number]) }
+        for number in list.numbers {
+            let row = portIn.rows[number]
+            add([number.digits, portIn.pins[number]?.secret, row?.account, row?.due], draft.routing.numbers[number])
+        }
         return code.finalize().prefix(12).map { String($0, radix: 16) }.joined(separator: "-")
     }
 

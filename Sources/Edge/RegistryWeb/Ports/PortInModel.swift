@@ -81,6 +81,7 @@ struct PortInModel {
             "kind": group.isOrder ? "order" : "port",
             "failure": problem.map { $0.sentence + ($0.isUnknown || group.hasWrongPIN ? " " + $0.advice : "") } ?? "",
             "outlook": outlook(of: group),
+            "csr": PortDetailsModel.facts(form.portIn.rows.isEmpty ? .none : group.draft.details),
             "calls": group.unrouted.count == group.numbers.count
                 ? "" : "Calls then go to \(site.company(plan.gaining))\(through)".asSentence,
             "warnings": warnings(about: group).map { ["text": $0] as Model },

@@ -57,7 +57,8 @@ struct PortInPages: Sendable {
         guard plan.groups.count == 1, let group = plan.groups.first, request.caller?.role.isServed == false else {
             return true
         }
-        guard form.portIn.pins.isEmpty, form.unusedColumns.isEmpty, !form.list.numbers.isEmpty, plan.newCustomer == nil
+        guard form.portIn.pins.isEmpty, form.portIn.rows.isEmpty, form.unusedColumns.isEmpty,
+            !form.list.numbers.isEmpty, plan.newCustomer == nil
         else { return true }
         return !PortWarning.all(of: group, at: "").isEmpty || request.country.reading?.isDoubtful == true
             || group.isOrder && group.draft.dueAt == nil
@@ -92,7 +93,7 @@ struct PortInPages: Sendable {
     /// Once there are several losing carriers, each has its own field for the account number.
     private static func accounts(_ plan: PortInPlan?, _ request: PageRequest) -> Model? {
         var accounts = PortInForm.accounts(request.form)
-        let asked = (plan?.groups ?? []).filter { $0.draft.pin == nil }.compactMap { group in
+        let asked = (plan?.groups ?? []).filter { $0.draft.pin == nil && !$0.hasOwnAccount }.compactMap { group in
             group.losing.map { ($0, group.draft.details.accountNumber) }
         }
         if Set(asked.map(\.0)).count > 1

@@ -25,7 +25,7 @@ struct PortOrderModel {
         if order.state == .requested {
             model["isLate"] = order.dueAt < request.now.adding(days: 1)
             model["waitsFor"] = isForVisitor ? "you" : site.carrier(order.losing)
-            model["respondBy"] = site.deadline(min(order.respondBy, order.closesAt), zone)
+            model["respondBy"] = site.deadline(order.answerDeadline, zone)
             model["silence"] = PortWords.silence(ofOrder: order.silence)
             model["hasIdleNumbers"] = order.hasIdleNumbers
             model["unanswered"] = Self.count(order.asked.count)
@@ -88,6 +88,9 @@ struct PortOrderModel {
             }
         }
         model["isLosing"] = isForVisitor
+        model["hasApproval"] = order.pin == nil && !order.agreed.isEmpty
+        model["approvalDue"] = site.clock(order.proposedDueAt ?? order.dueAt, zone)
+        model["proposal"] = proposal
         model["latestDays"] = CountWords.counted(porting.otherDays, "business day")
         model["zone"] = zone.longName
         model["dueValue"] = request.form.raw("due") ?? String(zone.reading(order.dueAt).description.prefix(16))
@@ -96,6 +99,26 @@ struct PortOrderModel {
         model["token"] = request.formToken
         model["request"] = request.records.identifiers.requestID().text
         return model
+    }
+
+    /// The request for an earlier date, if there is one.
+    private var proposal: Model? {
+        order.proposedDueAt.map {
+            [
+                "asker": site.company(order.gaining), "answerer": site.company(order.losing),
+                "earlierValue": $0.description, "agreedValue": order.dueAt.description,
+                "canAccept": request.may(.approvePort, .init(ocn: order.losing)),
+                "canWithdraw": request.may(.requestPort, .init(ocn: order.gaining)),
+            ]
+        }
+    }
+
+    /// Says what a request for another date has done.
+    func dateNotice(after former: PortOrderRecord) -> String {
+        let due = site.clock(order.dueAt, zone)
+        guard order.dueAt == former.dueAt else { return "The order was rescheduled to \(due)." }
+        return order.proposedDueAt == nil
+            ? "The order stays due on \(due)." : "\(site.company(order.losing)) was asked to accept the earlier date."
     }
 
     /// The actions that the rules would accept from the visitor at this version of the order.
@@ -108,7 +131,7 @@ struct PortOrderModel {
         let samples = [order.asked.first, order.agreed.first].compactMap(\.self)
         let causes = PortCause.allCases.filter { cause in samples.contains { allows(.reject(cause), [$0]) } }
         let commonCauses = causes.filter { cause in samples.allSatisfy { allows(.reject(cause), [$0]) } }
-        let (canApprove, canCancel) = (allows(.approve), allows(.cancel))
+        let (canApprove, canCancel) = (!order.asked.isEmpty && allows(.approve), allows(.cancel))
         return [
             "canApprove": canApprove, "canReject": !causes.isEmpty, "canCancel": canCancel,
             "canPick": canApprove || canCancel || !causes.isEmpty,

@@ -60,11 +60,10 @@ struct PortOrderPages: Sendable {
         model.merge(shown.model(of: await portOrders.corrections(of: order, caller: caller))) { _, new in new }
         model["timeline"] = timeline.model(await queue.timeline(of: entry, caller: caller))
         model["nextPort"] = await request.nextPort(after: .order(order.id))
-        model["version"] = "\(entry.version)"
+        (model["version"], model["reschedulings"]) = ("\(entry.version)", "\(order.reschedulings)")
         if let verdict = await queue.verdict(on: order, for: caller) {
-            model["verdict"] = PortVerdictModel.make(verdict, order.details, request.site).merging(
-                PortVerdictModel.answers(verdict, order)
-            ) { $1 }
+            model["verdict"] = PortVerdictModel.make(verdict, order.details, request.site)
+            model["suggested"] = PortVerdictModel.answer(verdict, order, due: request.site.clock(order.dueAt, zone))
             model["doubt"] = verdict.result.isMismatch || verdict.groups.count > 1 ? verdict.summary : ""
         }
         model["noRoute"] =
@@ -150,7 +149,8 @@ struct PortOrderPages: Sendable {
             let id = try Self.id(request)
             do {
                 let order = try await portOrders.show(id, caller: request.person()).value(request.site).record
-                let numbers = try Self.picked(request, mayBeAll: verb == "approve" || verb == "move")
+                let agreesToDate = verb == "approve" || verb == "move"
+                let numbers = try Self.picked(request, mayBeAll: agreesToDate)
                 let remarks = request.form["remarks"].flatMap {
                     $0.isEmpty ? nil : String($0.prefix(PortDetails.remarksLength))
                 }
@@ -160,11 +160,18 @@ struct PortOrderPages: Sendable {
                     try read(request, zone),
                     numbers: numbers,
                     remarks: remarks,
+                    seenReschedulings: agreesToDate ? request.form["reschedulings"].flatMap { UInt32($0) } : nil,
                     try request.command()
                 )
-                _ = try answer.value(request.site, zone: zone)
+                let changed = try answer.value(request.site, zone: zone).record
                 let subject = numbers.map { "The port of " + PortOrderModel.count($0.count) } ?? "The order"
-                return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: "\(subject) was \(done).")
+                var notice = "\(subject) was \(done)."
+                if verb == "move" {
+                    notice = PortOrderModel(request: request, order: changed, zone: zone).dateNotice(after: order)
+                } else if verb == "approve", case let count = changed.rejected.count - order.rejected.count, count > 0 {
+                    notice += " The port of \(PortOrderModel.count(count)) that didn't match was rejected."
+                }
+                return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
             } catch let explanation as Explanation where !explanation.isUnknown {
                 return try await show(request, problem: explanation)
             }

@@ -105,6 +105,7 @@ struct PortQueueModel {
         switch entry.task {
         case nil: return ""
         case .respond: return "Approve or reject"
+        case .answerDate: return "Accept or decline an earlier date"
         case .answerReversal: return "Approve or decline the reversal"
         case .resolveConflict: return entry.cause.map { PortWords.cause($0) } ?? "Resolve the conflict"
         case .followUp: return "Due within a day, with no response yet"
@@ -127,6 +128,7 @@ struct PortQueueModel {
 
     private func deadlineName(of entry: PortEntry) -> String {
         if entry.task == .correct { return "Resubmit by" }
+        if entry.task == .answerDate { return "Response due" }
         return entry.state == .requested ? "Response due" : entry.state == .conflict ? "Expires on" : "Ports on"
     }
 }

@@ -30,6 +30,10 @@ struct PortTimelineModel {
             case .restored: "cancellation undone"
             case .resubmitted: "resubmitted"
             case .rescheduled(let dueAt): "rescheduled to " + site.clock(dueAt, zone)
+            case .dateProposed(let dueAt): "earlier date of \(site.clock(dueAt, zone)) requested"
+            case .dateKept:
+                "request for an earlier date "
+                    + (event.party == nil ? "lapsed" : event.party == .gaining ? "withdrawn" : "declined")
             case .rerouted: "routing changed"
             case .expired: "expired"
             case .completed: "ported"

@@ -22,20 +22,34 @@ enum PortVerdictModel {
         ]
     }
 
-    /// The forms that answer the matching and the mismatched part of an order. They list their numbers, so that a click
-    /// acts on what the page showed.
-    static func answers(_ verdict: PortVerdict, _ order: PortOrderRecord) -> Model {
-        func part(_ numbers: [TelephoneNumber]) -> Any {
-            guard !numbers.isEmpty, order.state == .requested, verdict.result != .match else { return "" }
-            return [
-                "size": CountWords.grouped(numbers.count), "lines": numbers.map(\.description).joined(separator: "\n"),
-            ] as Model
-        }
-        let cause: PortCause = order.details.accountNumber == nil ? .notAuthorised : .accountNumberMismatch
+    /// The form that answers an order as its verdict suggests, unless all numbers match. It lists its numbers, so that a
+    /// click acts on what the page showed.
+    static func answer(_ verdict: PortVerdict, _ order: PortOrderRecord, due: String) -> Model? {
+        let (matching, wrong) = (verdict.numbers { $0 == .match }, verdict.numbers(where: \.isMismatch))
+        guard order.state == .requested, verdict.result != .match, !(matching + wrong).isEmpty else { return nil }
+        let cause = order.details.causeOfMismatch
+        // Only a first approval rejects the others.
+        let rejects = !wrong.isEmpty && (matching.isEmpty || order.agreed.isEmpty)
+        let label =
+            if matching.isEmpty {
+                "Reject " + PortOrderModel.count(wrong.count)
+            } else if rejects {
+                "Approve \(CountWords.grouped(matching.count)), reject \(CountWords.grouped(wrong.count))"
+            } else {
+                "Approve " + PortOrderModel.count(matching.count)
+            }
+        let sentences = [
+            matching.isEmpty ? nil : "The matching numbers port out on \(due).",
+            rejects
+                ? "The mismatched numbers stay, and the gaining carrier sees the reason: \(PortWords.cause(cause))."
+                : nil,
+            matching.count + (rejects ? wrong.count : 0) < order.asked.count
+                ? "The others still need your answer." : nil,
+        ]
         return [
-            "matching": part(verdict.numbers { $0 == .match }),
-            "mismatched": part(verdict.numbers(where: \.isMismatch)),
-            "cause": cause.rawValue, "causeText": PortWords.cause(cause),
+            "label": label, "verb": matching.isEmpty ? "reject" : "approve", "cause": cause.rawValue,
+            "question": sentences.compactMap(\.self).joined(separator: " "),
+            "lines": (matching.isEmpty ? wrong : matching).map(\.description).joined(separator: "\n"),
         ]
     }
 

@@ -52,6 +52,12 @@ struct PortOrderOptions: ParsableArguments {
             let call = client.v1.portOrders[dynamicMember: step]
             let status = try await options.send(call, id, asking: question) { body(&$0, shared) }
             PortOrderPrinter(output: options.output).show(status)
+            if !chosen.isEmpty, let open = status.order.counts?.unanswered, open > 0, !options.output.quiet {
+                let outcome = status.order.silence == .approves ? "auto-approved" : "not ported"
+                Terminal.say(
+                    "Numbers that still await the losing carrier's answer: \(open). Without one, they are \(outcome)."
+                )
+            }
         }
     }
 }
@@ -61,12 +67,18 @@ struct PortOrderApprove: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "approve",
         abstract: "Approve a port-out order as the losing carrier, which sends the firm order confirmation (FOC).",
-        example: "e164 port order approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"
+        discussion: """
+            If your first approval is for exactly the numbers that match your customer's record, the mismatched ones \
+            are rejected. An approval that names no numbers also accepts an earlier date that the gaining carrier has asked for.
+
+            Example:
+              e164 port order approve 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --matching
+            """
     )
 
     @OptionGroup var order: PortOrderOptions
 
-    @Flag(help: "Approve only the numbers that match your customer's record. `e164 port order show` lists the others.")
+    @Flag(help: "Approve the numbers that match your customer's record, and reject those that don't.")
     var matching = false
 
     func validate() throws {
@@ -84,17 +96,17 @@ struct PortOrderApprove: AsyncParsableCommand {
                 if let detail = status?.verdictDetail, matching || status?.verdict?.isMismatch == true {
                     Terminal.say(detail)
                 }
+                if !matching, let warning = status?.warnings?.first(where: { $0.code == "date-proposed" }) {
+                    Terminal.say(warning.detail + " An approval that names no numbers accepts it.")
+                }
                 guard matching, let status else { return }
                 step.numbers = status.numbers.filter { $0.verdict == .match }.map(\.number)
                 guard !step.numbers.isEmpty else {
                     throw UsageProblem("No number that awaits your answer matches, so nothing was approved.")
                 }
-                if status.verdict != .match {
-                    Terminal.say(
-                        "Reject the others with `e164 port order reject --unanswered`, or they may be auto-approved."
-                    )
-                }
-                question = "Approve the matching numbers of port-out order \(order.id)?"
+                let rejects = status.verdict?.isMismatch == true && !status.numbers.contains { $0.state == "approved" }
+                question =
+                    "Approve the matching numbers of port-out order \(order.id)\(rejects ? ", and reject the mismatched ones" : "")?"
             }
         }
         try await step.run(\.approve, asking: question) { $0 = $1 }
@@ -136,8 +148,9 @@ struct PortOrderReject: AsyncParsableCommand {
         var step = order
         if unanswered {
             try await order.options.client.run { client in
-                step.numbers = try await client.v1.portOrders.show(order.id).numbers.filter { $0.state == "requested" }
-                    .map(\.number)
+                let byState = Dictionary(grouping: try await client.v1.portOrders.show(order.id).numbers, by: \.state)
+                // After `approve --matching`, they are rejected already, and the node accepts that once more.
+                step.numbers = (byState["requested"] ?? byState["rejected"] ?? []).map(\.number)
                 guard !step.numbers.isEmpty else {
                     throw UsageProblem("No number awaits your answer, so nothing was rejected.")
                 }
@@ -171,8 +184,9 @@ struct PortOrderMove: AsyncParsableCommand {
         commandName: "reschedule",
         abstract: "Change a port order's due date.",
         discussion: """
-            If the due date is moved earlier, the losing carrier must approve the order again. The losing carrier can \
-            also postpone an order by a few days.
+            Once numbers are approved, an earlier date is only a request, and the agreed date stands. The losing carrier \
+            accepts it by running this command with the earlier date, and declines it with the agreed one. It can also \
+            postpone an order by a few days.
 
             Example:
               e164 port order reschedule 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --due 2027-01-02T22:00-05:00

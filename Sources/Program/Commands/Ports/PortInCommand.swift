@@ -10,12 +10,14 @@ struct PortInCommand: AsyncParsableCommand {
         commandName: "in",
         abstract: "Port one number or thousands to your carrier, from any carriers, with or without PINs.",
         discussion: """
-            The command groups the numbers by losing carrier, says what will happen to each group and where its calls \
+            The command groups the numbers by carrier and account, says what will happen to each group and where its calls \
             will go, and places one port or order for each. If a number is not portable, it places nothing unless you \
             pass --leave-out. The exit status is 1 unless every group was placed, or a dry run found no problem.
 
             In a file, a PIN follows its number or range, or is in a column named PIN. Other columns can give each \
-            number its own routing, as in `e164 port order place`.
+            number its own routing, as in `e164 port order place`. The columns Account Number, Account Name, Billing ZIP \
+            and Port Date override the options for their rows. To read another heading as one of those, use an option \
+            such as --column Konto=account_number.
 
             --account goes only to the first carrier that has to approve. Use --account-at for the others.
 
@@ -115,7 +117,7 @@ struct PortInCommand: AsyncParsableCommand {
             let (list, routing) = try await draft.list.read(
                 listed.text,
                 from: path,
-                for: .port(due: due),
+                for: .portIn(due: due),
                 isReviewed: confirmation.hasAudience,
                 client
             )
@@ -124,12 +126,23 @@ struct PortInCommand: AsyncParsableCommand {
                 throw FileProblem("\(path): \(error)")
             }
             (body.numbers, body.numberRouting) = (list.texts, routing)
+            if !list.portRows.isEmpty { body.numberDetails = list.portRows.map(Self.details) }
             body.pins = Dictionary(grouping: zip(list.texts, pins), by: \.1).compactMap { pin, rows in
                 pin.map { pin in Model { ($0.numbers, $0.pin) = (rows.map(\.0), pin.text) } }
             }
         }
         body.pin = try draft.readPIN()
         return body
+    }
+
+    private static func details(_ listed: RoutedNumbers.Row) -> Model<API.NumberDetails> {
+        let details = listed.row.details
+        return Model {
+            ($0.numbers, $0.dueAt) = (listed.numbers, listed.row.due)
+            $0.details = Model {
+                ($0.name, $0.accountNumber, $0.postalCode) = (details.name, details.accountNumber, details.postalCode)
+            }
+        }
     }
 
     private func accounts() throws -> [Model<API.LosingAccount>] {

@@ -70,7 +70,7 @@ struct PortInPrinter {
                 : "by the losing carrier" + (group.silence == .approves ? ", or automatic if it doesn't answer" : "")
             facts += [
                 ("state", group.state), ("order", group.order), ("account", group.accountNumber),
-                ("approval", approval),
+                ("name", group.name), ("postal code", group.postalCode), ("approval", approval),
             ]
             facts += [
                 ("due", group.dueAtLocal ?? "at once if the PIN is right, unless a hold period applies"),

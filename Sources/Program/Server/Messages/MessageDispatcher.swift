@@ -28,6 +28,7 @@ struct MessageDispatcher: Service, MessageDeliveries {
         store = MarkStore()
         writer = MessageWriter(
             service: configuration.messages?.service ?? "e164.space",
+            origin: configuration.api.publicURL ?? configuration.members.first { $0.node == configuration.node }?.api,
             zone: store.zone,
             pinWord: store.pinWord
         )

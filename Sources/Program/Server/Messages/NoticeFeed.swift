@@ -67,7 +67,12 @@ struct NoticeFeed: Sendable {
     }
 
     private func message(for notice: AddressedNotice) -> Message {
-        var message = writer.message(notice.event, cause: notice.cause, to: Recipient(notice.address))
+        var message = writer.message(
+            notice.event,
+            advice: notice.advice,
+            cause: notice.cause,
+            to: Recipient(notice.address)
+        )
         guard let senders = notice.senders else { return message }
         guard let id = MessageID(registry.messages.privateID(for: message.id.description)) else {
             preconditionFailure("a private ID has the form of any other")

@@ -1541,6 +1541,16 @@ nonisolated struct WirePort: @unchecked Sendable {
     set {_uniqueStorage()._didSetCallerName = newValue}
   }
 
+  /// A copy of the order's.
+  var proposedDueAt: UInt64 {
+    get {_storage._proposedDueAt ?? 0}
+    set {_uniqueStorage()._proposedDueAt = newValue}
+  }
+  /// Returns true if `proposedDueAt` has been explicitly set.
+  var hasProposedDueAt: Bool {_storage._proposedDueAt != nil}
+  /// Clears the value of `proposedDueAt`. Subsequent reads from it will return its default value.
+  mutating func clearProposedDueAt() {_uniqueStorage()._proposedDueAt = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -1961,7 +1971,7 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
     set {_uniqueStorage()._isDismissed = newValue}
   }
 
-  /// How often the due date was changed.
+  /// How often the due date or the proposed one was changed.
   var reschedulings: UInt32 {
     get {_storage._reschedulings}
     set {_uniqueStorage()._reschedulings = newValue}
@@ -1986,6 +1996,28 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
   var hasIdleNumbers_p: Bool {
     get {_storage._hasIdleNumbers_p}
     set {_uniqueStorage()._hasIdleNumbers_p = newValue}
+  }
+
+  /// The earlier due date that the gaining carrier has asked for.
+  var proposedDueAt: UInt64 {
+    get {_storage._proposedDueAt ?? 0}
+    set {_uniqueStorage()._proposedDueAt = newValue}
+  }
+  /// Returns true if `proposedDueAt` has been explicitly set.
+  var hasProposedDueAt: Bool {_storage._proposedDueAt != nil}
+  /// Clears the value of `proposedDueAt`. Subsequent reads from it will return its default value.
+  mutating func clearProposedDueAt() {_uniqueStorage()._proposedDueAt = nil}
+
+  /// The value of `reschedulings` at that request. If they differ, an older node has changed the date, and the request is void.
+  var proposedIn: UInt32 {
+    get {_storage._proposedIn}
+    set {_uniqueStorage()._proposedIn = newValue}
+  }
+
+  /// The losing carrier has approved some numbers and passed over mismatched ones, so silence approves no more.
+  var needsAnswer: Bool {
+    get {_storage._needsAnswer}
+    set {_uniqueStorage()._needsAnswer = newValue}
   }
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -5501,7 +5533,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Port"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0")
 
   fileprivate class _StorageClass {
     var _state: WirePort.State = .idle
@@ -5527,6 +5559,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     var _isNotSimple: Bool = false
     var _routing: WirePortRouting? = nil
     var _didSetCallerName: Bool = false
+    var _proposedDueAt: UInt64? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5560,6 +5593,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       _isNotSimple = source._isNotSimple
       _routing = source._routing
       _didSetCallerName = source._didSetCallerName
+      _proposedDueAt = source._proposedDueAt
     }
   }
 
@@ -5601,6 +5635,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         case 85: try { try decoder.decodeSingularBoolField(value: &_storage._isNotSimple) }()
         case 86: try { try decoder.decodeSingularMessageField(value: &_storage._routing) }()
         case 87: try { try decoder.decodeSingularBoolField(value: &_storage._didSetCallerName) }()
+        case 88: try { try decoder.decodeSingularUInt64Field(value: &_storage._proposedDueAt) }()
         default: break
         }
       }
@@ -5682,6 +5717,9 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       if _storage._didSetCallerName != false {
         try visitor.visitSingularBoolField(value: _storage._didSetCallerName, fieldNumber: 87)
       }
+      try { if let v = _storage._proposedDueAt {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 88)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5714,6 +5752,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         if _storage._isNotSimple != rhs_storage._isNotSimple {return false}
         if _storage._routing != rhs_storage._routing {return false}
         if _storage._didSetCallerName != rhs_storage._didSetCallerName {return false}
+        if _storage._proposedDueAt != rhs_storage._proposedDueAt {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5845,7 +5884,7 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortOrder"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{3}needs_answer\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5875,6 +5914,9 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
     var _routing: WirePortRouting? = nil
     var _routingColumns: [WirePortOrder.RoutingColumn] = []
     var _hasIdleNumbers_p: Bool = false
+    var _proposedDueAt: UInt64? = nil
+    var _proposedIn: UInt32 = 0
+    var _needsAnswer: Bool = false
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5912,6 +5954,9 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       _routing = source._routing
       _routingColumns = source._routingColumns
       _hasIdleNumbers_p = source._hasIdleNumbers_p
+      _proposedDueAt = source._proposedDueAt
+      _proposedIn = source._proposedIn
+      _needsAnswer = source._needsAnswer
     }
   }
 
@@ -5957,6 +6002,9 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         case 25: try { try decoder.decodeSingularMessageField(value: &_storage._routing) }()
         case 26: try { try decoder.decodeRepeatedMessageField(value: &_storage._routingColumns) }()
         case 27: try { try decoder.decodeSingularBoolField(value: &_storage._hasIdleNumbers_p) }()
+        case 28: try { try decoder.decodeSingularUInt64Field(value: &_storage._proposedDueAt) }()
+        case 29: try { try decoder.decodeSingularUInt32Field(value: &_storage._proposedIn) }()
+        case 30: try { try decoder.decodeSingularBoolField(value: &_storage._needsAnswer) }()
         default: break
         }
       }
@@ -6050,6 +6098,15 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       if _storage._hasIdleNumbers_p != false {
         try visitor.visitSingularBoolField(value: _storage._hasIdleNumbers_p, fieldNumber: 27)
       }
+      try { if let v = _storage._proposedDueAt {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 28)
+      } }()
+      if _storage._proposedIn != 0 {
+        try visitor.visitSingularUInt32Field(value: _storage._proposedIn, fieldNumber: 29)
+      }
+      if _storage._needsAnswer != false {
+        try visitor.visitSingularBoolField(value: _storage._needsAnswer, fieldNumber: 30)
+      }
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6086,6 +6143,9 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         if _storage._routing != rhs_storage._routing {return false}
         if _storage._routingColumns != rhs_storage._routingColumns {return false}
         if _storage._hasIdleNumbers_p != rhs_storage._hasIdleNumbers_p {return false}
+        if _storage._proposedDueAt != rhs_storage._proposedDueAt {return false}
+        if _storage._proposedIn != rhs_storage._proposedIn {return false}
+        if _storage._needsAnswer != rhs_storage._needsAnswer {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -161,11 +161,44 @@ extension World {
         if chance(50), let pin = pin(for: chosen[0]) {
             body["pins"] = [["numbers": [chosen[0]], "pin": pin] as Fields]
         }
+        if chance(30) { body["numberDetails"] = [["numbers": [chosen[0]], "dueAt": dueTime()] as Fields] }
         if chance(40) { body["routing"] = ["customer": customer(of: gaining)] }
         try await send(
             Request("POST /v1/port-ins", body: body),
             as: chance(10) ? owner(of: chosen[0]) : staff(of: gaining)
         )
+    }
+
+    /// Two carriers work an order out, which single random steps rarely get to the end of.
+    func negotiateOrder() async throws {
+        let chosen = someNumbers()
+        let gaining = rival(for: chosen[0])
+        for number in chosen {
+            let account = chance(70) ? "7" : "8"
+            let body: Fields = ["reference": account, "twin_reference": account]
+            try await send(Request("PATCH /v1/numbers/{number}", number, body: body), as: holder(of: number))
+            try await send(Request("POST /v1/numbers/{number}/unlock", number), as: holder(of: number))
+        }
+        let (agreed, earlier) = (time(in: 8 * Time.day), time(in: pick([Time.hour, 2 * Time.day])))
+        let body: Fields = ["ocn": gaining, "numbers": chosen, "leaveOut": true, "dueAt": agreed, "accountNumber": "7"]
+        let order = try await send(Request("POST /v1/port-orders", body: body), as: staff(of: gaining))
+        guard let id = order["id"], let losing = order["losing"] else { return }
+        let matching = chosen.filter { oracle.numbers[$0]?.facts.fields.contains("7") == true }
+        let steps: [(verb: String, body: Fields, carrier: String)] = [
+            ("approve", ["numbers": chance(70) ? matching : [chosen[0]]], losing),
+            ("move", ["dueAt": earlier], gaining),
+            pick([("approve", [:], losing), ("move", ["dueAt": pick([earlier, agreed])], pick([losing, gaining]))]),
+        ]
+        for step in steps where chance(80) {
+            try await send(
+                Request("POST /v1/port-orders/{id}/" + step.verb, id, body: step.body),
+                as: staff(of: step.carrier)
+            )
+            if chance(20) {
+                try await send(Request("POST /v1/numbers/{number}/lock", pick(chosen)), as: staff(of: losing))
+            }
+        }
+        try await wait(9 * Time.day)
     }
 
     private func answerPortOrder() async throws {

@@ -95,6 +95,7 @@ extension Oracle {
 
     private func observeChange(to facts: NumberFacts, _ model: inout NumberModel, during exchange: Exchange?) {
         let (old, number) = (model.facts, facts.number)
+        observePort(of: facts, &model, during: exchange)
         let wasTaken = !old.isAvailable(at: now)
         let isPort = wasTaken && facts.carrier != nil && facts.carrier != old.carrier
         let isNewSubscriber = exchange.map(replacesSubscriber) ?? false
@@ -180,6 +181,9 @@ extension Oracle {
         guard let port = model.port, port.gaining == gaining else { return "although nobody had asked for that port" }
         guard !model.facts.locks.contains("subscriber_port"), !model.facts.locks.contains("registry_port") else {
             return "while it was locked"
+        }
+        if model.facts.locks.contains("carrier_port"), !port.outlastsLock {
+            return "after its carrier had locked it without a warning"
         }
         guard port.stop == nil else { return "after the port had been stopped" }
         if port.isApproved { return nil }

@@ -20,6 +20,8 @@ struct PortModel {
     /// The earliest time at which silence counts as approval; `nil` if the losing carrier was not asked.
     var autoApproval: Timestamp?
     var stop: Stop?
+    /// Whether the carrier was told that its lock leaves this port pending.
+    var outlastsLock = false
     var routing = RoutingModel()
 }
 

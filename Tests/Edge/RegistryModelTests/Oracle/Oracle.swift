@@ -113,6 +113,7 @@ final class Oracle {
         for move in effects.merged { observe(move, during: nil) }
         for facts in effects.numbers { observe(facts, during: nil) }
         checkService(effects, nil, before: before)
+        checkDuePorts()
         checkMessages(effects, nil, before: before)
     }
 

@@ -4,6 +4,7 @@ import TestTiers
 /// A rule that the registry must keep. Associated values separate faults that probably have different causes.
 enum Rule: Hashable, CustomStringConvertible {
     case theft(String)
+    case brokenApproval(String)
     case unauthorizedChange(route: String)
     case staleCredential(String)
     case uninvitedSubscriber
@@ -31,6 +32,7 @@ enum Rule: Hashable, CustomStringConvertible {
     var description: String {
         switch self {
         case .theft(let how): "A number changed carrier \(how)."
+        case .brokenApproval(let how): "An approved port \(how)."
         case .unauthorizedChange(let route): "Somebody changed what is not theirs to change, with \(route)."
         case .staleCredential(let kind): "The registry accepted \(kind) that is no longer valid."
         case .uninvitedSubscriber: "Somebody became a subscriber without an invitation."

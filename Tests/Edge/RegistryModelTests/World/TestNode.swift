@@ -191,6 +191,7 @@ struct NumberFacts {
     let addresses: [String]
     let hasOpenPort: Bool
     let awaitsApproval: Bool
+    let port: NumberPort?
     /// Whether the number came to its carrier through the port on its record.
     let isPorted: Bool
     /// What the version claims to be.
@@ -216,6 +217,7 @@ struct NumberFacts {
         isPorted = record.port?.state == .completed && record.port?.gaining == record.ocn
         hasOpenPort = record.port?.isOpen ?? false
         awaitsApproval = record.portState == .requested
+        port = record.port
         operation = record.provenance.operation
         isReclaimed = operation == .reclaimNumber || record.isTakenBack
         hasSubscriber = record.hasSubscriber

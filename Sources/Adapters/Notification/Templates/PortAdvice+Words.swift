@@ -1,0 +1,52 @@
+import Numbering
+
+/// The English words of a port's advice. Carriers get only email, but an owner's advice must suit a text and a call too.
+extension PortAdvice.Step {
+    /// Whether the reader has a deadline to meet, which the subject then says.
+    var needsAnswer: Bool {
+        switch self {
+        case .answer, .answerDate, .answerReversal: true
+        default: false
+        }
+    }
+
+    var paragraphs: [String] {
+        switch self {
+        case .answer(let deadline, let silence, let mismatches):
+            [
+                "Approve or reject the port by \(deadline). If you don't answer, \(Self.outcome(silence)).",
+                mismatches == 0
+                    ? "Before you answer, compare the request with your customer's record."
+                    : "The request doesn't match your customer's record for \(mismatches) number\(mismatches == 1 ? "" : "s").",
+            ]
+        case .answerDate(let deadline, let agreed):
+            ["Accept or decline the earlier date by \(deadline). If you don't answer, the port stays due on \(agreed)."]
+        case .keepInService(let deadline):
+            [
+                "You don't need to answer. Keep the service running until the port is complete.",
+                deadline.map { "If your customer didn't authorize the port, you can object on its page until \($0)." }
+                    ?? "If your customer didn't authorize the port, ask the gaining carrier or a system administrator to cancel it.",
+            ]
+        case .disconnect: ["Calls now go to the other carrier, so you can end the service and its billing."]
+        case .awaitAnswer(let deadline, let silence):
+            ["The losing carrier has until \(deadline) to answer. If it doesn't, \(Self.outcome(silence))."]
+        case .prepare: ["You don't need to answer. Have your switch and the port's routing ready by the due date."]
+        case .correct: ["Check the details with your customer, and then resubmit or dismiss the request."]
+        case .resolveDispute(let deadline):
+            ["Resolve the dispute with the losing carrier by \(deadline), or the port expires."]
+        case .testCalls: ["You now provide the service. Place a test call."]
+        case .answerReversal(let deadline):
+            ["Approve or decline the request by \(deadline). If you don't answer, the port stands."]
+        case .nothing: ["You don't need to do anything."]
+        case .stopOnline(let carrier):
+            ["If you did not request this, log in now to stop the port, or call \(carrier) right away."]
+        case .stopThrough(let carrier):
+            ["If you did not request this, call \(carrier) right away and ask for the port to be stopped."]
+        case .report(let carrier): ["If you did not expect this, call \(carrier) right away."]
+        }
+    }
+
+    private static func outcome(_ silence: PortSilence) -> String {
+        silence == .approves ? "the port is approved automatically" : "the request expires"
+    }
+}
