@@ -25,15 +25,16 @@ struct ProposalCommand: AsyncParsableCommand {
         _ options: ChangeOptions
     ) async throws {
         try await options.run { client in
-            if let question, !options.confirmation.yes {
+            if let question, !options.confirmation.yes, !options.dryRun.isOn {
                 for line in try await client.v1.proposals.show(id).previewLines { Terminal.say(line) }
-                try options.confirmation.ask(question, unless: options.dryRun)
+                try options.confirmation.ask(question)
             }
             let proposal = try await client.v1[dynamicMember: endpoint](
                 id,
                 version: options.ifVersion,
                 id: options.request.id
             )
+            if options.dryRun.isOn, !options.output.quiet { Terminal.say("With your answer, the proposal would read:") }
             show(proposal, options.output)
             if proposal.failure != nil { throw ExitStatus.refused.code }
         }
