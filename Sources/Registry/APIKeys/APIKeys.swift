@@ -51,6 +51,17 @@ public final class APIKeys: Sendable {
 
     /// Creates an API key. The key's ID is derived from the request ID, so a retry does not create a second API key.
     public func make(_ draft: APIKeyDraft, _ request: RegistryRequest) async -> Answer<NewAPIKey> {
+        // No company's key would seal the customers of a mistyped carrier, and every company could read them.
+        if records.isShared, let ocn = draft.ocn, records.tables.ocn(ocn) == nil,
+            records.denial(of: .manageAPIKeys, caller: request.caller, resource: .init(ocn: ocn)) == nil
+        {
+            do throws(RequestFailure) {
+                let carrier = try await records.read(RegisterKeys.key(ocn), as: OCNRecord.self)
+                if carrier == nil { return .rejected(.ocnUnknown(ocn)) }
+            } catch {
+                return Answer(error)
+            }
+        }
         let seed = SHA256.hash(data: Array("api-key \(request.caller.principal) \(request.id)".utf8))
         let token = APIKeyToken(id: Base32.encode(Array(seed).prefix(10)), identifiers: records.identifiers)
         let key = BootstrapKey(token, identifiers: records.identifiers)

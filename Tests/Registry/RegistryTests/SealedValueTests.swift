@@ -37,6 +37,13 @@ struct SealedValueTests {
         await registry.numbers.update(number, changes: try NumberChanges(values, plan: nil, fields: fields), verizon)
     }
 
+    @Test("A mistyped carrier gets no API key, because nothing would seal its customers")
+    func mistypedCarrier() async throws {
+        let draft = APIKeyDraft(name: "billing", role: .carrier, ocn: OCN("037H"))
+        let made = try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request)
+        #expect(made.refusal?.code == "ocn-unknown")
+    }
+
     @Test("The mark is found at every position, also after bytes that only begin like it", arguments: 0..<40)
     func mark(offset: Int) {
         let start = [UInt8](repeating: 1, count: offset) + SealedText.mark.utf8
