@@ -97,7 +97,7 @@ extension Blocks {
                     occupies: !row.isFree || show(row.prefix)?.record.isFree == false
                 )
                 let holder = named.map { self.holder(listedAs: $0, of: row.prefix, after: mergers) }
-                for part in parts(of: row, heldBy: holder) {
+                for part in await parts(of: row, heldBy: holder) {
                     var block = row
                     block.prefix = part
                     rows[part] = (line, block, holder, part != row.prefix)
@@ -109,15 +109,17 @@ extension Blocks {
     }
 
     /// Returns a row's block, or else its parts: a block has one LRN, so those that their holder routes differently stay apart.
-    private func parts(of row: ListedBlock, heldBy holder: OCN?) -> [BlockPrefix] {
+    private func parts(of row: ListedBlock, heldBy holder: OCN?) async -> [BlockPrefix] {
         let own = records.tables.blocks.occupying(row.prefix.numbers).filter { $0.holder != nil && $0.holder == holder }
             .map(\.prefix)
         guard !own.isEmpty, !own.contains(row.prefix), row.routingNumber == nil else { return [row.prefix] }
         let (rest, lrns) = (row.prefix.subtracting(own), Set(own.map { show($0)?.record.routingNumber }))
         // The joined block's LRN would also replace one that the holder has kept in the rest.
         let kept = rest.flatMap { records.tables.blocks.keptLRNs(in: $0.numbers) }.filter { $0.carrier == holder }
-        guard lrns != [nil], lrns.union(kept.map { Optional($0.lrn) }).count > 1 else { return [row.prefix] }
-        return own.compactMap { $0.clamped(to: row.prefix.numbers) } + rest
+        guard let holder, let lrn = lrns.compactMap(\.self).first else { return [row.prefix] }
+        let apart = own.compactMap { $0.clamped(to: row.prefix.numbers) } + rest
+        if lrns.union(kept.map { Optional($0.lrn) }).count > 1 { return apart }
+        return await reroutes(rest, of: holder, to: lrn) ? apart : [row.prefix]
     }
 
     /// Checks what doesn't depend on a row's holder, so that no carrier is added for a row that will be rejected.

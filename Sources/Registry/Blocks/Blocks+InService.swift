@@ -9,15 +9,38 @@ extension Blocks {
         for old in olds {
             guard let carrier = old.holder, carrier != holder else { continue }
             let moved = block.numbers.clamped(to: old.prefix.numbers)
-            for await rows in records.registers.indexPages(
-                prefix: RegistryIndex.holdings(of: carrier, digits: moved.commonDigits)
-            ) {
-                let numbers = rows.compactMap { RegistryIndex.read($0)?.number }.filter { moved.contains($0) }
-                guard let number = numbers.first(where: { routes.route(of: $0).ocn == carrier }) else { continue }
-                let company = records.tables.company(of: carrier) ?? "its holder"
-                let detail =
-                    "\(block.written) stays with \(company) (\(carrier)), which has numbers in service there, such as \(number)"
-                return .field(FieldError(field: "moveInService", value: "", rule: "is not set, so " + detail))
+            guard let number = await firstInService(of: carrier, in: moved) else { continue }
+            let company = records.tables.company(of: carrier) ?? "its holder"
+            let detail =
+                "\(block.written) stays with \(company) (\(carrier)), which has numbers in service there, such as \(number)"
+            return .field(FieldError(field: "moveInService", value: "", rule: "is not set, so " + detail))
+        }
+        return nil
+    }
+
+    /// Whether giving a carrier's LRN to these blocks would change the route of a number that it has in service there.
+    func reroutes(_ blocks: [BlockPrefix], of carrier: OCN, to lrn: TelephoneNumber) async -> Bool {
+        for block in blocks {
+            let rerouted = await firstInService(of: carrier, in: block.numbers) { number in
+                routes.route(of: number).lrn != lrn
+                    && records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.routingNumber == nil
+            }
+            if rerouted != nil { return true }
+        }
+        return false
+    }
+
+    private func firstInService(
+        of carrier: OCN,
+        in range: ClosedRange<TelephoneNumber>,
+        where isWanted: (TelephoneNumber) -> Bool = { _ in true }
+    ) async -> TelephoneNumber? {
+        for await rows in records.registers.indexPages(
+            prefix: RegistryIndex.holdings(of: carrier, digits: range.commonDigits)
+        ) {
+            let numbers = rows.compactMap { RegistryIndex.read($0)?.number }.filter { range.contains($0) }
+            if let number = numbers.first(where: { routes.route(of: $0).ocn == carrier && isWanted($0) }) {
+                return number
             }
         }
         return nil

@@ -194,6 +194,19 @@ struct NewerListTests: CountryFixture {
         #expect(try await held() == [block(0...49) + " 9104", block(50...99) + " 9104"])
     }
 
+    @Test("A block that grows doesn't give its LRN to a number that its holder routes without one")
+    func grownOverDefault() async throws {
+        try await upload(importing, "block,ocn,routingNumber\n\(block(0...49)),9104,511111\n\(block(50...99)),9104,")
+        try await take(5, 55)
+        try await upload(importing + "&moveInService=true", "block,ocn\n\(block(50...99)),073H")
+        let before = route(55).lrn
+        for _ in 0..<2 {
+            try await upload(importing, "block,ocn\n\(block(0...99)),9104")
+            #expect(route(5).routingPrefix?.text == "511111" && route(55).lrn == before)
+        }
+        #expect(try await held() == [block(0...49) + " 9104", block(50...99) + " 9104"])
+    }
+
     @Test("Blocks with different LRNs are joined only once they have the same")
     func join() async throws {
         try await upload(
