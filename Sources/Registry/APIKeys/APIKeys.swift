@@ -55,12 +55,9 @@ public final class APIKeys: Sendable {
         if records.isShared, let ocn = draft.ocn, records.tables.ocn(ocn) == nil,
             records.denial(of: .manageAPIKeys, caller: request.caller, resource: .init(ocn: ocn)) == nil
         {
-            do throws(RequestFailure) {
-                let carrier = try await records.read(RegisterKeys.key(ocn), as: OCNRecord.self)
-                if carrier == nil { return .rejected(.ocnUnknown(ocn)) }
-            } catch {
-                return Answer(error)
-            }
+            let carrier: Answer<Versioned<OCNRecord>> =
+                await records.existing(RegisterKeys.key(ocn), orElse: .ocnUnknown(ocn))
+            do { _ = try carrier.value() } catch { return Answer(error) }
         }
         let seed = SHA256.hash(data: Array("api-key \(request.caller.principal) \(request.id)".utf8))
         let token = APIKeyToken(id: Base32.encode(Array(seed).prefix(10)), identifiers: records.identifiers)

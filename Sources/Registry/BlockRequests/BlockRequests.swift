@@ -76,7 +76,7 @@ public final class BlockRequests: Sendable {
         ask.area = areaCode
         let answer = await records.run(RegisterKeys.key(id), ask.decide)
         if case .done(let entry, false) = answer { tellAdministrators(entry.record) }
-        return answer
+        return await records.shown(answer, at: RegisterKeys.key(id), to: request)
     }
 
     private func open(of ocn: OCN) async -> [Versioned<BlockRequestRecord>] {

@@ -121,14 +121,12 @@ extension PortIns {
 
     /// Reads the orders of an earlier attempt from a quorum, by slot.
     private func placedOrders(_ slots: [RegistryRequest]) async throws(RequestFailure) -> [Int: PortOrderRecord] {
-        let reads = slots.map { slot in
-            Command<PortOrderRecord>(key: RegisterKeys.key(portOrder: PortOrders.id(of: slot))) { current, _ in
-                current.map { .repeated($0) } ?? .refuse(.notFound)
-            }
-        }
+        let keys = slots.map { RegisterKeys.key(portOrder: PortOrders.id(of: $0)) }
         var placed: [Int: PortOrderRecord] = [:]
-        for (slot, answer) in await records.dryRun(reads).enumerated() where answer.refusal != .notFound {
-            placed[slot] = try answer.value()?.visible(to: slots[slot].caller)
+        for (slot, outcome) in await records.outcomes(ofReading: keys).enumerated() {
+            guard let entry: Versioned<PortOrderRecord> = try Records.record(in: outcome).value() else { continue }
+            let shown = await records.shown(.done(entry, isReplay: true), at: keys[slot], to: slots[slot])
+            placed[slot] = try shown.value().record
         }
         return placed
     }

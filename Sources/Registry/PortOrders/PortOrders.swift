@@ -195,7 +195,7 @@ public final class PortOrders: Sendable {
         // request did.
         if let placed = try await records.read(key, as: PortOrderRecord.self) {
             let again = self.place(draft, numbers, to: gaining, from: placed.losing, request)
-            return await records.run(key, again.decide).map { self.report(of: $0.visible(to: request.caller)) }
+            return await records.shown(await records.run(key, again.decide), at: key, to: request).map(report(of:))
         }
         let scope = groundwork == nil ? RouteScope(ordering: numbers, to: gaining) : nil
         // A caller who can't place the order must not hold up the carrier's changes.

@@ -63,7 +63,8 @@ public final class PortReversals: Sendable {
             let (record, earlier) = (reversal.record, entry(in: reversal))
             if earlier?.version == 1 {
                 let key = RegisterKeys.key(portReversal: record.id)
-                return await carriedOut(await records.run(key, command(record.id, record.port).decide))
+                let answer = await carriedOut(await records.run(key, command(record.id, record.port).decide))
+                return await records.shown(answer, at: key, to: request)
             }
             guard earlier != nil || record.state == .requested && !record.isRequested(by: caller) else {
                 return await carriedOut(.done(reversal, isReplay: true))
@@ -218,7 +219,7 @@ public final class PortReversals: Sendable {
                 return Answer(error)
             }
         }
-        return await carriedOut(await records.run(key, answer.decide))
+        return await records.shown(await carriedOut(await records.run(key, answer.decide)), at: key, to: request)
     }
 
     /// Returns the port that a reversal of `subject` would undo, and the numbers that it ported.

@@ -34,8 +34,8 @@ extension Ports {
                 canTell && !isForOneNumber && records.mayCompare(request.caller, as: order.losing)
                 && approved == verdict.numbers { $0 == .match }
         }
-        let answer: Answer<Versioned<PortOrderRecord>> =
-            await records.run(RegisterKeys.key(portOrder: id), change.decide)
+        let key = RegisterKeys.key(portOrder: id)
+        let answer: Answer<Versioned<PortOrderRecord>> = await records.run(key, change.decide)
         if case .done(let changed, _) = answer, !records.isDryRun {
             await orderBook.settleFirst(
                 [TelephoneNumber].sortedOnce((change.numbers ?? order.numbers) + change.mismatched),
@@ -43,7 +43,7 @@ extension Ports {
             )
         }
         let caller = request.caller
-        guard caller.role.isServed else { return answer.map { $0.visible(to: caller) } }
+        guard caller.role.isServed else { return await records.shown(answer, at: key, to: request) }
         return answer.map {
             Versioned($0.record.visible(to: caller, owning: change.numbers ?? []), version: $0.version)
         }
@@ -115,9 +115,19 @@ extension Ports {
             let answer = await change(request)
             if let mismatch, case .rejected(.versionMismatch) = answer { return .rejected(mismatch) }
             let changed = try answer.value()
+            let key = RegisterKeys.key(portOrder: changed.record.id)
+            // If a merger has taken the caller's place, its retry got the order as it was, so it gets the number as it was too.
+            let isFormer =
+                answer.isReplay && !request.caller.role.isServed
+                && records.local(key, as: PortOrderRecord.self)?.record.isReadable(by: request.caller) == false
+            let then = changed.record.updatedAt
+            let stored =
+                isFormer ? await numbers.standing(at: then, of: RegisterKeys.key(number)) : await numbers.held(number)
             // A dry run does not write the port order, so the number's stored record does not reflect this action.
-            return await numbers.held(number).map { entry in
-                var record = entry.record.settled(at: records.now, under: changed.record).showing(changed.record)
+            return stored.map { entry in
+                var record = entry.record.settled(at: isFormer ? then : records.now, under: changed.record).showing(
+                    changed.record
+                )
                 if record.boundOrder == nil, entry.record.boundOrder != nil {
                     record.port?.details = .none
                     record.port?.routing = .none

@@ -69,7 +69,7 @@ extension Ports {
             let command = Command(key: RegisterKeys.key(portOrder: id), decide: set.decide).refusing {
                 $1.refusalOfRouting(replacing: $0?.routing ?? .none)
             }
-            return await records.run(command).map { $0.visible(to: request.caller) }
+            return await records.shown(await records.run(command), at: command.key, to: request)
         }
     }
 

@@ -31,9 +31,14 @@ extension Records {
         }
         let current = try await latest(command.key, as: Record.self).value()
         let decision = Record.guarding(command, at: now).decide(current?.record, current?.version ?? 0)
-        // The answer to a dry run, or to a request that changes nothing, would show the record.
+        // The answer to a dry run, or to a request that changes nothing, would show the record. A retry would show what
+        // has happened since, unless `firstAnswer` goes back to its own version.
         let isHidden = (current?.record as? any AuditedRecord)?.isReadable(by: caller) == false
-        if isHidden, case .repeated(_, firstVersion: nil) = decision { throw .rejected(.denied(.otherOCN)) }
+        if isHidden, case .repeated(_, let first) = decision,
+            first == nil || first != current?.version && !(Record.self is any TransferableRecord.Type)
+        {
+            throw .rejected(.denied(.otherOCN))
+        }
         if isHidden, case .write = decision, showsUnwrittenRecords { throw .rejected(.denied(.needsVote)) }
         guard !isDryRun else { return command.cleared }
         guard case .write(let next) = decision, needsApproval(current?.record, next) else {

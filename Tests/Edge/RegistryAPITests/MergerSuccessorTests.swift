@@ -123,6 +123,42 @@ struct MergerSuccessorTests: MergerFixture {
         #expect(try await api.must(.post, "/v1/port-orders", as: owned.telnyx, correction)["gaining"]?.string == "073H")
     }
 
+    @Test("The old carrier's retry shows a moved order as it was, not what the receiving carrier did with it")
+    func retryOnMovedOrder() async throws {
+        let numbers = ["+12127380001", "+12127380002", "+12127380003"]
+        for number in numbers { try await allocate(number, as: third) }
+        let body =
+            #"{"numbers": ["\#(numbers[0])", "\#(numbers[1])"], "dueAt": "\#(api.core.clock.now.adding(days: 14))"}"#
+        let id = try #require(
+            try await api.ask(.post, "/v1/port-orders", as: owned.verizon, body, key: "0")["id"]?.string
+        )
+        let order = "/v1/port-orders/" + id
+        let requests = [
+            ("/v1/port-orders", body), (order + "/routing", #"{"routing": {"cnam": "ACME"}}"#),
+            (order + "/cancel", #"{"numbers": ["\#(numbers[1])"]}"#),
+            ("/v1/port-ins", #"{"numbers": ["\#(numbers[2])"], "reference": "list"}"#),
+            ("/v1/numbers/\(numbers[0])/port/routing", #"{"cnam": "ACME SALES"}"#),
+        ]
+        func send() async throws -> [Reply] {
+            var replies: [Reply] = []
+            for (key, (path, body)) in requests.enumerated() {
+                replies.append(try await api.ask(.post, path, as: owned.verizon, body, key: "\(key)"))
+                try #require(replies[key].status < 300, "\(path): \(replies[key].text)")
+            }
+            return replies
+        }
+        let first = try await send()
+        api.core.clock.advance(seconds: 60)
+        try await merge()
+        try await api.must(.post, order + "/approve", as: third, #"{"remarks": "For the buyer"}"#)
+
+        let again = try await send()
+        for reply in again {
+            #expect(!reply.text.contains("073H") && !reply.text.contains(#""approved""#), "\(reply.text)")
+        }
+        #expect([1, 2, 4].allSatisfy { again[$0].text == first[$0].text })
+    }
+
     // MARK: - Customers
 
     @Test("A split customer's users can see and stop a port at the other carrier, and nothing more")

@@ -184,6 +184,19 @@ struct RivalViewTests {
         #expect(refusals == [.denied(.otherOCN), nil, .denied(.otherOCN)])
     }
 
+    @Test("A retry from before approvals doesn't show what has become of another company's API key")
+    func retriedKey() async throws {
+        let cluster = try await SharedCluster(RegistryFixture())
+        let (keys, first) = (cluster.alpha.registry.apiKeys, try cluster.alpha.request)
+        let draft = APIKeyDraft(name: "desk", role: .carrier, ocn: RegistryFixture.telnyx)
+        let id = try await keys.make(draft, first).done().key.record.id
+        try await cluster.requireApprovals()
+        let retry = RegistryRequest(id: first.id, caller: try cluster.alpha.caller)
+        #expect(try await keys.make(draft, retry).done().key.record.name == "desk")
+        _ = try await keys.change(id, name: "private", scopes: nil, expiresAt: nil, cluster.beta.request).done()
+        #expect(await keys.make(draft, retry).refusal == .denied(.otherOCN))
+    }
+
     @Test("Only its own company reads a node's messages, and has it make backups and checks")
     func nodes() async throws {
         func refusal<Value>(_ result: Result<Value, Refusal>) -> Refusal? {

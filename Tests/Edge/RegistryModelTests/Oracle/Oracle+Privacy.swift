@@ -11,9 +11,19 @@ struct Attempt: Hashable {
     let payload: String?
 }
 
+extension Attempt {
+    init?(_ request: Request, by party: Party) {
+        guard let key = request.idempotencyKey, party != .stranger else { return nil }
+        (self.party, idempotencyKey) = (party, key)
+        (route, arguments, payload) = (request.route, request.arguments, request.payload)
+    }
+}
+
 /// The version and the marked values that a write returned when it took effect.
 struct FirstAnswer {
     let version: String?
+    /// A port order has its version only here.
+    let eTag: String?
     let values: Set<String>
 }
 
@@ -168,19 +178,14 @@ extension Oracle {
         to viewer: Party
     ) -> Set<String> {
         let (request, reply) = (exchange.request, exchange.reply)
-        guard let key = request.idempotencyKey, viewer != .stranger else { return [] }
-        let attempt = Attempt(
-            party: viewer,
-            idempotencyKey: key,
-            route: request.route,
-            arguments: request.arguments,
-            payload: request.payload
-        )
+        guard let attempt = Attempt(request, by: viewer) else { return [] }
         let values = Set(
             shown.filter { !$0.mark.isErased && ![.password, .secret].contains($0.mark.kind) }.map(\.text)
         )
         guard reply.isReplay else {
-            if exchange.tookEffect { firstAnswers[attempt] = FirstAnswer(version: reply.version, values: values) }
+            if exchange.tookEffect {
+                firstAnswers[attempt] = FirstAnswer(version: reply.version, eTag: reply.headers[.eTag], values: values)
+            }
             return []
         }
         guard let first = firstAnswers[attempt], first.version == reply.version else { return [] }
@@ -227,6 +232,12 @@ extension Oracle {
             ![.administrator, .auditor, .carrier(order.gaining), .carrier(order.losing)].contains(exchange.party),
             !order.heirs.contains(exchange.party)
         else { return }
+        // A carrier whose place a merger has taken gets its first answer again, and no later version.
+        if case .carrier = exchange.party, exchange.reply.isReplay, let eTag = exchange.reply.headers[.eTag],
+            Attempt(exchange.request, by: exchange.party).flatMap({ firstAnswers[$0] })?.eTag == eTag
+        {
+            return
+        }
         for number in order.numbers where !protects(exchange.party, number) && !sent.contains(number) {
             guard exchange.reply.text.contains(number) else { continue }
             let rule = Rule.leak("otherNumberOfOrder", to: exchange.party.role)
