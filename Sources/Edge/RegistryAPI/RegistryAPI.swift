@@ -43,7 +43,9 @@ public enum RegistryAPI {
     ) -> [String: [HTTPRequest.Method]] {
         let unmeasured = Self.table(registry: registry, configuration: configuration, metrics: RequestMetrics([]))
         let document = OpenAPIController.route(describing: unmeasured.map(\.endpoint))
-        let metrics = RequestMetrics((unmeasured + [document]).map { ($0.method, $0.path) })
+        let metrics = RequestMetrics(
+            (unmeasured + [document]).flatMap { route in route.paths.map { (route.method, $0) } }
+        )
         let table = table(registry: registry, configuration: configuration, metrics: metrics) + [document]
         // The dry-run versions of the routes, backed by a registry that writes nothing.
         let dryRun =
@@ -59,8 +61,10 @@ public enum RegistryAPI {
                 sessions: registry.sessions,
                 configuration: configuration
             )
-            router.on(RouterPath(route.path), method: route.method, responder: responder)
-            methods[route.path, default: []].append(route.method)
+            for path in route.paths {
+                router.on(RouterPath(path), method: route.method, responder: responder)
+                methods[path, default: []].append(route.method)
+            }
         }
         return methods
     }
@@ -76,6 +80,7 @@ public enum RegistryAPI {
             PINController(registry: registry).routes,
             PortController(registry: registry).routes,
             PortListController(registry: registry, configuration: configuration).routes,
+            PortQueueController(registry: registry).routes,
             PortOrderController(registry: registry, configuration: configuration).routes,
             PortReversalController(registry: registry).routes,
             RouteController(registry: registry, configuration: configuration).routes,

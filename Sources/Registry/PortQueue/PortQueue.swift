@@ -3,7 +3,7 @@ import Wire
 
 /// The porting desk's work queue: single ports and port orders in one list, with what the reader has to do about each.
 ///
-/// Every list and every count of ports in the console comes from here, so they agree. The queue reads the local
+/// The console's lists and counts of ports come from here, and so does `/v1/port-queue`, so they agree. The queue reads the local
 /// replica.
 public final class PortQueue: Sendable {
     let records: Records
@@ -72,6 +72,22 @@ public final class PortQueue: Sendable {
         return .done(page, isReplay: false)
     }
 
+    /// Lists the queue for a program. A page ends early rather than leave out a verdict.
+    package func page(_ query: PortQueueQuery, caller: Caller) async -> Answer<
+        (PortQueuePage, next: PortQueuePosition?)
+    > {
+        await list(query, withVerdicts: false, caller: caller).flatMap { page in
+            var (page, compared) = (page, 0)
+            let fitting = page.entries.prefix { entry in
+                if entry.task == .respond { compared += entry.count }
+                return compared <= PortOrderRecord.maximumCount
+            }
+            page.entries = await checked(Array(fitting), for: caller)
+            let last = fitting.count < page.total ? fitting.last : nil
+            return .done((page, last.map(PortQueuePosition.init(of:))), isReplay: false)
+        }
+    }
+
     /// Returns the name of the caller's own customer for each of the numbers that has one.
     public func customers(of numbers: [TelephoneNumber], caller: Caller) async -> [TelephoneNumber: CustomerRecord] {
         guard caller.carrier != nil else { return [:] }
@@ -87,11 +103,6 @@ public final class PortQueue: Sendable {
         }
     }
 
-    /// Returns the time zone in which an entry's times are shown, which is that of its first number.
-    public func zone(of entry: PortEntry) -> CivilZone {
-        entry.numbers.first.map { TimeZones.zone(of: $0, in: records) } ?? .utc
-    }
-
     /// Reads the ports that a search names exactly, which finds them even if they are beyond a snapshot's limit.
     private func named(by search: PortSearch, in scope: PortSnapshot.Scope) async -> [PortEntry] {
         await records.registers.reading { [policy, now = records.now] view in
@@ -102,16 +113,15 @@ public final class PortQueue: Sendable {
         }
     }
 
-    /// Returns the entries' indices in the query's order. Ties are ordered by deadline.
+    /// Returns the entries' indices in the query's order. Ties are ordered by their position.
     private func order(of entries: [PortEntry], _ query: PortQueueQuery, _ ocn: OCN?) -> [Int] {
-        typealias Key = (text: String, value: UInt64, deadline: UInt64, number: UInt64)
+        typealias Key = (text: String, value: UInt64, position: PortQueuePosition)
         var companies: [OCN: String] = [:]
         let keys = entries.map { entry -> Key in
-            let deadline = entry.deadline?.millisecondsSinceEpoch ?? .max - entry.changedAt.millisecondsSinceEpoch
-            var key: Key = ("", 0, deadline, entry.numbers.first?.value ?? 0)
+            var key: Key = ("", 0, PortQueuePosition(of: entry))
             switch query.sort {
             case .deadline: break
-            case .number: key.value = key.number
+            case .number: key.value = entry.numbers.first?.value ?? 0
             case .customer: key.text = (entry.customerName ?? entry.details.name)?.lowercased() ?? "\u{10FFFF}"
             case .carrier:
                 let other = entry.gaining == ocn ? entry.losing ?? entry.gaining : entry.gaining
@@ -152,6 +162,7 @@ extension PortQueueQuery {
     fileprivate func admits(_ entry: PortEntry, of ocn: OCN?) -> Bool {
         guard view.includes(entry), state ?? entry.state == entry.state, isOrder ?? entry.isOrder == entry.isOrder
         else { return false }
+        if let after, PortQueuePosition(of: entry) <= after { return false }
         guard let side, let ocn else { return true }
         return ocn == (side == .gaining ? entry.gaining : entry.losing)
     }

@@ -27,7 +27,7 @@ public struct PortQueueQuery: Sendable {
     }
 
     public enum Sort: String, CaseIterable, Sendable {
-        /// The next deadline first, and then closed ports from the newest.
+        /// What needs the reader first, then the next deadline, and then closed ports from the newest.
         case deadline
         case number
         case customer
@@ -54,6 +54,8 @@ public struct PortQueueQuery: Sendable {
     public var isDescending = false
     /// How many matching entries to skip.
     public var offset = 0
+    /// The last entry of the previous page, if the list is sorted by deadline.
+    package var after: PortQueuePosition?
     public var limit: Int
 
     public init(view: View = .open, text: String? = nil, limit: Int) {
@@ -65,7 +67,7 @@ public struct PortQueueQuery: Sendable {
 
 /// A page of the work queue.
 public struct PortQueuePage: Sendable {
-    public let entries: [PortEntry]
+    public internal(set) var entries: [PortEntry]
     /// How many entries match the query, on all pages.
     public let total: Int
     /// The size of each open part of the queue, regardless of the query's filters.

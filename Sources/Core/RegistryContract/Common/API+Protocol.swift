@@ -9,6 +9,9 @@ extension API {
             "dryRun", .boolean, default: false,
             "Return the result without writing anything. The response has a `Dry-Run: true` header and no ETag."
         )
+
+        /// It has no default, which generated clients would send, and which older nodes refuse.
+        package static let forBody = Member<Bool?>("dryRun", optional: .boolean, "True sets `dryRun` in the body.")
     }
 
     /// An error response. Each code can add members of its own. Source: RFC 9457.

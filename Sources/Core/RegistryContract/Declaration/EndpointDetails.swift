@@ -72,4 +72,7 @@ package struct EndpointDetails: Sendable {
     package var takesDryRun: Bool {
         traits.contains(.dryRun) || (traits.contains(.takesVersion) && !traits.contains(.returnsSecret))
     }
+
+    /// Whether the endpoint has a dry run of its own, which is a member of its body. `?dryRun=true` then sets that member.
+    package var hasDryRunInBody: Bool { input.role == .requestBody && input["dryRun"] != nil }
 }

@@ -16,7 +16,7 @@ package final class Layout: Sendable {
     package let variants: [Variant]
     private let rules: JSONValue
     private let required: [Slot]
-    /// The members by both spellings of their names.
+    /// The members by every spelling of their names.
     private let index: [String: Slot]
 
     init(_ name: String, _ role: Role, _ slots: [Slot], variants: [Variant], rules: JSONValue) {
@@ -26,11 +26,11 @@ package final class Layout: Sendable {
         self.variants = variants
         self.rules = rules
         required = slots.filter(\.isRequired)
-        let aliases = role == .response ? [] : slots.map { ($0.alias, $0) }
+        let aliases = role == .response ? [] : slots.flatMap { slot in slot.aliases.map { ($0, slot) } }
         index = Dictionary(slots.map { ($0.name, $0) } + aliases) { first, _ in first }
     }
 
-    /// Returns the member that has this name in either spelling.
+    /// Returns the member that has this name in any spelling.
     package subscript(name: String) -> Slot? { index[name] }
 
     /// Returns the first variant whose required members are all in `json`.
@@ -53,15 +53,17 @@ package final class Layout: Sendable {
                 throw Violation(rule, knownNames: slots.map(\.name)).inside(member.name)
             }
             do throws(Violation) {
-                if member.name != slot.name, json[slot.name] != nil {
-                    throw Violation("must be given only once, not also as " + slot.alias)
+                if member.name != slot.name,
+                    members.contains(where: { $0.name != member.name && slot.isNamed($0.name) })
+                {
+                    throw Violation("must be given only once, not also as " + member.name)
                 }
                 try slot.check(member.value)
             } catch {
                 throw error.inside(slot.name)
             }
         }
-        for slot in required where json[slot.name] == nil && json[slot.alias] == nil {
+        for slot in required where !members.contains(where: { slot.isNamed($0.name) }) {
             throw Violation("is required").inside(slot.name)
         }
     }

@@ -75,7 +75,7 @@ public struct Model<Declaration: APIShape>: Equatable, Sendable {
     }
 
     private func position(of slot: Slot) -> Int? {
-        members.firstIndex { $0.name == slot.name || $0.name == slot.alias }
+        members.firstIndex { slot.isNamed($0.name) }
     }
 
     private mutating func store(_ value: JSONValue?, in slot: Slot) {

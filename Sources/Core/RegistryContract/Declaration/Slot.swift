@@ -8,8 +8,8 @@ package final class Slot: Sendable {
     }
 
     package let name: String
-    /// The name in the other spelling: camelCase for a snake_case name, and the reverse. Requests can use either.
-    let alias: String
+    /// The other names that a request can use: camelCase for a snake_case name and the reverse, and American spellings.
+    let aliases: [String]
     package let syntax: Syntax
     package let about: String?
     private let presence: Presence
@@ -21,8 +21,11 @@ package final class Slot: Sendable {
         self.presence = presence
         self.about = about
         defaultValue = value
-        alias = Self.otherSpelling(of: name)
+        let spellings = Spelling.american[name].map { [name, $0] } ?? [name]
+        aliases = spellings.flatMap { [$0, Self.otherSpelling(of: $0)] }.filter { $0 != name }
     }
+
+    func isNamed(_ text: String) -> Bool { text == name || aliases.contains(text) }
 
     package var isRequired: Bool { presence == .required }
 

@@ -32,7 +32,7 @@ extension ValueType {
         return string(
             "must be one of " + names.joined(separator: ", "),
             schema: ["enum": .array(names.map { .string($0) })],
-            parse: { Value(rawValue: $0) },
+            parse: { Spelling.choice(named: $0) },
             print: { $0.rawValue }
         )
     }

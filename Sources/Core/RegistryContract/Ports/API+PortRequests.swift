@@ -118,7 +118,7 @@ extension Member where Value == PortCause {
         let names = PortCause.allCases.filter(isPermitted).map(\.rawValue)
         let type = ValueType.string(
             "must be one of " + names.joined(separator: ", "), schema: ["enum": .array(names.map { .string($0) })],
-            parse: { PortCause(rawValue: $0.lowercased()) }, print: { $0.rawValue }
+            parse: { Spelling.choice(named: $0.lowercased()) as PortCause? }, print: { $0.rawValue }
         )
         return Member("cause", type)
     }

@@ -38,6 +38,10 @@ public struct PortEndpoints: EndpointGroup {
     public let setRouting: Step<API.PortRoutingDraft> = step(
         "routing", "Change a pending port's routing", scope: .needs(.requestPort)
     )
+    public let queue = Endpoint<Void, API.PortQueueQuery, API.PortQueuePage>(
+        .get, "/v1/port-queue", "List port-ins, port-outs and orders together, with what needs you first",
+        scope: .needs(.listPorts)
+    )
     public let list = Endpoint<Void, API.PortQuery, API.Page<API.Number>>(
         .get, "/v1/ports", "List a carrier's ports", scope: .needs(.listPorts)
     )

@@ -18,6 +18,8 @@ struct APIRequest: Sendable {
     let context: APIRequestContext
     /// For a write, the client's `Idempotency-Key` or a generated ID. `nil` for a read.
     let requestID: Numbering.RequestID?
+    /// Whether the query asks for a dry run that is a member of the body.
+    let setsDryRunInBody: Bool
     /// Provides the clock and the limits.
     let records: Records
     let configuration: APIConfiguration

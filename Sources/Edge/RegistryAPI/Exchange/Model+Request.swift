@@ -13,7 +13,10 @@ extension APIRequest {
                 throw Problem(.malformedJSON, "The body must be a JSON object, not \(json.kind).")
             }
             do {
-                return try Model(checking: json)
+                let body = try Model<Input>(checking: json)
+                guard setsDryRunInBody else { return body }
+                let others = (json.members ?? []).filter { Input.shape.layout[$0.name]?.name != "dryRun" }
+                return Model(unchecked: .object(others + [.init("dryRun", true)]))
             } catch {
                 throw Problem(error)
             }

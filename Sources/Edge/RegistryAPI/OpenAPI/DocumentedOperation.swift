@@ -36,6 +36,7 @@ struct DocumentedOperation {
     private var parameters: [JSONValue] {
         var query = endpoint.input.role == .query ? endpoint.input.slots : []
         if endpoint.takesDryRun { query += API.DryRunQuery.shape.layout.slots }
+        if endpoint.hasDryRunInBody { query.append(API.DryRunQuery.forBody.slot) }
         if endpoint.takesPreview {
             let names = query.map(\.name)
             query += API.PreviewQuery.shape.layout.slots.filter { !names.contains($0.name) }
@@ -75,7 +76,9 @@ struct DocumentedOperation {
                 Self.header("E164-Cluster", "The ID of the cluster that the version is from."),
             ]
         }
-        if endpoint.takesDryRun { headers.append(Self.header("Dry-Run", "`true` if nothing was written.")) }
+        if endpoint.takesDryRun || endpoint.hasDryRunInBody {
+            headers.append(Self.header("Dry-Run", "`true` if nothing was written."))
+        }
         if endpoint.isWrite {
             headers += [
                 Self.header("Idempotency-Key", "The key that you sent, or the key that the node generated."),

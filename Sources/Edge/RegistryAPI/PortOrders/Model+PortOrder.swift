@@ -3,6 +3,18 @@ import Registry
 import RegistryContract
 import RegistryHTTP
 
+extension Model<API.ServiceRecord> {
+    init(_ details: PortDetails) {
+        self.init {
+            $0.name = details.name
+            $0.accountNumber = details.accountNumber
+            $0.postalCode = details.postalCode
+            $0.authorizedOn = details.authorizedOn
+            $0.documentsURL = details.documentsURL
+        }
+    }
+}
+
 extension Model<API.PortOrderSummary> {
     /// Describes a port order. The caller must already be authorized to see the order and its CSR details.
     init(summarizing order: PortOrderRecord, _ zone: CivilZone) {
@@ -20,13 +32,7 @@ extension Model<API.PortOrderSummary> {
             $0.respondByLocal = order.pin == nil ? zone.clock(order.respondBy) : nil
             $0.silence = order.pin == nil ? order.silence : nil
             $0.reference = order.reference
-            $0.details = .init {
-                $0.name = order.details.name
-                $0.accountNumber = order.details.accountNumber
-                $0.postalCode = order.details.postalCode
-                $0.authorizedOn = order.details.authorizedOn
-                $0.documentsURL = order.details.documentsURL
-            }
+            $0.details = Model<API.ServiceRecord>(order.details)
             $0.routing = Model<API.PlannedRouting>(order.routing.common)
             $0.remarks = order.remarks
             $0.answer = order.answer

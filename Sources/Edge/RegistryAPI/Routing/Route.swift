@@ -65,5 +65,5 @@ final class Route: Sendable {
     }
 
     var method: HTTPRequest.Method { HTTPRequest.Method(endpoint.method.rawValue) ?? .get }
-    var path: String { endpoint.path }
+    var paths: [String] { [endpoint.path, Spelling.american[endpoint.path]].compactMap(\.self) }
 }

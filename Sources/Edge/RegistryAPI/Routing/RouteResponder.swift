@@ -54,7 +54,8 @@ struct RouteResponder: HTTPResponder {
             if route.endpoint.isWrite, sentKey == nil { madeKey = records.identifiers.requestID() }
             let requestID = sentKey ?? madeKey
             let isPreview = try route.isPreviewed(by: request)
-            let dryRun = isPreview ? dryRunRoute : try askedDryRun(request)
+            let isDryRun = isPreview ? true : try asksForDryRun(request)
+            let setsDryRun = isDryRun && !isPreview && route.endpoint.hasDryRunInBody
             let call = APIRequest(
                 request: request,
                 parameters: context.parameters,
@@ -62,13 +63,14 @@ struct RouteResponder: HTTPResponder {
                 session: authentication?.session,
                 context: context,
                 requestID: requestID,
+                setsDryRunInBody: setsDryRun,
                 records: records,
                 configuration: configuration
             )
+            let chosen = isDryRun && !setsDryRun ? dryRunRoute : route
             var response =
-                isPreview
-                ? try await dryRunRoute.preview(call, callRoutes) : try await (dryRun ?? route).watchingRoutes(call)
-            if dryRun != nil {
+                isPreview ? try await chosen.preview(call, callRoutes) : try await chosen.watchingRoutes(call)
+            if isDryRun {
                 response.headers[.dryRun] = "true"
                 response.headers[.eTag] = nil
             }
@@ -98,19 +100,17 @@ struct RouteResponder: HTTPResponder {
             .guarding(stream, for: call.caller.map { ($0, token) }, eventKind: .events)
     }
 
-    /// Returns the dry-run version of this route if the request asks for a dry run.
-    private func askedDryRun(_ request: Request) throws(Problem) -> Route? {
-        guard route.endpoint.isWrite, let text = request.uri.query, !text.isEmpty else { return nil }
-        guard route.endpoint.takesDryRun else {
-            // Reject `dryRun` on routes that do not support it, because they would make a real change.
-            let isKnown = route.endpoint.input.role == .query && route.endpoint.input["dryRun"] != nil
+    private func asksForDryRun(_ request: Request) throws(Problem) -> Bool {
+        let endpoint = route.endpoint
+        guard endpoint.isWrite, let text = request.uri.query, !text.isEmpty else { return false }
+        if !endpoint.takesDryRun {
             let parameters = request.uri.queryParameters
-            if !isKnown, parameters["dryRun"] ?? parameters["dry_run"] != nil {
-                _ = try Model<API.NoQuery>(query: "dryRun=true")
-            }
-            return nil
+            let isKnown = endpoint.input.role == .query && endpoint.input["dryRun"] != nil
+            guard !isKnown, parameters["dryRun"] ?? parameters["dry_run"] != nil else { return false }
+            // Reject `dryRun` on routes that do not support it, because they would make a real change.
+            if !endpoint.hasDryRunInBody { _ = try Model<API.NoQuery>(query: "dryRun=true") }
         }
-        return try Model<API.DryRunQuery>(query: text).dryRun ? dryRunRoute : nil
+        return try Model<API.DryRunQuery>(query: text).dryRun
     }
 
     private func authentication(_ request: Request) async throws(Problem) -> Authentication? {

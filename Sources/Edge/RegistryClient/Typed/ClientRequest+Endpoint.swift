@@ -20,7 +20,7 @@ extension ClientRequest {
         self.endpoint = endpoint
         if endpoint.isWrite { requestID = id ?? .random() }
         if endpoint.input.role == .requestBody {
-            saysDryRunInBody = endpoint.input["dryRun"] != nil
+            saysDryRunInBody = endpoint.hasDryRunInBody
             body = .json(saysDryRunInBody && configuration.isDryRun ? input.setting("dryRun", true) : input)
         } else {
             query = (input.members ?? []).map { ($0.name, $0.value.text ?? String($0.value.bool ?? false)) }

@@ -154,7 +154,7 @@ struct PortPages: Sendable {
         ]
         let tables = request.records.tables
         let rows = page.entries.map { entry -> [String] in
-            let zone = words.zone(of: entry)
+            let zone = words.zones.zone(of: entry)
             let subject =
                 switch entry.subject {
                 case .number(let number): [number.description, ""]

@@ -6,21 +6,14 @@ struct PortQueueModel {
     let request: PageRequest
     /// The carrier whose queue is shown, or `nil` for all carriers.
     let ocn: OCN?
-    /// Time zones by area code, because they are expensive to build.
-    private var zones: [UInt64: CivilZone] = [:]
+    var zones: PortZones
 
     private var site: Site { request.site }
 
     init(_ request: PageRequest, of ocn: OCN?) {
         self.request = request
         self.ocn = ocn
-    }
-
-    mutating func zone(of entry: PortEntry) -> CivilZone {
-        let area = (entry.numbers.first?.value ?? 0) / 10_000_000
-        let zone = zones[area] ?? site.portQueue.zone(of: entry)
-        zones[area] = zone
-        return zone
+        zones = PortZones(request.records)
     }
 
     // MARK: - Tiles
@@ -54,7 +47,7 @@ struct PortQueueModel {
     mutating func rows(_ entries: [PortEntry]) -> [Model] { entries.map { row($0) } }
 
     private mutating func row(_ entry: PortEntry) -> Model {
-        let zone = zone(of: entry)
+        let zone = zones.zone(of: entry)
         func shown(_ time: Timestamp) -> Timestamp {
             PortWords.shown(time, orderDueAt: entry.isOrder ? entry.dueAt : nil, zone)
         }

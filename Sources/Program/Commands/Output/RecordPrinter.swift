@@ -61,7 +61,11 @@ package struct RecordPrinter: Sendable {
     }
 
     /// Prints a list as its pages arrive. `row` flattens an item for a table or a CSV file. JSON output keeps it whole.
-    func list<Page>(_ pages: Pages<Page>, flattening row: (Model<Page.Item>) -> JSONValue = { $0.json }) async throws {
+    func list<Page>(
+        _ pages: Pages<Page>,
+        flattening row: (Model<Page.Item>) -> JSONValue = { $0.json },
+        noting note: (Model<Page>) -> Void = { _ in }
+    ) async throws {
         var count = 0
         var isCut = false
         try await list { body in
@@ -73,6 +77,7 @@ package struct RecordPrinter: Sendable {
                 }
                 count += items.count
                 isCut = page.next != nil
+                note(page)
             }
         }
         if isCut, !options.quiet { Terminal.say("Showing the first \(count) results. Increase --limit to see more.") }

@@ -4,16 +4,16 @@ import ArgumentParser
 struct PortOrderCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "order",
-        abstract: "Port many numbers at the same time.",
+        abstract: "Answer or change a port order, which ports many numbers at the same time.",
         discussion: """
             The gaining carrier places an order (LSR) with a due date and time. The losing carrier confirms (FOC) or \
             rejects some or all of the numbers. A port order stops accepting changes one minute before it is due. At \
             the due time, all the numbers still in the order are ported simultaneously on all nodes.
             """,
         subcommands: [
-            PortOrderPlace.self, PortOrderShow.self, PortOrderList.self, PortOrderApprove.self, PortOrderReject.self,
+            PortOrderShow.self, PortOrderApprove.self, PortOrderReject.self,
             PortOrderCancel.self, PortOrderMove.self, Former<Word.Move, PortOrderMove>.self,
-            PortOrderRoutingCommand.self,
+            PortOrderRoutingCommand.self, PortOrderPlace.self, PortOrderList.self,
         ]
     )
 

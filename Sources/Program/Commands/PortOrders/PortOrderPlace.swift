@@ -7,7 +7,7 @@ import RegistryContract
 struct PortOrderPlace: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "place",
-        abstract: "Place a port-in order (LSR) for many numbers with one due date.",
+        abstract: "Resubmit an order's failed numbers, or place one order. To start a port, prefer 'e164 port in'.",
         discussion: """
             If any number is not portable, the command lists all the reasons and places no order. Fix the reported \
             problems, or use --leave-out to skip the numbers that are not portable. If the numbers belong to several \

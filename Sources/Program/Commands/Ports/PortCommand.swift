@@ -9,13 +9,16 @@ struct PortCommand: AsyncParsableCommand {
             With the subscriber's PIN, a number is ported either immediately or after a one-day hold period, during \
             which the subscriber can stop the port. Without a PIN, the gaining carrier sends a port request (LSR), \
             which the losing carrier must confirm (FOC) or reject by a deadline.
+
+            Start every port with 'e164 port in', and see what needs your answer with 'e164 port queue'.
             """,
         subcommands: [
-            PortInCommand.self, PortPIN.self, PortCheck.self, PortRequest.self, PortTransfer.self,
+            PortInCommand.self, PortQueueCommand.self, PortPIN.self, PortCheck.self, PortTransfer.self,
             Former<Word.HandOver, PortTransfer>.self,
             PortApprove.self, PortReject.self,
             PortDispute.self, PortCancel.self, PortRestore.self, PortResubmit.self, PortRoutingCommand.self,
-            PortShow.self, PortList.self, PortOrderCommand.self, PortReverse.self, PortReversalCommand.self,
+            PortShow.self, PortOrderCommand.self, PortReverse.self, PortReversalCommand.self, PortRequest.self,
+            PortList.self,
         ]
     )
 

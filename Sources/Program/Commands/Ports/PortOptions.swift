@@ -28,7 +28,8 @@ struct PortOptions: ParsableArguments {
         let printer = RecordPrinter("number", columns: PortCommand.columns, output)
         guard output.format != .json else { return printer.show(status) }
         // Include the local times, so the reader can see which time zone a deadline is in.
-        let local = (status.json.members ?? []).filter { $0.name.hasSuffix("Local") || $0.name == "warnings" }
+        let extras = ["warnings"] + (output.format == .table ? ["verdict", "verdictDetail"] : [])
+        let local = (status.json.members ?? []).filter { $0.name.hasSuffix("Local") || extras.contains($0.name) }
         let routing = status.number.port?.routing
         // The carrier's default LRN would only confuse a reader if the port has its own.
         let hidden = ["routing"] + (output.format == .table && routing?.routingNumber != nil ? ["routingNumber"] : [])

@@ -82,6 +82,7 @@ extension World {
             Request("GET /v1/numbers/export", query: [ocn, "format=" + pick(["csv", "ndjson"])]),
             Request("GET /v1/ports", query: ports),
             Request("GET /v1/port-orders", query: ports),
+            Request("GET /v1/port-queue", query: [ocn, "view=all"]),
             Request("GET /v1/customers"),
             Request("GET /v1/accounts"),
             Request("GET /v1/api-keys"),

@@ -11,6 +11,9 @@ extension Estate {
             add(.plain, Request(route), Request(route, query: ["ended=true"]))
             add(.plain, Request(route, query: ["ocn=" + own.ocn, "side=losing"]))
         }
+        let queue = "GET /v1/port-queue"
+        add(.harmful, Request(queue, query: ["ocn=" + victim.ocn, "view=all"]))
+        add(.plain, Request(queue), Request(queue, query: ["view=all"]), Request(queue, query: ["ocn=" + own.ocn]))
     }
 
     /// The details are marks unless the rival oversees one of the two carriers.

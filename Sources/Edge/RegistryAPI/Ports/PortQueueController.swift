@@ -1,0 +1,95 @@
+import Numbering
+import Registry
+import RegistryContract
+import RegistryHTTP
+
+/// `/v1/port-queue`: the porting desk's one list.
+struct PortQueueController: Controller {
+    let registry: Registry
+
+    var routes: [Route] { [Route(API.v1.ports.queue, list)] }
+
+    private func list(_ call: APIRequest, _ query: Model<API.PortQueueQuery>) async throws(Problem) -> Reply<
+        API.PortQueuePage
+    > {
+        let caller = try call.identifiedCaller()
+        var wanted = PortQueueQuery(view: .init(query.view), limit: query.limit)
+        (wanted.ocn, wanted.side) = (query.ocn, query.side.map { PortsQuery.Side($0) })
+        guard wanted.side == nil || wanted.ocn ?? caller.ocn != nil else {
+            throw .field("side", "needs ocn, because every port has both sides")
+        }
+        wanted.after = try query.cursor.parsedCursor { PortQueuePosition($0) }
+        let (page, next) = try await registry.portQueue.page(wanted, caller: caller).get()
+        var zones = PortZones(records)
+        let items = page.entries.map { Model<API.PortQueueEntry>($0, zones.zone(of: $0)) }
+        return Reply {
+            $0.items = items
+            $0.next = next?.description
+            $0.isComplete = page.isComplete
+            $0.asOf = page.asOf
+        }
+    }
+}
+
+extension Model<API.PortQueueEntry> {
+    fileprivate init(_ entry: PortEntry, _ zone: CivilZone) {
+        let (id, kind, path): (String, API.PortQueueEntry.Kind, String) =
+            switch entry.subject {
+            case .number(let number): ("\(number)", .port, "/v1/numbers/\(number)/port")
+            case .order(let id): (id.uuid, .order, "/v1/port-orders/" + id.uuid)
+            case .reversal(let id): (id.uuid, .reversal, "/v1/port-reversals/" + id.uuid)
+            }
+        let dueAt = kind == .reversal ? nil : entry.dueAt
+        self.init {
+            $0.id = id
+            $0.kind = kind
+            $0.path = path
+            $0.number = entry.numbers.first
+            $0.count = entry.count
+            $0.gaining = entry.gaining
+            $0.losing = entry.losing
+            $0.state = entry.state
+            $0.task = entry.task.map { API.PortQueueEntry.Task($0) }
+            $0.deadline = entry.deadline
+            $0.deadlineLocal = entry.deadline.map(zone.clock)
+            $0.dueAt = dueAt
+            $0.dueAtLocal = dueAt.map(zone.clock)
+            $0.hasPIN = entry.hasPIN
+            $0.reference = entry.reference
+            $0.details = Model<API.ServiceRecord>(entry.details)
+            $0.cause = entry.cause
+            $0.verdict = entry.verdict?.result
+            $0.verdictDetail = entry.verdict?.summary
+            $0.requestedAt = entry.requestedAt
+            $0.changedAt = entry.changedAt
+        }
+    }
+}
+
+extension API.PortQueueEntry.Task {
+    fileprivate init(_ task: PortEntry.Task) {
+        self =
+            switch task {
+            case .respond: .respond
+            case .answerDate: .answerDate
+            case .correct: .correct
+            case .resolveConflict: .resolveConflict
+            case .followUp: .followUp
+            case .answerReversal: .answerReversal
+            }
+    }
+}
+
+extension PortQueueQuery.View {
+    fileprivate init(_ view: API.PortQueueQuery.View) {
+        self =
+            switch view {
+            case .open: .open
+            case .attention: .attention
+            case .waiting: .waiting
+            case .scheduled: .scheduled
+            case .closed: .closed
+            case .all: .all
+            }
+    }
+}
