@@ -81,6 +81,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         assert losing.find("#tile-attention .figure").text == losing.find("[href='/ports'] .badge-count").text.split()[0]
         losing.open("/ports").fill(q="cobalt").wait(lambda: "q=cobalt" in losing.path, "the search does not run")
         follow(losing, "PO-58").shows("Your customer").shows("Open at files.example")
+        losing.find("#pick-numbers summary").click()
         losing.fill(cause="account-number-mismatch", remarks="The account ends in 2").tick(NUMBERS[3])
         losing.press("Reject numbers").shows("The port of 1 number was rejected")
         inspect(losing, "losing-order")

@@ -282,6 +282,9 @@ static const cconsole_file files[] = {
     {"templates/number-buttons.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/number-buttons.mustache"
     , 0}},
+    {"templates/number-fact.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/number-fact.mustache"
+    , 0}},
     {"templates/number-head.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/number-head.mustache"
     , 0}},
@@ -359,6 +362,9 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/port-list.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-list.mustache"
+    , 0}},
+    {"templates/port-order-answer.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-order-answer.mustache"
     , 0}},
     {"templates/port-order.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-order.mustache"

@@ -40,7 +40,7 @@ struct KeptFormTests {
         #expect(form.values["cnam"] == "NEW NAME" && form.values["old.cnam"] == "JANE DOE")
         #expect(form.values["version"] == "1")
         #expect(
-            page.text.contains(#"value="voip" selected"#) && page.text.contains(#"class="card edit" id="edit" open"#)
+            page.text.contains(#"value="voip" selected"#) && page.text.contains(#"id="edit" open"#)
         )
         #expect(page.text.contains("a &quot;secret&quot; &lt;/textarea&gt;</textarea>"))
         #expect(page.cookies.contains { $0.hasPrefix("e164_form=;") })

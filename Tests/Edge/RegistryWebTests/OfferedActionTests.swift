@@ -59,6 +59,15 @@ struct OfferedActionTests {
         #expect(!approved.isSubset(of: waiting) && mixed == waiting.union(approved))
     }
 
+    @Test("A number that was rejected from an open order can't be rejected again on its page")
+    func rejectedNumber() async throws {
+        let path = try await order(dueInHours: 240)
+        #expect(try await page(numberPath).contains("Reject port"))
+        let rejection = ["cause": "not-authorised", "number": "\(WebFixture.number)"]
+        #expect(try await web.post(path + "/reject", as: .carrier, rejection).status == 303)
+        #expect(try await !page(numberPath).contains("Reject port"))
+    }
+
     @Test("The losing carrier can reschedule only while a later date is allowed", arguments: [3, 240])
     func rescheduling(hours: Int64) async throws {
         let path = try await order(dueInHours: hours)

@@ -80,6 +80,21 @@ struct PortDeskTests {
         #expect(!administrators.contains("acme"))
     }
 
+    @Test("A number's page starts with its customer, its route and Edit, and only its carrier sees the customer")
+    func numberPage() async throws {
+        let path = "/numbers/\(try await world.allocate(1, to: world.acme)[0])"
+        let text = try await page(path)
+        let marks = [
+            #"href="/customers/\#(world.acme)">acme<"#, #"id="route""#, #"id="edit""#, "Caller name</a></dt>",
+            #"id="porting""#,
+        ]
+        let places = try marks.map { try #require(text.firstRange(of: $0), "\($0)").lowerBound }
+        #expect(places == places.sorted())
+        for visitor in [WebFixture.Visitor.nobody, .systemAdministrator] {
+            #expect(try await !page(path, as: visitor).contains(#"id="customer""#))
+        }
+    }
+
     @Test("The PIN survives the check without appearing in the page, and is never dropped silently")
     func keptPIN() async throws {
         let (numbers, customer) = try await telnyxNumbers(4)

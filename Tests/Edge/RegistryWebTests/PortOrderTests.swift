@@ -52,22 +52,66 @@ struct PortOrderTests {
         #expect(try await web.post(path + "/approve", as: .carrier, ["reschedulings": "1"]).status == 303)
     }
 
+    /// Orders every `step`th number of a range away from the visitor's carrier.
+    private func order(_ count: Int, step: Int = 1, in web: WebFixture) async throws -> (String, [TelephoneNumber]) {
+        let range = Order.Selection.range(first: RegistryFixture.number("\(home)2127360000"), count: count * step)
+        let allocation = Order(operation: .allocate, selection: range, changes: .none)
+        let taken = RegistryFixture.request("many", web.core.verizonCaller)
+        let all = try await web.core.registry.orders.place(allocation, taken).results.map(\.number)
+        let numbers = stride(from: 0, to: all.count, by: step).map { all[$0] }
+        let draft = PortOrderDraft(numbers: numbers, dueAt: web.core.clock.now.adding(days: 7))
+        let place = RegistryFixture.request("place", web.core.telnyxCaller)
+        let order = try #require(try await web.core.registry.portOrders.place(draft, place).done().order)
+        return ("/port-orders/" + order.record.id.uuid, numbers)
+    }
+
+    @Test("Consecutive numbers that are alike share a row, and its box picks them all")
+    func ranges() async throws {
+        let web = try await WebFixture()
+        let (path, numbers) = try await order(113, in: web)
+        func picking() async throws -> [String: String] {
+            let forms = PageForm.all(in: try await web.ask(.get, path, as: .carrier).text, at: path)
+            return try #require(forms.first { $0.values["picking"] == "1" }).values
+        }
+        #expect(try await picking()["through\(numbers[0].digits)"] == "\(numbers[112])")
+        let rejection = try await picking().merging(["cause": "not-authorised", "csv": "\(numbers[10])"]) { $1 }
+        #expect(try await web.post(path + "/reject", as: .carrier, rejection).status == 303)
+        #expect(try await web.ask(.get, path, as: .carrier).text.matches(of: /class="number-cell"/).count == 3)
+
+        let none = try await web.post(path + "/approve", as: .carrier, try await picking())
+        #expect(none.status == 422 && none.text.contains(#"id="pick-numbers" open"#))
+        let approval = try await picking().merging(["number": "\(numbers[11])"]) { $1 }
+        #expect(
+            try await web.post(path + "/approve", as: .carrier, approval).notice
+                == "The port of 102 numbers was approved."
+        )
+        #expect(try await web.ask(.get, path, as: .carrier).text.contains("10 numbers pending"))
+
+        // A refused form keeps a tick only on the very range that had it.
+        for (last, isKept) in [(9, true), (5, false)] {
+            let ticked = ["picking": "1", "number": "\(numbers[0])", "through\(numbers[0].digits)": "\(numbers[last])"]
+            let refused = try await web.post(path + "/reject", as: .carrier, ticked)
+            #expect(refused.status == 422 && refused.text.contains(#"value="\#(numbers[0])" checked"#) == isKept)
+        }
+    }
+
+    @Test("The question before rescheduling has local times")
+    func reschedulingQuestion() async throws {
+        let web = try await WebFixture()
+        let (path, _) = try await order(2, in: web)
+        let question = try await web.post(
+            path + "/move",
+            as: .systemAdministrator,
+            ["due": "2026-02-14T22:00", "confirm": ""]
+        )
+        let time = home.choose(us: "Sat, Feb 14, 10:00 PM ET", gb: "Sat 14 Feb, 22:00 London time")
+        #expect(question.text.contains("The numbers port on \(time) instead of Sat"), "\(question.text)")
+    }
+
     @Test("A long order has pages, and a list in which no number can be read is not taken for all of them")
     func pages() async throws {
         let web = try await WebFixture()
-        let range = Order.Selection.range(first: RegistryFixture.number("\(home)2127360000"), count: 201)
-        let allocation = Order(operation: .allocate, selection: range, changes: .none)
-        let taken = RegistryFixture.request("many", web.core.verizonCaller)
-        let numbers = try await web.core.registry.orders.place(allocation, taken).results.map(\.number)
-        let draft = PortOrderDraft(numbers: numbers, dueAt: web.core.clock.now.adding(days: 7))
-        let place = RegistryFixture.request("place", web.core.telnyxCaller)
-        guard case .done(let report, _) = await web.core.registry.portOrders.place(draft, place),
-            let order = report.order?.record
-        else {
-            Issue.record("no order was placed")
-            return
-        }
-        let path = "/port-orders/" + order.id.uuid
+        let (path, numbers) = try await order(201, step: 2, in: web)
         let first = try await web.ask(.get, path, as: .carrier)
         #expect(first.text.contains("1 to 200 of 201 numbers") && first.text.contains("?from=200"))
         let second = try await web.ask(.get, path + "?from=200", as: .carrier)

@@ -128,12 +128,12 @@ struct PortWordingTests {
     func wholeOrder(verb: String) async throws {
         let order = try await order()
         let text = try await page(order, as: .systemAdministrator)
-        for title in ["Approve all numbers", "Reject order", "Cancel order"] {
+        for title in ["Approve all numbers", "Cancel order"] {
             #expect(text.contains("name=\"confirmTitle\" value=\"\(title)\""), "\(title)")
         }
         let forms = PageForm.all(in: text, at: order)
-        var values = try #require(forms.first { $0.action == "\(order)/\(verb)" && $0.values["all"] == "1" }).values
-        values["cause"] = "not-authorised"
+        var values = try #require(forms.first { $0.values[verb == "reject" ? "picking" : "all"] == "1" }).values
+        (values["all"], values["cause"]) = ("1", "not-authorised")
         let asking = values.merging(["confirm": "Sure?"]) { $1 }
         let question = try await web.post("\(order)/\(verb)", as: .systemAdministrator, asking)
         #expect(question.text.contains("These numbers stay where they are: \(WebFixture.number)"))

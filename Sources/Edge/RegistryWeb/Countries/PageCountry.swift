@@ -25,7 +25,7 @@ final class PageCountry: Sendable {
     var home: NumberingPlan { policy.customs(of: policy.homePlan?.code) }
     private var code: UInt16 { state.withLock { $0.code } ?? home.code }
     var plan: NumberingPlan { policy.customs(of: code) }
-    private var number: TelephoneNumber? { state.withLock { $0.number?.callingCode == $0.code ? $0.number : nil } }
+    var number: TelephoneNumber? { state.withLock { $0.number?.callingCode == $0.code ? $0.number : nil } }
     private var pin: String { plan.pinWord(of: number) }
     var hasSeveral: Bool { policy.plans.count > 1 }
 

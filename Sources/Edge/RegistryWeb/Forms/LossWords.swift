@@ -21,7 +21,7 @@ struct LossWords {
                 let label =
                     (entries.count > 1 ? entry.record.capitalizedFirst + ", " : "") + FieldWords.label(loss.field)
                 let (old, new) = values(of: loss)
-                if let sentence = Self.sentence(aboutPort: loss) { return sentence }
+                if let sentence = sentence(aboutPort: loss) { return sentence }
                 guard loss.old != nil else { return "\(label): \(new.isEmpty ? "removed" : "replaced")" }
                 return new.isEmpty ? "\(label): “\(old)” is removed" : "\(label): “\(old)” becomes “\(new)”"
             }
@@ -29,8 +29,19 @@ struct LossWords {
     }
 
     /// What a port or a port order loses. The usual words would suggest that the numbers themselves are removed.
-    private static func sentence(aboutPort loss: ChangePreview.Change) -> String? {
-        if loss.field == "numbers", let numbers = loss.old { return "These numbers stay where they are: \(numbers)" }
+    private func sentence(aboutPort loss: ChangePreview.Change) -> String? {
+        let site = request.site
+        if loss.field == "numbers", let numbers = loss.old {
+            // A long list is cut off in the middle of a number.
+            let national = numbers.replacing(/\+?\d*…/, with: "…").replacing(/\+\d+/) { match in
+                TelephoneNumber(e164: String(match.output)).map(site.configuration.national) ?? String(match.output)
+            }
+            return "These numbers stay where they are: " + national
+        }
+        if loss.field == "dueAt", let old = loss.old, let new = loss.new, let number = request.country.number {
+            let zone = site.ports.calendar(of: number).zone
+            return site.replacingTimestamps(in: "The numbers port on \(new) instead of \(old)", zone)
+        }
         guard loss.field == "port", let state = loss.new.flatMap(PortState.init(rawValue:)) else { return nil }
         return "The port will be \(PortWords.state(state).lowercased())"
     }

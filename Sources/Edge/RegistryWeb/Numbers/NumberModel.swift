@@ -19,9 +19,8 @@ struct NumberModel {
             "state": site.stateModel(state, until: record.stateUntil),
             "version": "\(entry.version)",
             "updated": site.timeModel(record.updatedAt),
-            "cnam": record.deliveredCNAM(for: request.caller) ?? "",
             "isOwn": request.caller?.isServed(with: record) ?? false,
-            "details": customGroup + groups,
+            "facts": facts, "internals": rows(of: [.originalOCN, .gusi, .id]),
             "locks": lockModels,
             "hasLocks": !record.locks.isEmpty,
             "isPublic": request.caller == nil,
@@ -30,6 +29,9 @@ struct NumberModel {
         ]
         if let carrier = site.carrierModel(record.ocn) { model["carrier"] = carrier }
         model["isSealed"] = !sealed.isEmpty || lacksKey && record.shows(.audited, to: request.caller)
+        if let customer { model["ownCustomer"] = PortDetailsModel.customer(customer) }
+        model["showsCustomer"] = request.caller?.isCarrier(record.ocn) ?? false
+        model["noCustomer"] = record.customer == nil ? "None" : "Not readable at this node"
         let route = site.routes.route(of: record)
         if route.ocn != nil, let carrier = route.carrier {
             model["route"] =
@@ -153,40 +155,40 @@ struct NumberModel {
 
     // MARK: - Details
 
-    private static let shownGroups: [(title: String, fields: [NumberField])] = [
-        (
-            "Location and line",
-            PlainField.fields(in: .line) + [.location, .locationZIP, .routingNumber, .businessClass, .reachability]
-        ),
-        ("Carrier's notes", [.customer, .tags] + PlainField.fields(in: .notes)),
-        ("Billing", PlainField.fields(in: .billing) + [.altSPID]),
-        ("Record", [.originalOCN, .gusi, .id]),
-    ]
+    /// The fields in the order of the table and the form.
+    private static let fields: [NumberField] =
+        [.cnam] + PlainField.fields(in: .line) + [
+            .location, .locationZIP, .routingNumber, .businessClass, .reachability,
+        ]
+        + [.customer, .tags] + PlainField.fields(in: .notes) + PlainField.fields(in: .billing) + [.altSPID]
 
-    private var groups: [Model] {
-        Self.shownGroups.compactMap { group in
-            let rows = group.fields.compactMap { field -> Model? in
-                guard field.isVisible(to: request.caller, in: record) else { return nil }
-                let text = LossWords(request: request).shown(text(of: field), in: field.name)
-                guard !text.isEmpty else { return nil }
-                return [
-                    "name": field.name, "label": FieldWords.label(field.name), "value": text,
-                    "help": FieldWords.help(field.name), "isBuiltIn": true,
-                ]
-            }
-            guard !rows.isEmpty else { return nil }
-            return [
-                "title": group.title, "rows": rows, "isFolded": group.title == "Billing" || group.title == "Record",
-                "isRecord": group.title == "Record",
-            ]
+    /// The number's customer, if the visitor manages it.
+    private var customer: CustomerRecord? {
+        guard let id = record.customer, let caller = request.caller, caller.isCarrier(id.ocn) else { return nil }
+        return site.customers.known(id, caller: caller)
+    }
+
+    /// The one table of fields. The customer is above it instead, and its ID alone would tell a reader nothing.
+    private var facts: [Model] {
+        let name = row(.cnam, record.deliveredCNAM(for: request.caller) ?? "not set")
+        let custom = record.custom(shownTo: request.caller).map { value -> Model in
+            ["label": FieldWords.label(value.key), "value": value.text, "isBuiltIn": false]
+        }
+        return [name] + rows(of: Self.fields.filter { $0 != .cnam && $0 != .customer }) + custom
+    }
+
+    private func rows(of fields: [NumberField]) -> [Model] {
+        fields.filter { $0.isVisible(to: request.caller, in: record) }.compactMap { field in
+            let text = LossWords(request: request).shown(text(of: field), in: field.name)
+            return text.isEmpty ? nil : row(field, text)
         }
     }
 
-    private var customGroup: [Model] {
-        let rows = record.custom(shownTo: request.caller).map { value -> Model in
-            ["label": FieldWords.label(value.key), "value": value.text, "isBuiltIn": false]
-        }
-        return rows.isEmpty ? [] : [["title": "Custom fields", "rows": rows, "isFolded": false, "isRecord": false]]
+    private func row(_ field: NumberField, _ text: String) -> Model {
+        [
+            "name": field.name, "label": FieldWords.label(field.name), "value": text,
+            "help": FieldWords.help(field.name), "isBuiltIn": true,
+        ]
     }
 
     private func text(of field: NumberField) -> String {
@@ -201,12 +203,10 @@ struct NumberModel {
 
     // MARK: - The form
 
-    private static let edited: [NumberField] = [.cnam] + shownGroups.flatMap(\.fields)
-
     private var form: Model {
         let role = request.caller?.role ?? .subscriber
         // At the owner's node, a value whose key is lost has an empty field, which is saved only if it is filled in.
-        let fields = Self.edited.filter { $0.editors.include(role) && !(lacksKey && NumberField.sealable.contains($0)) }
+        let fields = Self.fields.filter { $0.editors.include(role) && !(lacksKey && NumberField.sealable.contains($0)) }
             .filter { $0.isVisible(to: request.caller, in: record) || sealed.contains($0.name) }
             .filter { request.country.uses($0) || !text(of: $0).isEmpty }
         let custom =

@@ -4,9 +4,11 @@ import RegistryHTTP
 
 /// The customer service record (CSR) details of a port, as facts and as form fields.
 enum PortDetailsModel {
-    static func facts(_ details: PortDetails) -> Model {
+    /// Next to a verdict, the name and the account number are left out, because the verdict shows them.
+    static func facts(_ details: PortDetails, besideVerdict: Bool = false) -> Model {
         let facts = [
-            ("Name on the account", details.name), ("Account number", details.accountNumber),
+            ("Name on the account", besideVerdict ? nil : details.name),
+            ("Account number", besideVerdict ? nil : details.accountNumber),
             ("Billing \(PageCountry.current.plan.postalCodeWord)", details.postalCode),
             (PageCountry.terms("LOA date"), details.authorizedOn),
         ]

@@ -34,7 +34,7 @@ struct PortInModel {
             "newCustomer": plan.newCustomer?.label ?? "",
             "run": isSubmitted || !plan.canBePlaced ? "" : leftOut > 0 ? "rest" : "checked",
             "leftOut": leftOut > 0 ? PortOrderModel.count(leftOut) : "",
-            "rows": Array(rows.prefix(PortOrderModel.rowLimit)),
+            "rows": Array(rows.prefix(PortOrderNumbersModel.rowLimit)),
         ]
         return ["results": results, "isFinished": isSubmitted && good.count == plan.groups.count]
     }

@@ -163,7 +163,8 @@ struct PortModel {
     }
 
     private var choices: Model {
-        let rejection = causes { .reject($0) }
+        // The rules accept a repeated rejection, for the sake of programs.
+        let rejection = port.isOpen ? causes { .reject($0) } : []
         let conflict = causes { .dispute($0) }
         let canApprove = permits(.approve(dueAt: nil))
         let isOwn = request.caller?.role.isServed ?? false

@@ -45,11 +45,8 @@ struct PortOrderModel {
 
     // MARK: - The order's page
 
-    /// The number of rows per page. Removed numbers come first because they need attention.
-    static let rowLimit = 200
-
-    /// Builds the page. `first` is the index of its first row among all numbers.
-    func page(from first: Int) async throws -> Model {
+    /// Builds the page without its table of numbers.
+    func page() async throws -> Model {
         request.country.follow(number: order.numbers.first ?? order.removals.first?.numbers.first)
         let porting = site.ports.policy.following(site.ports.calendar(ofOrder: order.numbers))
         var model = model
@@ -58,27 +55,12 @@ struct PortOrderModel {
         // Reload the page automatically when the due date is near, because porting teams watch the page at that time.
         let isNear = order.state == .approved && order.dueAt < request.now.adding(milliseconds: 900_000)
         model["reload"] = order.state == .placing || order.state == .moving ? "1000" : isNear ? "5000" : ""
-        let lines = lines(from: first, limit: Self.rowLimit)
-        let customers = await site.portQueue.customers(of: lines.map(\.number), caller: try request.person())
-        let rows = rows(lines, customers)
-        model["rows"] = rows
-        model["hasCustomers"] = !customers.isEmpty
-        model["hasOwnRouting"] = rows.contains { $0["ownRouting"] as? String != "" }
         model["routingFacts"] = PortRoutingForm(request: request).facts(ofOrder: order.routing, order.numbers)
-        let count = removedCount + order.count
-        if count > Self.rowLimit {
-            let last = min(first + Self.rowLimit, count)
-            model["range"] = "\(CountWords.grouped(first + 1)) to \(CountWords.grouped(last)) of \(Self.count(count))"
-            let path = "/port-orders/\(order.id.uuid)?from="
-            if first > 0 { model["previous"] = path + "\(max(0, first - Self.rowLimit))" }
-            if last < count { model["more"] = path + "\(last)" }
-        }
         model["removals"] = order.removals.map { removal -> Model in
-            let reason = reason(removal)
+            let reason = PortWords.reason(of: removal)
             let state = PortWords.state(removal.state).lowercasedFirst
             return ["text": "\(Self.count(removal.numbers.count)) \(state)" + (reason.isEmpty ? "" : ": " + reason)]
         }
-        model["csr"] = PortDetailsModel.facts(order.details)
         if let original = order.corrects { model["original"] = "/port-orders/" + original.uuid }
         if let port = CompletedPort(order, at: request.now) {
             let reversals = await site.portReversals.reversals(about: .order(order.id), caller: try request.person())
@@ -130,15 +112,14 @@ struct PortOrderModel {
         // The rules treat waiting and approved numbers differently, so ask about one of each.
         let samples = [order.asked.first, order.agreed.first].compactMap(\.self)
         let causes = PortCause.allCases.filter { cause in samples.contains { allows(.reject(cause), [$0]) } }
-        let commonCauses = causes.filter { cause in samples.allSatisfy { allows(.reject(cause), [$0]) } }
         let (canApprove, canCancel) = (!order.asked.isEmpty && allows(.approve), allows(.cancel))
         return [
             "canApprove": canApprove, "canReject": !causes.isEmpty, "canCancel": canCancel,
+            "pickText": canApprove
+                ? "Other answer" : causes.isEmpty ? "Remove numbers" : "Reject numbers",
             "canPick": canApprove || canCancel || !causes.isEmpty,
             // A visitor who can choose any other due date can also postpone by a minute.
             "canMove": allows(.move(to: order.dueAt.adding(milliseconds: 60_000))),
-            "canRejectAll": !commonCauses.isEmpty,
-            "commonCauses": Choices.model(commonCauses.map { ($0.rawValue, PortWords.cause($0)) }, chosen: nil),
             "causes": Choices.model(causes.map { ($0.rawValue, PortWords.cause($0)) }, chosen: request.form["cause"]),
         ]
     }
@@ -174,54 +155,5 @@ struct PortOrderModel {
         case .moving: "The numbers port automatically. The order can no longer be stopped."
         case .requested, .completed, .rejected, .cancelled, .expired: ""
         }
-    }
-
-    /// One number of the order, with what became of it.
-    struct Line {
-        let number: TelephoneNumber
-        let state: PortOrderState
-        let reason: String
-    }
-
-    /// Returns the lines from the index `first` on, removed numbers first.
-    func lines(from first: Int = 0, limit: Int = .max) -> [Line] {
-        var before = first
-        var lines: [Line] = []
-        func add(_ numbers: [TelephoneNumber], _ line: (TelephoneNumber) -> Line) {
-            lines += numbers.dropFirst(before).prefix(limit - lines.count).map(line)
-            before -= min(before, numbers.count)
-        }
-        for removal in order.removals {
-            let reason = reason(removal)
-            add(removal.numbers) { Line(number: $0, state: removal.state, reason: reason) }
-        }
-        add(order.numbers) { number in
-            let isAgreed = order.state == .requested && order.agreed.isSortedAndContains(number)
-            return Line(number: number, state: isAgreed ? .approved : order.state, reason: "")
-        }
-        return lines
-    }
-
-    private func rows(_ lines: [Line], _ customers: [TelephoneNumber: CustomerRecord]) -> [Model] {
-        let ticked = Set(request.form.all("number"))
-        return lines.map { line in
-            var row: Model = [
-                "number": site.numberModel(line.number), "outcome": PortWords.state(line.state).lowercasedFirst,
-                "class": PortWords.tag(line.state.portState), "detail": line.reason, "isIn": line.state.isOpen,
-                "isTicked": ticked.contains(line.number.description),
-            ]
-            if order.hasIdleNumbers, line.state.isOpen, site.routes.route(of: line.number).ocn == nil {
-                row["detail"] = "Not listed as in service"
-            }
-            row["ownRouting"] = PortRoutingForm(request: request).summary(order.routing.own(of: line.number))
-            if let customer = customers[line.number] { row["ownCustomer"] = PortDetailsModel.customer(customer) }
-            return row
-        }
-    }
-
-    private func reason(_ removal: PortOrderRemoval) -> String {
-        if removal.isByMerger { return "The two carriers merged, so no port is needed" }
-        if removal.isFailure { return PortWords.failure(removal.state.portState, removal.cause) }
-        return removal.cause.map { PortWords.cause($0) } ?? removal.obstacle.flatMap { PortWords.obstacle($0) } ?? ""
     }
 }

@@ -12,6 +12,8 @@ struct PortOrderPages: Sendable {
     /// The maximum form size in bytes, which is enough for 20,000 numbers in a file with additional columns.
     static let formLimit = 2 << 20
     private static let order = "/port-orders/{id}"
+    /// Marks the form in which numbers are picked. There, picking none never means all.
+    private static let pickingField: String = "picking"
 
     var routes: [PageRoute] {
         [
@@ -55,13 +57,16 @@ struct PortOrderPages: Sendable {
         }
         let shown = PortOrderModel(request: request, order: order, zone: zone)
         let timeline = PortTimelineModel(gaining: order.gaining, losing: order.losing, zone: zone, site: request.site)
-        var model = try await shown.page(from: first ?? 0)
+        var model = try await shown.page()
+        model.merge(try await PortOrderNumbersModel(request: request, order: order).page(from: first ?? 0)) { $1 }
         model.merge(try shown.choices(at: entry.version)) { _, new in new }
         model.merge(shown.model(of: await portOrders.corrections(of: order, caller: caller))) { _, new in new }
         model["timeline"] = timeline.model(await queue.timeline(of: entry, caller: caller))
         model["nextPort"] = await request.nextPort(after: .order(order.id))
         (model["version"], model["reschedulings"]) = ("\(entry.version)", "\(order.reschedulings)")
-        if let verdict = await queue.verdict(on: order, for: caller) {
+        let verdict = await queue.verdict(on: order, for: caller)
+        model["csr"] = PortDetailsModel.facts(order.details, besideVerdict: verdict != nil)
+        if let verdict {
             model["verdict"] = PortVerdictModel.make(verdict, order.details, request.site)
             model["suggested"] = PortVerdictModel.answer(verdict, order, due: request.site.clock(order.dueAt, zone))
             model["doubt"] = verdict.result.isMismatch || verdict.groups.count > 1 ? verdict.summary : ""
@@ -79,6 +84,7 @@ struct PortOrderPages: Sendable {
         if let columns = request.listColumns(after: problem) { list["listColumns"] = columns }
         let noList: Model = ["csv": "", "listColumns": ""]
         model.merge(isRouting ? noList : list) { _, new in new }
+        model["isPicking"] = problem != nil && request.form.flag(Self.pickingField)
         let action = "/port-orders/\(order.id.uuid)/routing"
         if portOrders.allowsRouting(of: entry, caller: caller),
             var change = PortRoutingForm(request: request)
@@ -97,7 +103,7 @@ struct PortOrderPages: Sendable {
         let caller = try request.person()
         let order = try await portOrders.show(Self.id(request), caller: caller).value(request.site).record
         let zone = portOrders.zone(of: order)
-        let lines = PortOrderModel(request: request, order: order, zone: zone).lines()
+        let lines = PortOrderNumbersModel(request: request, order: order).lines()
         let customers = await queue.customers(of: lines.map(\.number), caller: caller)
         let header = [
             "number", "port_status", "reason", "customer_name", "customer_reference", "order_id", "order_reference",
@@ -150,7 +156,8 @@ struct PortOrderPages: Sendable {
             do {
                 let order = try await portOrders.show(id, caller: request.person()).value(request.site).record
                 let agreesToDate = verb == "approve" || verb == "move"
-                let numbers = try Self.picked(request, mayBeAll: agreesToDate)
+                request.country.follow(number: order.numbers.first)
+                let numbers = try Self.picked(request, in: order, mayBeAll: agreesToDate)
                 let remarks = request.form["remarks"].flatMap {
                     $0.isEmpty ? nil : String($0.prefix(PortDetails.remarksLength))
                 }
@@ -214,11 +221,15 @@ struct PortOrderPages: Sendable {
     ///
     /// If `mayBeAll` is true, an empty selection means all numbers. Actions that end ports require an explicit
     /// selection.
-    private static func picked(_ request: PageRequest, mayBeAll: Bool) throws -> [TelephoneNumber]? {
+    private static func picked(_ request: PageRequest, in order: PortOrderRecord, mayBeAll: Bool) throws
+        -> [TelephoneNumber]?
+    {
         if request.form.flag("all") { return nil }
-        let numbers = try numbers(request) + request.form.all("number").compactMap { TelephoneNumber(e164: $0) }
+        let numbers = try numbers(request) + PortOrderNumbersModel(request: request, order: order).tickedNumbers
         guard numbers.isEmpty else { return numbers }
-        guard mayBeAll else { throw Explanation.field("number", "is required. Select at least one number") }
+        guard mayBeAll, request.form.raw("number") == nil, !request.form.flag(pickingField) else {
+            throw Explanation.field("number", "is required. Select at least one number")
+        }
         return nil
     }
 }

@@ -63,6 +63,6 @@ struct PortTimelineModel {
         case .subscriber: party = "the subscriber or customer"
         case .registry: party = PortWords.party(.registry)
         }
-        return event.author.map { "\($0), for \(party)" } ?? party
+        return event.author.map { "\(HistoryModel.name(ofActor: $0)), for \(party)" } ?? party
     }
 }

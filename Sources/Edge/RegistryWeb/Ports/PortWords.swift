@@ -79,6 +79,13 @@ package enum PortWords {
         return cause.map { Self.cause($0) } ?? "Stopped by the subscriber or customer"
     }
 
+    /// Why numbers have left an order, or an empty text if their carrier has simply removed them.
+    static func reason(of removal: PortOrderRemoval) -> String {
+        if removal.isByMerger { return "The two carriers merged, so no port is needed" }
+        if removal.isFailure { return failure(removal.state.portState, removal.cause) }
+        return removal.cause.map { cause($0) } ?? removal.obstacle.flatMap { obstacle($0) } ?? ""
+    }
+
     /// The time to show for a port's deadline or due date. A port order's due date is shown exactly as it was chosen.
     static func shown(_ time: Timestamp, orderDueAt: Timestamp?, _ zone: CivilZone) -> Timestamp {
         time == orderDueAt ? time : zone.lastMinute(before: time)

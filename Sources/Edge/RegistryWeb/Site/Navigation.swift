@@ -50,12 +50,12 @@ enum Navigation {
             icon: "arrow-left-right",
             isShown: may(.listPorts),
             pages: [
-                Page(text: "Ports", address: "/ports", isShown: may(.listPorts), badge: portsToReview),
                 Page(
-                    text: "Port orders",
-                    address: "/ports?kind=order",
+                    text: "Ports",
+                    address: "/ports",
                     isShown: may(.listPorts),
-                    details: "/port-orders"
+                    details: "/port-orders",
+                    badge: portsToReview
                 ),
                 Page(text: "Port in", address: PortInPages.path, isShown: may(.requestPort)),
                 Page(text: "Reversals", address: "/port-reversals", isShown: may(.listPorts)),
@@ -182,7 +182,7 @@ enum Navigation {
         let asked = request.ownAddress + "/"
         let matches = pages.flatMap { page in
             [address(of: page, request), page.details].compactMap(\.self)
-                .filter { start in ["/", "?", "&"].contains { asked.hasPrefix(start + $0) } }
+                .filter { start in ["/", "?"].contains { asked.hasPrefix(start + $0) } }
                 .map { (address: page.address, length: $0.count) }
         }
         return matches.max { $0.length < $1.length }?.address

@@ -158,8 +158,7 @@ const prepareChecks = root => {
 const prepareProblems = () => {
   for (const alert of document.querySelectorAll("[data-problem]")) {
     const name = CSS.escape(alert.dataset.problem);
-    // A refused rejection comes back in the form below an order's numbers, which must not lead to rejecting all of them.
-    const fields = [...document.querySelectorAll(`main form[method=post] :is([name="${name}"], [data-field~="${name}"]):not([type=hidden], #reject-order *)`)];
+    const fields = [...document.querySelectorAll(`main form[method=post] :is([name="${name}"], [data-field~="${name}"]):not([type=hidden])`)];
     const input = fields.find(field => field.form.getAttribute("action") === location.pathname) ?? fields[0];
     if (!input) continue;
     input.closest("details")?.setAttribute("open", "");

@@ -1,0 +1,140 @@
+import Numbering
+import Registry
+
+/// What became of each number of a port order. On the order's page, consecutive numbers that are alike share a row.
+struct PortOrderNumbersModel {
+    let request: PageRequest
+    let order: PortOrderRecord
+
+    /// One number of the order, with what became of it.
+    struct Line {
+        let number: TelephoneNumber
+        let state: PortOrderState
+        var reason: String
+    }
+
+    private struct Row {
+        var run: ClosedRange<TelephoneNumber>
+        let line: Line
+        let routing: PortRouting
+        let customer: CustomerRecord?
+
+        var count: Int { Int(run.upperBound.value - run.lowerBound.value) + 1 }
+
+        func isContinued(by next: Row) -> Bool {
+            run.upperBound.advanced(by: 1) == next.line.number && routing == next.routing
+                && (line.state, line.reason, customer?.id) == (next.line.state, next.line.reason, next.customer?.id)
+        }
+    }
+
+    /// The most rows on a page, and the most numbers that are read for it.
+    static let rowLimit: Int = 200
+    private static let numberLimit: Int = 2_000
+    /// An order of up to this many numbers has a row for each.
+    private static let unfoldedLimit: Int = 10
+
+    private var site: Site { request.site }
+
+    /// Returns the lines from the index `first` on. Removed numbers come first, because they need attention.
+    func lines(from first: Int = 0, limit: Int = .max) -> [Line] {
+        var before = first
+        var lines: [Line] = []
+        func add(_ numbers: [TelephoneNumber], _ line: (TelephoneNumber) -> Line) {
+            lines += numbers.dropFirst(before).prefix(limit - lines.count).map(line)
+            before -= min(before, numbers.count)
+        }
+        for removal in order.removals {
+            let reason = PortWords.reason(of: removal)
+            add(removal.numbers) { Line(number: $0, state: removal.state, reason: reason) }
+        }
+        add(order.numbers) { number in
+            let isAgreed = order.state == .requested && order.agreed.isSortedAndContains(number)
+            return Line(number: number, state: isAgreed ? .approved : order.state, reason: "")
+        }
+        return lines
+    }
+
+    /// The name of the field that has the last number of the range that starts with `first`.
+    private static func endField(of first: TelephoneNumber) -> String { "through" + first.digits }
+
+    /// The rows whose boxes the form has ticked, in ascending order. A range's box has only its first number, so that a node
+    /// of an older release never takes it for an empty selection, which means all.
+    private var tickedRuns: [ClosedRange<TelephoneNumber>] {
+        let fields = Dictionary(request.form.pairs.map { ($0.name, $0.value) }) { first, _ in first }
+        return Set(request.form.all("number").compactMap { TelephoneNumber(e164: $0) }).sorted().map { first in
+            first...max(first, fields[Self.endField(of: first)].flatMap { TelephoneNumber(e164: $0) } ?? first)
+        }
+    }
+
+    /// The numbers of the ticked rows. A range leaves out those that have left the order since the page was shown.
+    var tickedNumbers: [TelephoneNumber] {
+        var rest = order.numbers[...]
+        return tickedRuns.flatMap { run -> [TelephoneNumber] in
+            guard run.lowerBound < run.upperBound else { return [run.lowerBound] }
+            let inside = rest.drop { $0 < run.lowerBound }.prefix { $0 <= run.upperBound }
+            rest = rest[inside.endIndex...]
+            return Array(inside)
+        }
+    }
+
+    /// Builds one page of the table. `first` is the index of its first number.
+    func page(from first: Int) async throws -> Model {
+        let total = order.removals.reduce(order.count) { $0 + $1.numbers.count }
+        let rows = try await rows(lines(from: first, limit: Self.numberLimit), isFolded: total > Self.unfoldedLimit)
+        let ticked = Set(tickedRuns)
+        var model: Model = [
+            "rows": rows.map { self.model(of: $0, ticked: ticked) },
+            "hasCustomers": rows.contains { $0.customer != nil },
+            "hasOwnRouting": rows.contains { $0.routing != .none },
+            "hasReasons": rows.contains { !$0.line.reason.isEmpty },
+        ]
+        let last = rows.reduce(first) { $0 + $1.count }
+        guard first > 0 || last < total else { return model }
+        let path = "/port-orders/" + order.id.uuid
+        model["range"] =
+            "\(CountWords.grouped(first + 1)) to \(CountWords.grouped(last)) of \(PortOrderModel.count(total))"
+        if first > 0 { model["firstPage"] = path }
+        if last < total { model["more"] = path + "?from=\(last)" }
+        return model
+    }
+
+    private func rows(_ lines: [Line], isFolded: Bool) async throws -> [Row] {
+        let customers = await site.portQueue.customers(of: lines.map(\.number), caller: try request.person())
+        var rows: [Row] = []
+        for var line in lines {
+            let number = line.number
+            if order.hasIdleNumbers, line.state.isOpen, site.routes.route(of: number).ocn == nil {
+                line.reason = "Not listed as in service"
+            }
+            let row = Row(
+                run: number...number,
+                line: line,
+                routing: order.routing.own(of: number),
+                customer: customers[number]
+            )
+            if isFolded, let last = rows.last, last.isContinued(by: row) {
+                rows[rows.count - 1].run = last.run.lowerBound...number
+            } else if rows.count < Self.rowLimit {
+                rows.append(row)
+            } else {
+                break
+            }
+        }
+        return rows
+    }
+
+    private func model(of row: Row, ticked: Set<ClosedRange<TelephoneNumber>>) -> Model {
+        let (first, isRange) = (row.run.lowerBound.description, row.count > 1)
+        var model: Model = [
+            "text": site.words(row.run), "href": isRange ? "" : "/numbers/" + first, "firstNumber": first,
+            "lastNumber": isRange ? row.run.upperBound.description : "",
+            "endField": Self.endField(of: row.run.lowerBound), "size": isRange ? PortOrderModel.count(row.count) : "",
+            "outcome": PortWords.state(row.line.state).lowercasedFirst,
+            "class": PortWords.tag(row.line.state.portState),
+            "detail": row.line.reason, "isIn": row.line.state.isOpen, "isTicked": ticked.contains(row.run),
+            "ownRouting": PortRoutingForm(request: request).summary(row.routing),
+        ]
+        if let customer = row.customer { model["ownCustomer"] = PortDetailsModel.customer(customer) }
+        return model
+    }
+}
