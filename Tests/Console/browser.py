@@ -243,6 +243,13 @@ class Page:
         except Exception:
             return self.driver.execute_script("return document.readyState") == "complete"
 
+    def approve_anyway(self):
+        """Approves all numbers of an order whose verdict suggests rejecting them."""
+        assert self.find("#order-actions .btn-accent").text.startswith("Reject")
+        for part in ["summary", "[name=all]"]:
+            self.find("#pick-numbers " + part).send_keys(" ")
+        return self.press("Approve numbers")
+
     def log_in(self, account):
         is_subscriber = account["role"] == "subscriber"
         self.open("/login?as=subscriber" if is_subscriber else "/login")

@@ -85,7 +85,7 @@ def desk_tests(demo, person, pages, look=lambda page, name: None):
         losing.fill(cause="account-number-mismatch", remarks="The account ends in 2").tick(NUMBERS[3])
         losing.press("Reject numbers").shows("The port of 1 number was rejected")
         inspect(losing, "losing-order")
-        losing.press("Approve all numbers")
+        losing.approve_anyway()
         follow(gaining.open("/home").shows("1 number to correct"), "PO-58").shows("The account ends in 2")
         inspect(gaining, "correction")
         gaining.fill(accountNumber="4712").press("Resubmit numbers").shows("have no route")

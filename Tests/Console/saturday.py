@@ -87,7 +87,7 @@ def answer(losing, gaining, firm, path, look):
     gaining.press("Port 1 number").shows("Port order submitted for 1 number")
     for address in [link.get_attribute("href") for link in losing.open("/ports").all(".port-table tbody a")]:
         losing.driver.get(address)
-        losing.press("Approve all numbers").shows("The numbers port automatically")
+        losing.approve_anyway().shows("The numbers port automatically")
     look(losing, "agreed")
     gaining.open("/ports").shows("Order for 299 of 300 numbers")
     look(gaining, "gaining-desk")

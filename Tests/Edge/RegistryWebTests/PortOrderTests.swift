@@ -73,7 +73,7 @@ struct PortOrderTests {
             let forms = PageForm.all(in: try await web.ask(.get, path, as: .carrier).text, at: path)
             return try #require(forms.first { $0.values["picking"] == "1" }).values
         }
-        #expect(try await picking()["through\(numbers[0].digits)"] == "\(numbers[112])")
+        #expect(try await picking()["through\(numbers[112].digits)"] == "\(numbers[0])")
         let rejection = try await picking().merging(["cause": "not-authorised", "csv": "\(numbers[10])"]) { $1 }
         #expect(try await web.post(path + "/reject", as: .carrier, rejection).status == 303)
         #expect(try await web.ask(.get, path, as: .carrier).text.matches(of: /class="number-cell"/).count == 3)
@@ -89,9 +89,15 @@ struct PortOrderTests {
 
         // A refused form keeps a tick only on the very range that had it.
         for (last, isKept) in [(9, true), (5, false)] {
-            let ticked = ["picking": "1", "number": "\(numbers[0])", "through\(numbers[0].digits)": "\(numbers[last])"]
+            let ticked = ["picking": "1", "number": "\(numbers[0])", "through\(numbers[last].digits)": "\(numbers[0])"]
             let refused = try await web.post(path + "/reject", as: .carrier, ticked)
             #expect(refused.status == 422 && refused.text.contains(#"value="\#(numbers[0])" checked"#) == isKept)
+        }
+        // A retry is the same request, although the range has left the order.
+        let removal = try await picking().merging(["number": "\(numbers[0])"]) { $1 }
+        for _ in 0..<2 {
+            let reply = try await web.post(path + "/cancel", as: .systemAdministrator, removal)
+            #expect(reply.notice == "The port of 10 numbers was canceled.")
         }
     }
 

@@ -32,6 +32,7 @@ struct PortOrderNumbersModel {
     private static let numberLimit: Int = 2_000
     /// An order of up to this many numbers has a row for each.
     private static let unfoldedLimit: Int = 10
+    private static let endPrefix: String = "through"
 
     private var site: Site { request.site }
 
@@ -54,21 +55,23 @@ struct PortOrderNumbersModel {
         return lines
     }
 
-    /// The name of the field that has the last number of the range that starts with `first`.
-    private static func endField(of first: TelephoneNumber) -> String { "through" + first.digits }
-
-    /// The rows whose boxes the form has ticked, in ascending order. A range's box has only its first number, so that a node
-    /// of an older release never takes it for an empty selection, which means all.
+    /// The rows whose boxes the form has ticked, in ascending order.
+    ///
+    /// A box has only its row's first number, so that a node of an older release never takes a range for an empty selection,
+    /// which means all. A hidden field has the last number in its name, so that a kept form fits only the same rows.
     private var tickedRuns: [ClosedRange<TelephoneNumber>] {
-        let fields = Dictionary(request.form.pairs.map { ($0.name, $0.value) }) { first, _ in first }
+        var ends: [String: TelephoneNumber] = [:]
+        for (name, first) in request.form.pairs where name.hasPrefix(Self.endPrefix) {
+            ends[first] = TelephoneNumber(e164: "+" + name.dropping(prefix: Self.endPrefix))
+        }
         return Set(request.form.all("number").compactMap { TelephoneNumber(e164: $0) }).sorted().map { first in
-            first...max(first, fields[Self.endField(of: first)].flatMap { TelephoneNumber(e164: $0) } ?? first)
+            first...max(first, ends[first.description] ?? first)
         }
     }
 
-    /// The numbers of the ticked rows. A range leaves out those that have left the order since the page was shown.
+    /// The numbers of the ticked rows. Those that have left the order count too, so that a retry is the same request.
     var tickedNumbers: [TelephoneNumber] {
-        var rest = order.numbers[...]
+        var rest = order.allNumbers[...]
         return tickedRuns.flatMap { run -> [TelephoneNumber] in
             guard run.lowerBound < run.upperBound else { return [run.lowerBound] }
             let inside = rest.drop { $0 < run.lowerBound }.prefix { $0 <= run.upperBound }
@@ -127,8 +130,8 @@ struct PortOrderNumbersModel {
         let (first, isRange) = (row.run.lowerBound.description, row.count > 1)
         var model: Model = [
             "text": site.words(row.run), "href": isRange ? "" : "/numbers/" + first, "firstNumber": first,
-            "lastNumber": isRange ? row.run.upperBound.description : "",
-            "endField": Self.endField(of: row.run.lowerBound), "size": isRange ? PortOrderModel.count(row.count) : "",
+            "endField": Self.endPrefix + row.run.upperBound.digits,
+            "size": isRange ? PortOrderModel.count(row.count) : "",
             "outcome": PortWords.state(row.line.state).lowercasedFirst,
             "class": PortWords.tag(row.line.state.portState),
             "detail": row.line.reason, "isIn": row.line.state.isOpen, "isTicked": ticked.contains(row.run),
