@@ -113,7 +113,9 @@ extension Oracle {
             case .note: return isRegistry || reader == stored.carrier.map(Party.carrier)
             default: return reader == stored.carrier.map(Party.carrier)
             }
-        case .port(_, let gaining, let losing, _):
+        case .port(_, let gaining, let losing, let order):
+            // A failed order goes to its carrier's buyer, although none of its numbers changes.
+            if order.flatMap({ portOrders[$0] })?.heirs.contains(reader) == true { return true }
             // The routing is not for the losing carrier.
             return [.administrator, .carrier(gaining)].contains(reader)
                 || kind == .portDetail && reader == .carrier(losing)
