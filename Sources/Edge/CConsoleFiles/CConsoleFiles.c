@@ -330,6 +330,9 @@ static const cconsole_file files[] = {
     {"templates/port-accounts.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-accounts.mustache"
     , 0}},
+    {"templates/port-actions.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-actions.mustache"
+    , 0}},
     {"templates/port-buttons.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-buttons.mustache"
     , 0}},
@@ -366,8 +369,17 @@ static const cconsole_file files[] = {
     {"templates/port-order-answer.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-order-answer.mustache"
     , 0}},
-    {"templates/port-order.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/port-order.mustache"
+    {"templates/port-order-numbers.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-order-numbers.mustache"
+    , 0}},
+    {"templates/port-order-status.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-order-status.mustache"
+    , 0}},
+    {"templates/port-page.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-page.mustache"
+    , 0}},
+    {"templates/port-resubmit.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/port-resubmit.mustache"
     , 0}},
     {"templates/port-reversal-new.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/port-reversal-new.mustache"
@@ -434,9 +446,6 @@ static const cconsole_file files[] = {
     , 0}},
     {"templates/sidebar.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/sidebar.mustache"
-    , 0}},
-    {"templates/single-port.mustache", (const unsigned char[]){
-#embed "../RegistryWeb/Files/templates/single-port.mustache"
     , 0}},
     {"templates/state.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/state.mustache"

@@ -32,6 +32,7 @@ public struct FeaturesInUse: Hashable, Sendable {
         func hasRows(_ prefix: [UInt8]) -> Bool { view.index(prefix: prefix, from: prefix).row != nil }
         if hasRows(RegistryIndex.routedPorts) { found.append(("ports with routing", .fourth)) }
         if hasRows(IndexPrefix.idlePort.bytes) { found.append(("ports of numbers not in service", .fifth)) }
+        if hasRows(IndexPrefix.remarkedPort.bytes) { found.append(("remarks on ports", .sixth)) }
         if hasRows(IndexPrefix.legalHold.bytes) { found.append(("legal holds", .fifth)) }
         if hasRows(IndexPrefix.erasedNotes.bytes) { found.append(("erased notes of former carriers", .fifth)) }
         if hasRows(IndexPrefix.resolvedFork.bytes) { found.append(("resolved forks", .fifth)) }

@@ -13,8 +13,8 @@ extension StoredRecord {
         case let number as NumberRecord: number.contentLevel
         case let key as APIKeyRecord: key.scopes.map(\.featureLevel).reduce(key.role.featureLevel, max)
         case let account as AccountRecord: account.role.featureLevel
-        case let order as PortOrderRecord where order.hasIdleNumbers: .fifth
-        case let order as PortOrderRecord: order.needsRouting ? .fourth : max(.second, order.details.featureLevel)
+        case let order as PortOrderRecord:
+            max(order.hasIdleNumbers ? .fifth : order.needsRouting ? .fourth : .second, order.details.featureLevel)
         case let provider as IdentityProviderRecord: provider.acceptsUnverifiedEmail ? .third : .second
         case let block as BlockRecord: block.prefix.isRange ? .fourth : .first
         case let country as CountryRecord: country.plan.featureLevel
@@ -37,6 +37,7 @@ extension NumberRecord {
     /// The first release would drop a port's order when it rewrites the port. It would also keep the LRN
     /// when the number changes hands. Every release before the fourth level would complete a port without its routing.
     fileprivate var contentLevel: FeatureLevel {
+        if port?.details.conversation.isEmpty == false { return .sixth }
         if locks.contains(.legalHold) || !custom.isEmpty || isIdle && port?.isOpen == true { return .fifth }
         if port?.hasPendingRouting == true { return .fourth }
         return max(routingNumber != nil || port?.order != nil ? .second : .first, port?.details.featureLevel ?? .first)
@@ -46,6 +47,7 @@ extension NumberRecord {
 extension PortDetails {
     /// A node drops the details that it doesn't know when it rewrites a port, and overlooks them in an erasure.
     fileprivate var featureLevel: FeatureLevel {
+        if !conversation.isEmpty { return .sixth }
         if answer != nil { return .fourth }
         return documentsURL != nil ? .third : self == PortDetails.none ? .first : .second
     }

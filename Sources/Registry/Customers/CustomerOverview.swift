@@ -27,9 +27,9 @@ public struct PendingPort: Sendable {
     public private(set) var numbers: [TelephoneNumber] = []
     /// How many of the numbers will be ported without any further approval.
     public private(set) var approvedCount = 0
-    /// The earliest due date.
+    /// The earliest time at which one of the numbers can port.
     public private(set) var dueAt: Timestamp
-    /// The latest due date. It can differ from `dueAt` only for a group of single-number ports.
+    /// The latest due date.
     public private(set) var lastDueAt: Timestamp
     /// Whether the customer can still stop the port. A port order is closed to changes one minute before its due date.
     public let canStop: Bool
@@ -38,7 +38,7 @@ public struct PendingPort: Sendable {
         id = Self.id(of: port, customer)
         gaining = port.gaining
         isOrder = port.order != nil
-        dueAt = port.dueAt
+        dueAt = port.portNowFrom ?? port.dueAt
         lastDueAt = port.dueAt
         self.canStop = canStop
     }
@@ -51,7 +51,7 @@ public struct PendingPort: Sendable {
     mutating func add(_ number: TelephoneNumber, _ port: NumberPort) {
         numbers.append(number)
         if port.state == .approved || port.state == .cooling { approvedCount += 1 }
-        dueAt = min(dueAt, port.dueAt)
+        dueAt = min(dueAt, port.portNowFrom ?? port.dueAt)
         lastDueAt = max(lastDueAt, port.dueAt)
     }
 }

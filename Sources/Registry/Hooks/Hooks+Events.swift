@@ -18,10 +18,11 @@ public struct NumberVersionPage: Sendable {
     public var versions: [NumberVersion]
     /// The position of the next page.
     public var next: UInt64
+    package var deskEvents: [PortDeskEvent] = []
 }
 
 extension Hooks {
-    /// The maximum number of versions of one number that are fetched at once.
+    /// The maximum number of versions of one record that are fetched at once.
     private static let depth = 256
     private static let historyRetries: Int = 5
 
@@ -40,39 +41,63 @@ extension Hooks {
     /// page already returned them, because the webhook delivery queue removes duplicates.
     public func versions(after position: UInt64, since time: Timestamp, limit: Int) async -> NumberVersionPage {
         let page = await records.registers.changes(after: position, limit: limit)
-        var versions: [NumberVersion] = []
-        for entry in page.entries where RegisterKeys.kind(of: entry.register.key) == .number {
-            guard let found = await self.versions(of: entry.register, since: time) else {
-                return NumberVersionPage(versions: [], next: position)
-            }
-            versions += found
+        var (versions, deskEvents): ([NumberVersion], [PortDeskEvent]) = ([], [])
+        for register in page.entries.map(\.register) {
+            guard let numbers = await numberVersions(of: register, since: time),
+                let others = await self.deskEvents(of: register, since: time)
+            else { return NumberVersionPage(versions: [], next: position) }
+            versions += numbers
+            deskEvents += numbers.compactMap(PortDeskEvent.init) + others
         }
         await orderBook.fetchReferences(of: versions.map(\.record))
         for index in versions.indices {
             versions[index].orderReference = versions[index].record.port?.order.flatMap(orderBook.reference)
         }
-        return NumberVersionPage(versions: versions, next: page.next)
+        return NumberVersionPage(versions: versions, next: page.next, deskEvents: deskEvents)
     }
 
-    /// Returns a number's versions since the given time, oldest first, or `nil` if they must wait for the peers.
-    private func versions(of register: ScannedRegister, since time: Timestamp) async -> [NumberVersion]? {
-        guard var record = NumberRecord(content: register.accepted.version.content) else { return [] }
+    private func numberVersions(of register: ScannedRegister, since time: Timestamp) async -> [NumberVersion]? {
+        guard RegisterKeys.kind(of: register.key) == .number else { return [] }
+        return await steps(of: register, while: { (record: NumberRecord) in record.provenance.time >= time })?.map {
+            NumberVersion(version: $0.version, record: $0.record, former: $0.former)
+        }
+    }
+
+    /// Returns the events of a port order or a reversal.
+    private func deskEvents(of register: ScannedRegister, since time: Timestamp) async -> [PortDeskEvent]? {
+        if register.key.text.hasPrefix(RegisterKeys.portReversalPrefix) {
+            return await steps(of: register, while: { (record: PortReversalRecord) in record.provenance.time >= time })?
+                .compactMap { PortDeskEvent($0.record, after: $0.former, version: $0.version) }
+        }
+        guard RegisterKeys.portOrder(register.key) != nil else { return [] }
+        // An order can be large, so its history is read only back to its first recent remark.
+        let isRemarked = { (order: PortOrderRecord) in order.details.conversation.contains { $0.time >= time } }
+        return await steps(of: register, while: isRemarked)?.compactMap {
+            PortDeskEvent($0.record, after: $0.former, version: $0.version)
+        }
+    }
+
+    /// Returns a record's latest versions, oldest first, or `nil` if they must wait for the peers.
+    private func steps<Record: StoredRecord>(of register: ScannedRegister, while isRecent: (Record) -> Bool) async
+        -> [(version: UInt64, record: Record, former: Record?)]?
+    {
+        guard var record = Record(content: register.accepted.version.content) else { return [] }
         var version = register.accepted.version.number
-        var found: [NumberVersion] = []
-        while record.provenance.time >= time, found.count < Self.depth {
+        var found: [(version: UInt64, record: Record, former: Record?)] = []
+        while isRecent(record), found.count < Self.depth {
             guard version > 1 else {
-                found.append(NumberVersion(version: version, record: record, former: nil))
+                found.append((version, record, nil))
                 break
             }
-            // Building a webhook event requires the number's previous version. If this node lacks the previous version,
+            // Building a webhook event requires the record's previous version. If this node lacks the previous version,
             // let a node that has that version send the event. With sealing, this may be the only node that sends.
             var history = await records.registers.history(register.key, version - 1...version - 1)
             for _ in 0..<Self.historyRetries where history.isEmpty && records.tables.companies.keys != nil {
                 guard records.status.isQuorumReachable else { return nil }
                 history = await records.registers.history(register.key, version - 1...version - 1)
             }
-            guard let former = history.first.flatMap({ NumberRecord(content: $0.content) }) else { break }
-            found.append(NumberVersion(version: version, record: record, former: former))
+            guard let former = history.first.flatMap({ Record(content: $0.content) }) else { break }
+            found.append((version, record, former))
             (record, version) = (former, version - 1)
         }
         return found.reversed()

@@ -80,6 +80,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     /// `customer " " subject`: a pending port (`digits`) or a port order (`id`) with routing, by each customer that
     /// the routing names, or by an empty text.
     case routedPort = "eR"
+    /// `subject`: a single port (`digits`) or a port order (`id`) with remarks, until it is replaced or erased.
+    case remarkedPort = "eQ"
     /// `digits`: a number with the lock `legal_hold`.
     case legalHold = "eH"
     /// `digits`: a number that is held by the registry's update lock alone.

@@ -32,7 +32,8 @@ extension Messages {
         noticeSources.forget(at: records.now)
         var batches: [NoticeBatch] = []
         for cause in await noticeCauses(since: time, seen: seen, isPatient: isPatient) {
-            batches.append(NoticeBatch(row: cause.row, provenance: cause.record.provenance, notices: notices(cause)))
+            let notices = notices(cause) + amendmentNotices(cause)
+            batches.append(NoticeBatch(row: cause.row, provenance: cause.record.provenance, notices: notices))
         }
         for cause in await portOrderCauses(since: time, seen: seen, isPatient: isPatient) {
             let notices = await notices(cause)
@@ -78,7 +79,8 @@ extension Messages {
             let (event, adviser) = (notice.event, PortAdviser(notice, of: cause.record, self))
             let announced: Timestamp? =
                 switch event {
-                case .portRequested, .portPending: cause.record.port?.dueAt
+                case .portRequested: cause.record.port.map { $0.portNowFrom ?? $0.dueAt }
+                case .portPending: cause.record.port?.dueAt
                 default: nil
                 }
             let readers = notice.audience.flatMap { addressees(of: $0, notice, cause, isAboutPort: adviser != nil) }
@@ -94,6 +96,28 @@ extension Messages {
                 let (advice, time) = (adviser.advice(to: addressee.reader), cause.record.provenance.time)
                 return portNotice(event, cause: notice.cause, to: addressee, advice: advice, at: time, due: announced)
             }
+        }
+    }
+
+    private func amendmentNotices(_ cause: NoticeCause) -> [AddressedNotice] {
+        let record = cause.record
+        guard let notice = record.amendmentNotice(after: cause.former), let port = record.port else { return [] }
+        let zone = records.calendar(of: record.number).zone
+        let event = notice.kind.event(
+            OrderedNumbers(first: record.number, count: 1, order: record.id),
+            gaining: company(port.gaining),
+            losing: port.losing.map(company) ?? "Its carrier",
+            due: zone.words(deadline: notice.kind == .dateProposed ? port.proposedDueAt ?? port.dueAt : port.dueAt)
+        )
+        var readers = notice.carriers.flatMap(desk)
+        if notice.isForOwners {
+            readers += ([record.portAddress] + record.contacts.addresses).map(record.subscriber(at:))
+            readers += record.customer.map(Recipients(records).addressees) ?? []
+        }
+        let adviser = PortAdviser(event, of: record, losing: port.losing, self)
+        return readers.oncePerAddress { $0 }.map {
+            let (advice, due) = (adviser?.advice(to: $0.reader), port.portNowFrom ?? port.dueAt)
+            return portNotice(event, cause: notice.cause, to: $0, advice: advice, at: record.updatedAt, due: due)
         }
     }
 
@@ -139,7 +163,7 @@ extension Messages {
                 of: order,
                 includingLines: notice.isForLines
             )
-            let announced = notice.kind == .requested || notice.kind == .moved ? order.dueAt : nil
+            let announced = notice.kind == .requested || notice.kind == .moved ? order.portNowFrom ?? order.dueAt : nil
             for listener in (desks + owners).oncePerAddress(\.addressee) {
                 let event = order.event(notice.kind, listener.numbers, due: due, company: company)
                 addressed.append(

@@ -12,6 +12,7 @@ struct PortAdviser {
         case failed
         case canceled
         case completed
+        case remarked
     }
 
     private let messages: Messages
@@ -20,24 +21,35 @@ struct PortAdviser {
     private let zone: CivilZone
     private let path: String
     private var mismatches: Int = 0
+    private var earlyStart: PortAdvice.EarlyStart?
 
     /// Returns `nil` unless the notice is about a port.
     init?(_ notice: NumberNotice, of record: NumberRecord, _ messages: Messages) {
+        self.init(notice.event, of: record, losing: notice.losing, messages)
+    }
+
+    init?(_ event: NotificationEvent, of record: NumberRecord, losing: OCN?, _ messages: Messages) {
         let (calendar, port) = (messages.records.calendar(of: record.number), record.port)
-        switch notice.event {
-        case .portRequested(_, _, let deadline):
-            stage = .unanswered(until: deadline, port?.silence ?? .approves)
+        switch event {
+        case .portRequested, .portCorrected,
+            .portOrderMoved where port?.state == .requested:
+            stage = .unanswered(until: port?.respondBy ?? .latest, port?.silence ?? .approves)
             if messages.mayQuoteVerdicts, messages.records.verdict(onPortOf: record)?.result.isMismatch == true {
                 mismatches = 1
             }
-        case .portPending: stage = .scheduled(disputeBy: port?.disputeDeadline(calendar, at: record.updatedAt))
+        case .portPending, .portOrderMoved, .portOrderDateKept:
+            stage = .scheduled(disputeBy: port?.disputeDeadline(calendar, at: record.updatedAt))
+        case .portOrderDateProposed:
+            stage = .dateProposed(until: port?.proposalLapse(after: .epoch) ?? .latest, agreed: port?.dueAt ?? .latest)
+        case .portRemark: stage = .remarked
         case .portRejected:
             stage = port?.state == .conflict ? .disputed(until: port?.conflictUntil ?? .latest) : .failed
         case .portStopped: stage = .canceled
         case .portCompleted: stage = .completed
         default: return nil
         }
-        (self.messages, losing, zone, path) = (messages, notice.losing, calendar.zone, "/numbers/\(record.number)/port")
+        (self.messages, self.losing, zone, path) = (messages, losing, calendar.zone, "/numbers/\(record.number)/port")
+        announce(portNowFrom: port?.portNowFrom, at: record.updatedAt)
     }
 
     init(_ notice: PortOrderNotice, of order: PortOrderRecord, _ messages: Messages) async {
@@ -48,6 +60,7 @@ struct PortAdviser {
         switch notice.kind {
         case .dateProposed: stage = .dateProposed(until: order.proposalLapsesAt ?? order.closesAt, agreed: order.dueAt)
         case .completed: stage = .completed
+        case .remark: stage = .remarked
         case .stopped:
             let removal = order.removals.first { $0.numbers.isSortedAndContains(notice.numbers[0]) }
             stage = removal?.state == .cancelled ? .canceled : .failed
@@ -56,7 +69,7 @@ struct PortAdviser {
             if messages.mayQuoteVerdicts {
                 mismatches = await records.verdict(on: order)?.numbers(where: \.isMismatch).count ?? 0
             }
-        case .requested, .approved, .moved, .dateKept:
+        case .requested, .approved, .moved, .dateKept, .corrected:
             stage = .scheduled(
                 disputeBy: records.calendar(of: order.numbers.first).disputeDeadline(
                     before: order.dueAt,
@@ -64,9 +77,23 @@ struct PortAdviser {
                 )
             )
         }
+        announce(portNowFrom: order.portNowFrom, at: order.updatedAt)
+    }
+
+    private mutating func announce(portNowFrom start: Timestamp?, at time: Timestamp) {
+        switch stage {
+        case .unanswered, .scheduled: earlyStart = start.map { $0 > time ? .from(zone.words($0)) : .anyMoment }
+        case .dateProposed, .disputed, .failed, .canceled, .completed, .remarked: break
+        }
     }
 
     func advice(to reader: Addressee.Reader) -> PortAdvice? {
+        var advice = task(of: reader)
+        advice?.earlyStart = earlyStart
+        return advice
+    }
+
+    private func task(of reader: Addressee.Reader) -> PortAdvice? {
         switch reader {
         case .desk(let ocn): return PortAdvice(step(isLosing: ocn == losing), link: messages.link(to: path, for: ocn))
         case .owner(let hasLogin):
@@ -77,7 +104,7 @@ struct PortAdviser {
                     ? PortAdvice(.stopOnline(carrier: carrier), link: messages.link(to: "/login", for: losing))
                     : PortAdvice(.stopThrough(carrier: carrier), link: nil)
             case .completed, .canceled: PortAdvice(.report(carrier: carrier), link: nil)
-            case .disputed, .failed: nil
+            case .disputed, .failed, .remarked: nil
             }
         }
     }
@@ -93,6 +120,7 @@ struct PortAdviser {
         case .disputed(let end): .resolveDispute(by: zone.words(deadline: end))
         case .failed: isLosing ? .nothing : .correct
         case .canceled: .nothing
+        case .remarked: .readRemark
         case .completed: isLosing ? .disconnect : .testCalls
         }
     }

@@ -258,6 +258,7 @@ public final class PortOrders: Sendable {
             calendar: calendar(of: numbers)
         )
         place.corrects = draft.corrects
+        place.offersPortNow = ports.offersPortNow
         place.isDueAtEarliest = draft.dueAt == nil
         place.routing = draft.routing
         // The PIN's validity is known only after the PIN has been checked.

@@ -85,10 +85,11 @@ public struct PortEntry: Sendable {
         requestedAt = port.requestedAt
         dueAt = port.dueAt
         changedAt = port.changedAt
-        details = port.details.readable
+        details = port.details.readable.withoutConversation
         cause = port.cause
         customer = record.customer
         nextEventAt = port.nextEventAt
+        proposalLapsesAt = port.proposalLapse(after: now)
         isReversed = port.isReversed
         let until = port.changedAt.adding(days: policy.resubmissionDays)
         // A merger may have given the number to the gaining carrier since.
@@ -110,7 +111,7 @@ public struct PortEntry: Sendable {
         dueAt = order.dueAt
         changedAt = order.changedAt
         reference = order.reference?.unlessSealed
-        details = order.details.readable
+        details = order.details.readable.withoutConversation
         cause = order.lastFailure?.cause
         rejections = order.removals.filter { $0.state == .rejected }
         self.customer = customer

@@ -17,6 +17,10 @@ public struct PortEvent: Sendable {
         case dateProposed(Timestamp)
         /// The proposed date was declined or withdrawn, or it lapsed.
         case dateKept
+        case remark
+        case corrected
+        /// The gaining carrier chose *Port now*.
+        case broughtForward
         case rerouted
         case expired
         case completed
@@ -73,19 +77,24 @@ extension PortQueue {
             .filter { !port.isReversed || $0.port?.requestedAt ?? .latest <= port.requestedAt }
             .prefix { $0.port?.requestedAt == port.requestedAt }.reversed()
         var timeline = PortTimeline(isCut: own.count == Self.depth)
-        var former = timeline.isCut ? own.first?.port : nil
+        var former = timeline.isCut ? own.first : nil
         for record in own {
             guard let port = record.port else { continue }
-            var events = port.events(after: former, record.provenance)
+            var events = port.events(after: former?.port, record.provenance)
+            if let amendment = record.amendmentEvent(after: former) { events.append(amendment) }
             if let last = events.indices.last, events[last].cause != nil, port.showsDetails(to: caller) {
                 events[last].remarks = port.details.readable.answer
             }
             timeline.events += attributed(events, record.provenance, caller)
-            former = port
+            former = record
         }
         // A deadline may have passed that no node has recorded yet.
-        if let settled = entry.record.settled(at: records.now).port, let former {
+        if let settled = entry.record.settled(at: records.now).port, let former = former?.port {
             timeline.events += settled.events(after: former, nil)
+        }
+        if port.showsDetails(to: caller) {
+            let written = own.map { (details: $0.port?.details ?? .none, provenance: $0.provenance) }
+            timeline.insert(remarks(in: port.details, written, caller))
         }
         timeline.insert(await reversalEvents(.number(entry.record.number), CompletedPort(port), caller))
         return timeline
@@ -105,6 +114,9 @@ extension PortQueue {
             timeline.events += attributed(order.events(after: former), order.provenance, caller)
             former = order
         }
+        timeline.insert(
+            remarks(in: entry.record.visible(to: caller).details, versions.map { ($0.details, $0.provenance) }, caller)
+        )
         for correction in await portOrders.corrections(of: entry.record, caller: caller).orders {
             let first: [PortOrderRecord] = await self.versions(RegisterKeys.key(portOrder: correction.id), through: 1)
             for placed in first {
@@ -159,6 +171,21 @@ extension PortQueue {
         return all
     }
 
+    /// The texts come from the present record, because a buyer can't read the versions from before its merger.
+    private func remarks(
+        in details: PortDetails,
+        _ versions: [(details: PortDetails, provenance: Provenance)],
+        _ caller: Caller
+    ) -> [PortEvent] {
+        details.readable.conversation.flatMap { remark in
+            let event = PortEvent(kind: .remark, time: remark.time, party: remark.party, remarks: remark.text)
+            let first = versions.first {
+                $0.provenance.time == remark.time && $0.details.conversation.last?.party == remark.party
+            }
+            return first.map { attributed([event], $0.provenance, caller) } ?? [event]
+        }
+    }
+
     private func versions<Record: StoredRecord>(_ key: RegisterKey, through last: UInt64) async -> [Record] {
         guard last > 0 else { return [] }
         let first = last > Self.depth ? last - Self.depth + 1 : 1
@@ -178,6 +205,22 @@ extension PortQueue {
     }
 }
 
+extension NumberRecord {
+    /// Returns the step of a single port that changed its details or dates.
+    fileprivate func amendmentEvent(after former: NumberRecord?) -> PortEvent? {
+        guard let port else { return nil }
+        let time = provenance.time
+        return switch portAmendment(after: former) {
+        case .corrected: PortEvent(kind: .corrected, time: time, party: provenance.party(.gaining))
+        case .rescheduled: PortEvent(kind: .rescheduled(to: port.dueAt), time: time, party: port.changedBy)
+        case .dateProposed:
+            PortEvent(kind: .dateProposed(port.proposedDueAt ?? port.dueAt), time: time, party: .gaining)
+        case .dateKept: PortEvent(kind: .dateKept, time: time, party: port.changedBy)
+        case .remark, nil: nil
+        }
+    }
+}
+
 extension NumberPort {
     /// Returns the steps from `former` to this port. `provenance` is that of the version that has this port, if any.
     fileprivate func events(after former: NumberPort?, _ provenance: Provenance?) -> [PortEvent] {
@@ -192,6 +235,9 @@ extension NumberPort {
         if let approvedAt, approvedAt != former.approvedAt {
             let isByUser = provenance?.operation == .approvePort
             events.append(PortEvent(kind: .approved, time: approvedAt, party: isByUser ? changedBy : nil))
+        }
+        if state == .completed, former.isOpen, order == nil, provenance?.operation == .requestPort {
+            events.append(PortEvent(kind: .broughtForward, time: changedAt, party: changedBy))
         }
         if state != former.state, let kind = kind(after: former.state) {
             let isMerged = state == .cancelled && provenance?.operation == .mergeCarriers
@@ -249,7 +295,10 @@ extension PortOrderRecord {
                 let party = isByUser ? provenance.party(.losing) : nil
                 add(.approved, isByUser ? provenance.time : former.respondBy, party, count: approved)
             }
-            if dueAt != former.dueAt { add(.rescheduled(to: dueAt), provenance.time, changedBy) }
+            if dueAt != former.dueAt {
+                add(isPortNow(after: former) ? .broughtForward : .rescheduled(to: dueAt), provenance.time, changedBy)
+            }
+            if amendment(after: former) == .corrected { add(.corrected, provenance.time, provenance.party(.gaining)) }
             if let proposedDueAt, proposedDueAt != former.proposedDueAt {
                 add(.dateProposed(proposedDueAt), provenance.time, .gaining)
             }

@@ -70,8 +70,12 @@ extension Ports {
             step: step,
             numbers: numbers,
             policy: policy,
-            calendar: calendar(ofOrder: order.numbers.isEmpty ? order.removals.flatMap(\.numbers) : order.numbers)
+            calendar: calendar(of: order)
         )
+    }
+
+    func calendar(of order: PortOrderRecord) -> BusinessCalendar {
+        calendar(ofOrder: order.numbers.isEmpty ? order.removals.flatMap(\.numbers) : order.numbers)
     }
 
     /// Applies an action on one number's port as an action on the order that contains it.

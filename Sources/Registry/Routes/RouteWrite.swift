@@ -72,7 +72,8 @@ extension NumberRecord {
     /// Whether this version starts a port outside any order, or sets its routing.
     var plansOwnPort: Bool {
         switch provenance.operation {
-        case .requestPort, .handOverNumber, .restorePort, .resubmitPort, .setRouting: port != nil && port?.order == nil
+        case .requestPort, .handOverNumber, .restorePort, .resubmitPort, .setRouting:
+            port != nil && port?.order == nil && !amendsPort
         default: false
         }
     }

@@ -27,6 +27,8 @@ extension EventTemplate {
         case .portOrderMoved: portOrderMoved
         case .portOrderDateProposed: portOrderDateProposed
         case .portOrderDateKept: portOrderDateKept
+        case .portRemark: portRemark
+        case .portCorrected: portCorrected
         case .portOrderCompleted: portOrderCompleted
         case .portOrderStopped: portOrderStopped
         case .portReversal(let notice, _, _, _): portReversal(notice.kind)

@@ -1,4 +1,4 @@
-/// The English templates for port orders. `{others}` is empty if only one of the recipient's numbers is affected.
+/// The English templates for port orders, and for the steps that single ports share with them. `{others}` is empty if only one of the recipient's numbers is affected.
 ///
 /// Carriers and owners get the same facts, followed by their own `PortAdvice`.
 extension EventTemplate {
@@ -44,6 +44,20 @@ extension EventTemplate {
         ],
         sms: "{service}: the port of {number}{others} to {gaining} stays due on {due}.",
         voice: ["This is {service}. The date stays the same for the port of the number", "{number}{others}"]
+    )
+
+    static let portRemark = EventTemplate(
+        subject: "New remark on the port of {number}{others}",
+        mail: ["{author} added a remark to the port of {number}{others} to {gaining}."],
+        sms: "{service}: {author} added a remark to the port of {number}{others} to {gaining}.",
+        voice: ["This is {service}. A remark was added to the port of the number", "{number}{others}"]
+    )
+
+    static let portCorrected = EventTemplate(
+        subject: "Corrected request to port {number}{others} to {gaining}",
+        mail: ["{gaining} corrected the details of its request to port {number}{others}."],
+        sms: "{service}: {gaining} corrected the details of its request to port {number}{others}.",
+        voice: ["This is {service}. {gaining} corrected its request to port the number", "{number}{others}"]
     )
 
     static let portOrderCompleted = EventTemplate(

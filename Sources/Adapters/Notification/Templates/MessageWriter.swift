@@ -54,7 +54,7 @@ public struct MessageWriter: Sendable {
     private func content(_ event: NotificationEvent, advice: PortAdvice?, channel: Channel) -> MessageContent {
         let template = EventTemplate.english(event)
         let values = values(of: event)
-        let steps = (advice?.step.paragraphs ?? []).map(Escaping.plain)
+        let steps = (advice?.paragraphs ?? []).map(Escaping.plain)
         switch channel {
         case .mail:
             let subject =
@@ -150,6 +150,12 @@ public struct MessageWriter: Sendable {
             .portOrderMoved(let numbers, let gaining, let due):
             values.merge(Self.values(of: numbers)) { $1 }
             values.merge(["gaining": gaining, "due": due]) { $1 }
+        case .portRemark(let numbers, let gaining, let author):
+            values.merge(Self.values(of: numbers)) { $1 }
+            values.merge(["gaining": gaining, "author": author]) { $1 }
+        case .portCorrected(let numbers, let gaining):
+            values.merge(Self.values(of: numbers)) { $1 }
+            values["gaining"] = gaining
         case .portOrderCompleted(let numbers, let gaining, let losing):
             values.merge(Self.values(of: numbers)) { $1 }
             values.merge(["gaining": gaining, "losing": losing]) { $1 }

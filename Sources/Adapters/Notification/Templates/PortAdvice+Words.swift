@@ -1,5 +1,15 @@
 import Numbering
 
+extension PortAdvice {
+    var paragraphs: [String] {
+        switch earlyStart {
+        case nil: step.paragraphs
+        case .from(let time): ["The port can take place as early as \(time)."] + step.paragraphs
+        case .anyMoment: ["The port can take place at any moment before it is due."] + step.paragraphs
+        }
+    }
+}
+
 /// The English words of a port's advice. Carriers get only email, but an owner's advice must suit a text and a call too.
 extension PortAdvice.Step {
     /// Whether the reader has a deadline to meet, which the subject then says.
@@ -10,7 +20,7 @@ extension PortAdvice.Step {
         }
     }
 
-    var paragraphs: [String] {
+    fileprivate var paragraphs: [String] {
         switch self {
         case .answer(let deadline, let silence, let mismatches):
             [
@@ -37,6 +47,7 @@ extension PortAdvice.Step {
         case .testCalls: ["You now provide the service. Place a test call."]
         case .answerReversal(let deadline):
             ["Approve or decline the request by \(deadline). If you don't answer, the port stands."]
+        case .readRemark: ["Read and answer it on the port's page. A remark changes no deadline."]
         case .nothing: ["You don't need to do anything."]
         case .stopOnline(let carrier):
             ["If you did not request this, log in now to stop the port, or call \(carrier) right away."]

@@ -25,7 +25,11 @@ package struct PrivateLayout: Sendable {
     private var messages: [(field: UInt32, layout: PrivateLayout)] = []
     private var isCustomValue: Bool = false
 
-    private static let portDetails: Self = Self(slots: (1...6).map { Slot(fields: $0...$0, isPorts: true) })
+    /// Each detail, and the text of each remark.
+    private static let portDetails: Self = Self(
+        slots: (1...6).map { Slot(fields: $0...$0, isPorts: true) },
+        messages: [(7, Self(slots: [Slot(fields: 3...3, isPorts: true)]))]
+    )
     /// Notes, tags, the reference, the port's details, and custom values.
     private static let number: Self = Self(
         slots: [Slot(fields: 28...28), Slot(fields: 29...29, index: .words), Slot(fields: 63...63, index: .rows)],

@@ -35,6 +35,8 @@ extension ProtobufReader {
             case .varint(28): fields.proposedDueAt = try time("proposed_due_at")
             case .varint(29): fields.proposedIn = try number("proposed_in")
             case .varint(30): fields.needsAnswer = try flag()
+            case .varint(31): fields.stoppableUntil = try time("stoppable_until")
+            case .varint(32): fields.stoppableFor = try time("stoppable_for")
             default: try skip(tag)
             }
         }
@@ -114,6 +116,8 @@ private struct PortOrderFields {
     var proposedDueAt: Timestamp?
     var proposedIn: UInt32 = 0
     var needsAnswer: Bool = false
+    var stoppableUntil: Timestamp?
+    var stoppableFor: Timestamp?
     var pin: PortOrderPIN?
     var corrects: Identifier?
     var isDismissed = false
@@ -153,6 +157,8 @@ private struct PortOrderFields {
         if proposedIn == reschedulings, state == .requested || state == .approved {
             record.proposedDueAt = proposedDueAt
         }
+        // Its notice of a new date has named no earlier time either.
+        if stoppableFor == dueAt { record.stoppableUntil = stoppableUntil }
         record.pin = pin
         record.corrects = corrects
         record.isDismissed = isDismissed

@@ -77,6 +77,7 @@ extension ProtobufReader {
             case .bytes(86): fields.routing = try reader.portRouting()
             case .varint(87): fields.didSetCallerName = try reader.flag()
             case .varint(88): fields.proposedDueAt = try reader.time("port.proposed_due_at")
+            case .varint(89): fields.stoppableUntil = try reader.time("port.stoppable_until")
             default: try reader.skip(tag)
             }
         }
@@ -86,6 +87,7 @@ extension ProtobufReader {
     mutating func portDetails() throws(WireError) -> PortDetails {
         var reader = try message()
         var texts = [String?](repeating: nil, count: 6)
+        var (conversation, corrections): ([PortRemark], UInt32) = ([], 0)
         while let tag = try reader.tag() {
             switch tag {
             case .bytes(1): texts[0] = try reader.string()
@@ -94,14 +96,33 @@ extension ProtobufReader {
             case .bytes(4): texts[3] = try reader.string()
             case .bytes(5): texts[4] = try reader.string()
             case .bytes(6): texts[5] = try reader.string()
+            case .bytes(7): conversation.append(try reader.portRemark())
+            case .varint(8): corrections = try reader.number("port_details.corrections")
             default: try reader.skip(tag)
             }
         }
         do throws(FieldError) {
-            return try PortDetails(stored: texts)
+            var details = try PortDetails(stored: texts)
+            (details.conversation, details.corrections) = (conversation, corrections)
+            return details
         } catch {
             throw .invalid("port_details." + error.field)
         }
+    }
+
+    private mutating func portRemark() throws(WireError) -> PortRemark {
+        var reader = try message()
+        var (party, time, text): (PortParty?, Timestamp, String) = (nil, .epoch, "")
+        while let tag = try reader.tag() {
+            switch tag {
+            case .varint(1): party = try reader.optionalCode("remark.party")
+            case .varint(2): time = try reader.time("remark.time")
+            case .bytes(3): text = try reader.string()
+            default: try reader.skip(tag)
+            }
+        }
+        guard let party else { throw .missing("remark.party") }
+        return PortRemark(party: party, time: time, text: text)
     }
 }
 
@@ -125,6 +146,7 @@ private struct PortFields {
     var order: Identifier?
     var orderReschedulings: UInt32 = 0
     var proposedDueAt: Timestamp?
+    var stoppableUntil: Timestamp?
     var details = PortDetails.none
     var formerCause: PortCause?
     var isDismissed = false
@@ -161,6 +183,7 @@ private struct PortFields {
         port.routing = routing
         port.didSetCallerName = didSetCallerName
         port.proposedDueAt = proposedDueAt
+        port.stoppableUntil = stoppableUntil
         return port
     }
 }

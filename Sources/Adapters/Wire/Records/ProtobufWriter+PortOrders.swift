@@ -1,7 +1,7 @@
 import Numbering
 
 extension ProtobufWriter {
-    static let lastPortOrderField: UInt32 = 30
+    static let lastPortOrderField: UInt32 = 32
 
     mutating func write(_ record: PortOrderRecord) {
         write(record.provenance, record.requests)
@@ -38,6 +38,8 @@ extension ProtobufWriter {
         time(28, record.proposedDueAt)
         if record.proposedDueAt != nil { varint(29, UInt64(record.reschedulings)) }
         flag(30, record.needsAnswer)
+        time(31, record.stoppableUntil)
+        if record.stoppableUntil != nil { time(32, record.dueAt) }
     }
 
     private mutating func write(_ removal: PortOrderRemoval) {

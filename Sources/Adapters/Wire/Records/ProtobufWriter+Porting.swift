@@ -40,6 +40,7 @@ extension ProtobufWriter {
         if port.routing != .none { message(86) { $0.write(port.routing) } }
         flag(87, port.didSetCallerName)
         time(88, port.proposedDueAt)
+        time(89, port.stoppableUntil)
     }
 
     mutating func write(_ details: PortDetails) {
@@ -49,6 +50,14 @@ extension ProtobufWriter {
         string(4, details.authorizedOn ?? "")
         string(5, details.documentsURL ?? "")
         string(6, details.answer ?? "")
+        for remark in details.conversation {
+            message(7) {
+                $0.code(1, remark.party)
+                $0.varint(2, remark.time.millisecondsSinceEpoch)
+                $0.string(3, remark.text)
+            }
+        }
+        varint(8, UInt64(details.corrections))
     }
 
     mutating func write(_ attempts: PortAttempts) {

@@ -15,6 +15,8 @@ public struct NumberEvent: Hashable, Sendable {
     public let kind: Kind
     /// The carriers that the event concerns.
     public let carriers: [OCN]
+
+    package init(kind: Kind, carriers: [OCN]) { (self.kind, self.carriers) = (kind, carriers) }
 }
 
 extension NumberRecord {
@@ -55,6 +57,8 @@ extension NumberRecord {
         before?.isDismissed = port.isDismissed
         // The routing is the gaining carrier's own business.
         before?.routing = port.routing
+        // A remark has an event of its own.
+        before?.details.conversation = port.details.conversation
         return port == before ? nil : port
     }
 

@@ -39,12 +39,16 @@ public enum NotificationEvent: Hashable, Sendable {
     /// A carrier placed a port order. `due` is the due date in the numbers' local time.
     case portOrderRequested(OrderedNumbers, gaining: String, due: String)
     case portOrderApproved(OrderedNumbers, gaining: String, due: String)
-    /// The order was rescheduled.
+    /// The order or single port was rescheduled.
     case portOrderMoved(OrderedNumbers, gaining: String, due: String)
     /// The gaining carrier asks for the earlier date `due`.
     case portOrderDateProposed(OrderedNumbers, gaining: String, due: String)
     /// That request was declined or withdrawn, or it lapsed.
     case portOrderDateKept(OrderedNumbers, gaining: String, due: String)
+    /// The carrier `author` added a remark. The text stays in the registry, where it is sealed and can be erased.
+    case portRemark(OrderedNumbers, gaining: String, author: String)
+    /// The gaining carrier corrected the details of its request.
+    case portCorrected(OrderedNumbers, gaining: String)
     case portOrderCompleted(OrderedNumbers, gaining: String, losing: String)
     /// The numbers were removed from their port order. `reason` explains why in a complete sentence.
     case portOrderStopped(OrderedNumbers, gaining: String, reason: String)
@@ -90,6 +94,8 @@ public enum NotificationEvent: Hashable, Sendable {
         case .portOrderMoved: "port-order-moved"
         case .portOrderDateProposed: "port-order-date-proposed"
         case .portOrderDateKept: "port-order-date-kept"
+        case .portRemark: "port-remark"
+        case .portCorrected: "port-corrected"
         case .portOrderCompleted: "port-order-completed"
         case .portOrderStopped: "port-order-stopped"
         case .portReversal(let notice, _, _, _): "port-reversal-" + notice.kind.rawValue

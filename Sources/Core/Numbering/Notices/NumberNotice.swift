@@ -77,7 +77,7 @@ extension NumberRecord {
     }
 
     private func portNotice(_ company: (OCN) -> String) -> NumberNotice? {
-        guard let port, port.order == nil else { return nil }
+        guard let port, port.order == nil, !amendsPort else { return nil }
         let gaining = company(port.gaining)
         switch (port.state, provenance.operation) {
         case (.requested, .requestPort), (.requested, .resubmitPort), (.requested, .restorePort):

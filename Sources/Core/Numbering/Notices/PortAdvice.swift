@@ -15,6 +15,7 @@ package struct PortAdvice: Hashable, Sendable {
         case testCalls
         // For either carrier.
         case answerReversal(by: String)
+        case readRemark
         case nothing
         // For the subscriber or customer.
         case stopOnline(carrier: String)
@@ -31,8 +32,15 @@ package struct PortAdvice: Hashable, Sendable {
         package init(origin: String?, path: String) { (self.origin, self.path) = (origin, path) }
     }
 
+    /// How early the gaining carrier can choose *Port now*.
+    package enum EarlyStart: Hashable, Sendable {
+        case from(String)
+        case anyMoment
+    }
+
     package let step: Step
     package let link: Link?
+    package var earlyStart: EarlyStart?
 
     package init(_ step: Step, link: Link?) { (self.step, self.link) = (step, link) }
 }

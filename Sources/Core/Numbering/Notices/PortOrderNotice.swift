@@ -12,6 +12,8 @@ public struct PortOrderNotice: Hashable, Sendable {
         case dateProposed
         /// The request for an earlier date has ended, and the agreed date stands.
         case dateKept
+        case remark(by: PortParty)
+        case corrected
         /// The numbers will not be ported. `reason` is a full sentence.
         case stopped(reason: String)
         case completed
@@ -30,7 +32,12 @@ public struct PortOrderNotice: Hashable, Sendable {
     public var isForLines: Bool { kind != .approved }
 
     /// Whether subscribers and customers are told. Nothing changes for them until a new date is accepted.
-    package var isForOwners: Bool { kind != .dateProposed && kind != .dateKept }
+    package var isForOwners: Bool {
+        switch kind {
+        case .dateProposed, .dateKept, .remark, .corrected: false
+        case .requested, .approved, .moved, .stopped, .completed: true
+        }
+    }
 }
 
 /// The numbers in a port order that one message is about.
@@ -60,6 +67,7 @@ extension PortOrderRecord {
     /// depends only on the arguments, so every node creates the same messages with the same IDs.
     public func notices(after former: PortOrderRecord) -> [PortOrderNotice] {
         var notices: [PortOrderNotice] = []
+        func others(_ party: PortParty?) -> [OCN] { PortOrderNotice.carriers(gaining, losing, except: party) }
         func add(_ kind: PortOrderNotice.Kind, _ numbers: [TelephoneNumber], _ carriers: [OCN], _ cause: String) {
             guard !numbers.isEmpty else {
                 return
@@ -77,18 +85,27 @@ extension PortOrderRecord {
                 $0.obstacle == nil && $0.state == removal.state && $0.at.millisecondsSinceEpoch / 3_600_000 == hour
             }
             if isSecond, known.isEmpty { cause += " " + removal.sentence }
-            add(.stopped(reason: removal.sentence), removal.numbers.subtracting(known), others(than: removal.by), cause)
+            add(.stopped(reason: removal.sentence), removal.numbers.subtracting(known), others(removal.by), cause)
         }
         // An order can return to an earlier due date, which is a new event.
         let schedule = " \(dueAt.millisecondsSinceEpoch)" + (reschedulings > 0 ? " \(reschedulings)" : "")
-        if dueAt != former.dueAt, former.state != .placing { add(.moved, numbers, others(than: changedBy), schedule) }
+        // The notice of the completion follows *Port now* within a minute.
+        if dueAt != former.dueAt, former.state != .placing, !isPortNow(after: former) {
+            add(.moved, numbers, others(changedBy), schedule)
+        }
+        switch amendment(after: former) {
+        case .remark(let party):
+            add(.remark(by: party), numbers, others(party), " \(details.conversation.count) \(updatedAt)")
+        case .corrected: add(.corrected, numbers, [losing], schedule)
+        default: break
+        }
         if proposedDueAt != nil, proposedDueAt != former.proposedDueAt {
             add(.dateProposed, numbers, [losing], schedule)
         }
-        if let end = endOfProposal(in: former) { add(.dateKept, numbers, others(than: end.party), schedule) }
+        if let end = endOfProposal(in: former) { add(.dateKept, numbers, others(end.party), schedule) }
         switch (former.state, state) {
         case (.placing, .requested), (.placing, .approved): add(.requested, numbers, [losing], "")
-        case (.requested, .approved), (.requested, .moving): add(.approved, numbers, others(than: changedBy), schedule)
+        case (.requested, .approved), (.requested, .moving): add(.approved, numbers, others(changedBy), schedule)
         case (.requested, .requested):
             // Like removals, approvals of some numbers are grouped by hour.
             let hour = updatedAt.millisecondsSinceEpoch / 3_600_000
@@ -108,24 +125,56 @@ extension PortOrderRecord {
         due: String,
         company: (OCN) -> String
     ) -> NotificationEvent {
-        let gaining = company(gaining)
-        return switch kind {
+        kind.event(numbers, gaining: company(gaining), losing: company(losing), due: due)
+    }
+}
+
+extension NumberRecord {
+    /// Returns the notice of a remark, a correction or a date of a single port, which reads like an order's.
+    package func amendmentNotice(after former: NumberRecord?) -> PortOrderNotice? {
+        guard let port, let amendment = portAmendment(after: former) else { return nil }
+        let (kind, party): (PortOrderNotice.Kind, PortParty?) =
+            switch amendment {
+            case .remark(let party): (.remark(by: party), party)
+            case .corrected: (.corrected, .gaining)
+            case .rescheduled: (.moved, port.changedBy)
+            case .dateProposed: (.dateProposed, .gaining)
+            case .dateKept: (.dateKept, port.changedBy)
+            }
+        return PortOrderNotice(
+            kind: kind,
+            numbers: [number],
+            carriers: PortOrderNotice.carriers(port.gaining, port.losing, except: party),
+            cause: "n\(number.digits) \(provenance.time.millisecondsSinceEpoch) \(provenance.requestID)"
+        )
+    }
+}
+
+extension PortOrderNotice {
+    /// Returns the carriers to notify of an action by `party`.
+    fileprivate static func carriers(_ gaining: OCN, _ losing: OCN?, except party: PortParty?) -> [OCN] {
+        [party == .losing ? nil : losing, party == .gaining ? nil : gaining].compactMap(\.self)
+    }
+}
+
+extension PortOrderNotice.Kind {
+    /// `gaining` and `losing` are the carriers' names.
+    package func event(_ numbers: OrderedNumbers, gaining: String, losing: String, due: String) -> NotificationEvent {
+        switch self {
+        case .remark(let party):
+            .portRemark(
+                numbers,
+                gaining: gaining,
+                author: party == .gaining ? gaining : party == .losing ? losing : "A system administrator"
+            )
+        case .corrected: .portCorrected(numbers, gaining: gaining)
         case .requested: .portOrderRequested(numbers, gaining: gaining, due: due)
         case .approved: .portOrderApproved(numbers, gaining: gaining, due: due)
         case .moved: .portOrderMoved(numbers, gaining: gaining, due: due)
         case .dateProposed: .portOrderDateProposed(numbers, gaining: gaining, due: due)
         case .dateKept: .portOrderDateKept(numbers, gaining: gaining, due: due)
         case .stopped(let reason): .portOrderStopped(numbers, gaining: gaining, reason: reason)
-        case .completed: .portOrderCompleted(numbers, gaining: gaining, losing: company(losing))
-        }
-    }
-
-    /// Returns the carriers to notify of an action by `party`.
-    private func others(than party: PortParty?) -> [OCN] {
-        switch party {
-        case .gaining: [losing]
-        case .losing: [gaining]
-        case .subscriber, .registry, nil: [losing, gaining]
+        case .completed: .portOrderCompleted(numbers, gaining: gaining, losing: losing)
         }
     }
 }

@@ -75,7 +75,9 @@ public struct ChangePortOrder: Sendable {
                 throw .versionMismatch(current: version)
             }
             let time = max(context.now, order.updatedAt)
+            let formerlyDue = order.dueAt
             try apply(to: &order, at: time, by: party)
+            order.updateStoppableUntil(formerlyDue: formerlyDue, policy, calendar, at: time)
             if let remarks, party != .subscriber {
                 if party == .losing { order.answer = remarks } else { order.remarks = remarks }
             }

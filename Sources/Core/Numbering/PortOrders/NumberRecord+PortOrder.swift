@@ -64,6 +64,7 @@ extension NumberRecord {
         port.respondBy = order.respondBy
         port.dueAt = order.dueAt
         port.proposedDueAt = order.proposedDueAt
+        port.stoppableUntil = order.stoppableUntil
         var record = self
         record.port = port
         return record

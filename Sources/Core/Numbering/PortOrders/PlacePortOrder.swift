@@ -30,6 +30,8 @@ public struct PlacePortOrder: Sendable {
     package var hasIdleNumbers = false
     /// Whether the registry chose the due date, which is then no part of the request.
     package var isDueAtEarliest = false
+    /// Whether every node tells the owners how early the port can happen.
+    package var offersPortNow: Bool = false
     public var policy: PortingPolicy
     /// The business calendar for the numbers' location.
     public var calendar: BusinessCalendar
@@ -97,6 +99,11 @@ public struct PlacePortOrder: Sendable {
         order.remarks = remarks
         order.corrects = corrects
         order.pin = pin
+        if offersPortNow {
+            // A PIN shows the owners' consent, so only its own hold period counts.
+            let held = pin.map { (dueAt, $0.coolsUntil) }
+            order.stoppableUntil = policy.stoppableUntil(dueAt, replacing: held, calendar, at: provenance.time)
+        }
         order.routing = routing.applied(to: inheritedRouting, of: numbers)
         for (obstacle, numbers) in unportable.sorted(by: { $0.key < $1.key }) {
             order.remove(
@@ -184,6 +191,8 @@ extension PortingPolicy {
     func silence(of order: PortOrderRecord, _ calendar: BusinessCalendar) -> PortSilence {
         // A due date at any time on the last business day of the standard porting interval satisfies that interval.
         let earliest = calendar.end(ofBusinessDays: otherDays, after: order.placedAt).adding(days: -1)
-        return order.dueAt >= earliest && !order.hasIdleNumbers && !order.needsAnswer ? silence : .refuses
+        // A correction can move the response deadline past the order's end.
+        let hasNoTime = order.details.corrections > 0 && order.respondBy > order.closesAt
+        return order.dueAt >= earliest && !order.hasIdleNumbers && !order.needsAnswer && !hasNoTime ? silence : .refuses
     }
 }

@@ -37,6 +37,8 @@ public struct PortOrderRecord: RegistryRecord {
     public var dueAt: Timestamp
     /// An earlier date that the gaining carrier has asked for. `dueAt` stands until the losing carrier accepts it.
     package var proposedDueAt: Timestamp?
+    /// The time until which the owners were told that they can stop the port.
+    package var stoppableUntil: Timestamp?
     public var silence: PortSilence
     /// Whether the order was placed with released or unregistered numbers, so that silence never approves it (rule T6).
     package var hasIdleNumbers = false
@@ -48,8 +50,8 @@ public struct PortOrderRecord: RegistryRecord {
     /// deadline caused it.
     public var changedAt: Timestamp
     public var changedBy: PortParty?
-    /// How often the due date or the proposed one was changed. Between two changes, a number only goes from `asked` to
-    /// `agreed`, so this count tells which of two copies of a number's progress is newer.
+    /// How often the due date, the proposed one or the details were changed. Between two changes, a number only goes
+    /// from `asked` to `agreed`, so this count tells which of two copies of a number's progress is newer.
     public var reschedulings: UInt32 = 0
     /// Whether the records of some numbers may not show the order's latest step yet.
     public var hasLooseEnds = false

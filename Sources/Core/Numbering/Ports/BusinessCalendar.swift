@@ -40,6 +40,11 @@ public struct BusinessCalendar: Hashable, Sendable {
         return zone.instant(day: day, hour: 12)
     }
 
+    /// Returns the start of the day on which a port is due, which for a port at midnight is the day that ends then.
+    func startOfDay(due: Timestamp) -> Timestamp {
+        zone.instant(day: zone.local(due.adding(milliseconds: -1)).day, hour: 0)
+    }
+
     /// Noon of each public holiday, or day off in its place, in the year that starts at `time`.
     package func holidays(from time: Timestamp) -> [Timestamp] {
         let today = zone.local(time).day

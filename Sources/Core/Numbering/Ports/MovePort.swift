@@ -230,9 +230,10 @@ public struct MovePort: Sendable {
 
     private func apply(_ move: PortMove, to current: NumberRecord, at time: Timestamp) -> NumberRecord {
         var record = current
-        guard var port = record.port else {
+        guard let former = record.port else {
             return record
         }
+        var port = former
         let party = context.party(carrier)
         let wasConflict = port.state == .conflict
         port.move(to: move.to, at: time, by: party)
@@ -257,7 +258,8 @@ public struct MovePort: Sendable {
         case .resubmit:
             postpone(&port, at: time)
         }
-        if case .resubmit = step, let details { port.details = details.completed(from: port.details) }
+        if case .resubmit = step, let details { port.details.correct(with: details) }
+        port.updateStoppableUntil(after: former, policy, calendar, at: time)
         if let customer = port.routing.customer, removedCustomers.contains(customer) { port.routing.customer = nil }
         port.routing = routing.applied(to: port.routing)
         if step.cause != nil { port.details.answer = remarks }

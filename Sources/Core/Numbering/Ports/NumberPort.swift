@@ -17,8 +17,10 @@ public struct NumberPort: Hashable, Sendable {
     public var respondBy: Timestamp?
     /// The due date: when the number is or was ported.
     public var dueAt: Timestamp
-    /// A copy of the order's `proposedDueAt`, so that webhooks and the change feed report it.
+    /// An earlier date that the gaining carrier has asked for. `dueAt` stands until the losing carrier accepts it.
     package var proposedDueAt: Timestamp?
+    /// The time until which the owner was told that it can stop the port.
+    package var stoppableUntil: Timestamp?
     /// When an unresolved conflict expires and ends the port.
     public var conflictUntil: Timestamp?
     /// What happens if the losing carrier does not respond.
@@ -119,6 +121,11 @@ public struct NumberPort: Hashable, Sendable {
         state == .approved && !wasDisputed ? calendar.disputeDeadline(before: dueAt, at: now) : nil
     }
 
+    /// When it becomes too late to accept the proposed date, or `nil` if no date awaits an answer at `now`.
+    package func proposalLapse(after now: Timestamp) -> Timestamp? {
+        proposedDueAt.map { $0.adding(milliseconds: -PortOrderRecord.cutoff) }.flatMap { now < $0 ? $0 : nil }
+    }
+
     /// Moves the port to a new state on behalf of `party`.
     mutating func move(to state: PortState, at time: Timestamp, by party: PortParty?) {
         cancelledIn = state == .cancelled ? self.state : nil
@@ -128,7 +135,7 @@ public struct NumberPort: Hashable, Sendable {
             cause = nil
             details.answer = nil
         }
-        if !state.isOpen { proposedDueAt = nil }
+        if state != .approved { proposedDueAt = nil }
         self.state = state
         isDismissed = false
         changedAt = time

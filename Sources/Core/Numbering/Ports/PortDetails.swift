@@ -15,6 +15,13 @@ public struct PortDetails: Hashable, Sendable {
     /// The losing carrier's remarks on rejecting or disputing a single port. They often quote the details, so they are
     /// shown and erased with them. A port order has an `answer` of its own.
     public package(set) var answer: String?
+    /// The carriers' remarks, oldest first. They are shown and erased with the details too.
+    package var conversation: [PortRemark] = []
+    /// How often the details were corrected while the port awaited an answer.
+    package var corrections: UInt32 = 0
+
+    /// Each correction is another guess at an account number, and gives the losing carrier more time.
+    package static let correctionLimit: UInt32 = 3
 
     /// The maximum length of a carrier's remarks.
     public static let remarksLength = 500
@@ -73,6 +80,20 @@ public struct PortDetails: Hashable, Sendable {
         details.postalCode = postalCode ?? earlier.postalCode
         details.authorizedOn = authorizedOn ?? earlier.authorizedOn
         details.documentsURL = documentsURL ?? earlier.documentsURL
+        return details
+    }
+
+    /// Replaces the details that `given` has, and keeps what the carriers have said about them.
+    mutating func correct(with given: PortDetails) {
+        var details = given.completed(from: self)
+        (details.answer, details.conversation, details.corrections) = (answer, conversation, corrections)
+        self = details
+    }
+
+    /// The details without the conversation and the count of corrections.
+    package var withoutConversation: PortDetails {
+        var details = self
+        (details.conversation, details.corrections) = ([], 0)
         return details
     }
 

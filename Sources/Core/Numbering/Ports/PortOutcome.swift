@@ -4,6 +4,8 @@ public enum PortOutcome: String, CaseIterable, Sendable {
     case ported
     case autoApproved
     case rescheduled
+    /// A single port got a remark, a correction or another date.
+    case amended
     case expired
     /// The port was due, but the number was no longer portable.
     case stopped
@@ -14,6 +16,7 @@ public enum PortOutcome: String, CaseIterable, Sendable {
         switch (version.provenance.operation, port.state) {
         case (.requestPort, .completed), (.approvePort, .completed), (.completePort, .completed): self = .ported
         case (.requestPort, _) where port.orderReschedulings > 0: self = .rescheduled
+        case _ where version.amendsPort: self = .amended
         case (.completePort, .approved): self = .autoApproved
         case (.completePort, .expired): self = .expired
         case (.completePort, .cancelled): self = .stopped

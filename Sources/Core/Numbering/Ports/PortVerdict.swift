@@ -115,7 +115,15 @@ package struct PortVerdict: Sendable {
 
     private static func words(_ name: String) -> [String] {
         let forms: Set<String> = ["", "the", "and", "inc", "llc", "ltd", "limited", "corp", "co", "plc", "gmbh"]
-        return name.split(separator: " ").map { String($0).listKey }.filter { !forms.contains($0) }
+        return name.split(separator: " ").map { unaccented($0).listKey }.filter { !forms.contains($0) }
+    }
+
+    /// Clerks and billing systems leave accents out. Letters of other scripts stay.
+    private static func unaccented(_ word: Substring) -> String {
+        word.map { letter in
+            let plain = PlainText.nearest(to: letter.unicodeScalars)
+            return plain.isEmpty ? String(letter) : plain
+        }.joined()
     }
 
     /// Whether one name has all words of the other. That is enough next to the right account number.

@@ -40,6 +40,8 @@ public struct RequestPort: Sendable {
     public var routing = PortRouting.Changes.none
     /// The record to start from if nobody has the number.
     package var unregistered: NumberRecord?
+    /// Whether every node tells the owner how early the port can happen.
+    package var offersPortNow: Bool = false
 
     public init(
         context: CommandContext,
@@ -155,7 +157,11 @@ public struct RequestPort: Sendable {
         )
         record.begin(requested, gainingRecord: gainingRecord, plan: calendar.plan)
         record.port?.routing = routing.applied(to: .none)
-        if cooling <= 0 { record.completePort(at: time, by: context.party(.gaining)) }
+        if cooling <= 0 {
+            record.completePort(at: time, by: context.party(.gaining))
+        } else if offersPortNow {
+            record.port?.stoppableUntil = requested.dueAt
+        }
         return record
     }
 
@@ -178,6 +184,9 @@ public struct RequestPort: Sendable {
         record.port?.isSimple = isSimple
         record.port?.routing = routing.applied(to: .none)
         record.port?.setDeadlines(policy, calendar, isIdle: current.isIdle, at: time)
+        if offersPortNow, let dueAt = record.port?.dueAt {
+            record.port?.stoppableUntil = policy.stoppableUntil(dueAt, replacing: nil, calendar, at: time)
+        }
         return record
     }
 }
@@ -186,12 +195,22 @@ extension NumberPort {
     /// Sets the deadlines of a request that the losing carrier must answer, counted from `time`.
     mutating func setDeadlines(_ policy: PortingPolicy, _ calendar: BusinessCalendar, isIdle: Bool, at time: Timestamp)
     {
-        let days = isSimple ? policy.simpleDays : policy.otherDays
         // An idle number has no subscriber who could be told, and who could stop the port.
         silence = isIdle ? .refuses : policy.silence
-        respondBy = calendar.end(ofBusinessDays: min(policy.responseDays, days), after: time)
-        dueAt = calendar.end(ofBusinessDays: days, after: time)
+        let standard = deadlines(policy, calendar, from: time)
+        (respondBy, dueAt) = (standard.respondBy, standard.dueAt)
         approvedAt = nil
+    }
+
+    /// The response deadline and the due date of a request that arrives at `time`.
+    func deadlines(_ policy: PortingPolicy, _ calendar: BusinessCalendar, from time: Timestamp) -> (
+        respondBy: Timestamp, dueAt: Timestamp
+    ) {
+        let days = isSimple ? policy.simpleDays : policy.otherDays
+        return (
+            calendar.end(ofBusinessDays: min(policy.responseDays, days), after: time),
+            calendar.end(ofBusinessDays: days, after: time)
+        )
     }
 }
 

@@ -37,10 +37,12 @@ extension NumberChanges {
 }
 
 extension PortDetails {
-    /// The details, or none if any is sealed. A part of them could match where the whole doesn't.
+    /// The details, or none if any is sealed. A part of them could match where the whole doesn't. Each remark stands alone.
     package var readable: PortDetails {
-        [name, accountNumber, postalCode, authorizedOn, documentsURL, answer].contains { $0?.isSealed == true }
-            ? .none : self
+        let texts = [name, accountNumber, postalCode, authorizedOn, documentsURL, answer]
+        var details = texts.contains { $0?.isSealed == true } ? .none : self
+        (details.conversation, details.corrections) = (conversation.filter { !$0.text.isSealed }, corrections)
+        return details
     }
 }
 

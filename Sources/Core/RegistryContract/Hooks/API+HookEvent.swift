@@ -13,13 +13,15 @@ extension API {
             case release = "number.release"
             case port = "number.port"
             case update = "number.update"
+            case remark = "port.remark"
+            case reversal = "port.reversal"
             case test
         }
 
         public static let shape = Shape(Self())
         public let type = Member("type", .openChoice(Kind.self))
         public let timestamp = Member("timestamp", .time, "When the change was made.")
-        public let data = Member("data", .object(HookEventData.self), "The changed number. Empty in a test event.")
+        public let data = Member("data", .object(HookEventData.self), "What has changed. Empty in a test event.")
 
         /// The headers that every event has. Source: Standard Webhooks, "Signature scheme".
         package static let headers: [Member<String?>] = [
@@ -44,6 +46,27 @@ extension API {
         public let state = Member("state", nullableChoice: NumberState.self)
         public let ocn = Member("ocn", nullable: .ocn)
         public let port = Member("port", nullable: .object(HookEventPort.self), "Only in number.port events.")
+        public let remark = Member("remark", optional: .object(HookEventRemark.self), "Only in port.remark events.")
+        public let reversal = Member(
+            "reversal", optional: .object(HookEventReversal.self), "Only in port.reversal events.")
+    }
+
+    public struct HookEventRemark: ResponseBody {
+        public static let shape = Shape(Self())
+        public let path = Member("path", .text, "The port or order, which has the text in its conversation.")
+        public let by = PortRemark().by
+        public let losing = Member("losing", nullable: .ocn)
+        public let gaining = Member("gaining", .ocn)
+    }
+
+    public struct HookEventReversal: ResponseBody {
+        public static let shape = Shape(Self())
+        public let path = Member("path", .text, "Where to read it. Its steps are below, such as /approve.")
+        public let state = Member("state", .openChoice(PortReversalRecord.State.self))
+        public let requestedBy = Member("requestedBy", .openChoice(PortParty.self))
+        public let respondBy = Member("respondBy", .time, "Without an answer by then, the port stands.")
+        public let losing = Member("losing", .ocn)
+        public let gaining = Member("gaining", .ocn)
     }
 
     public struct HookEventPort: ResponseBody {

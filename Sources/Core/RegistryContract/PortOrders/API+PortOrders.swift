@@ -11,6 +11,7 @@ extension API {
         public let dueAt = Member("dueAt", .time)
         public let dueAtLocal = Member.localTime("dueAtLocal")
         public let proposedDueAt = Port().proposedDueAt
+        public let portNowFrom = Port().portNowFrom
         public let hasPIN = Member("hasPIN", optional: .boolean)
         public let respondBy = Member("respondBy", nullable: .time)
         public let respondByLocal = Member.localTime("respondByLocal")
@@ -45,6 +46,8 @@ extension API {
         public let order = PortOrderSummary()
         public let verdict = Member.verdict
         public let verdictDetail = Member.verdictDetail
+        public let conversation = Member.conversation
+        public let otherDesk = Member.otherDesk
         public let numbers = Member("numbers", .list(.object(PortOrderNumber.self)))
         public let warnings = Member.warnings
     }

@@ -22,9 +22,13 @@ public struct PortOrderEndpoints: EndpointGroup {
     public let cancel: Step<API.PortOrderStep> = step(
         "cancel", "Cancel numbers in a port order (gaining carrier)", scope: .needs(.cancelPort)
     )
-    public let reschedule: Step<API.PortOrderDueDate> = step(
-        "move", "Reschedule a port order",
-        scope: .depends(.requestPort, "on behalf of the gaining carrier").and(.approvePort, "as the losing carrier")
+    public let reschedule: Step<API.PortOrderDueDate> = step("move", "Reschedule a port order", scope: .eitherCarrier)
+    public let remark: Step<API.PortRemarkDraft> = step("remark", "Add a remark to a port order", scope: .eitherCarrier)
+    public let correct: Step<API.PortCorrection> = step(
+        "correct", "Correct a port order's details before any approval (gaining carrier)", scope: .needs(.requestPort)
+    )
+    public let portNow: Step<API.Nothing> = step(
+        "now", "Port an approved order in a minute, on its due day (gaining carrier)", scope: .needs(.requestPort)
     )
     public let setRouting: Step<API.PortOrderRoutingDraft> = step(
         "routing", "Change a port order's routing", scope: .needs(.requestPort)
@@ -36,7 +40,7 @@ public struct PortOrderEndpoints: EndpointGroup {
     private static func step<Input>(_ verb: String, _ summary: String, scope: ScopeRule) -> Step<Input> {
         Endpoint(
             .post, "/v1/port-orders/{id}/" + verb, summary, [.versioned, .bulk],
-            problems: [.number, .notHolder, .portState, .portTooLate], scope: scope
+            problems: [.number, .notHolder, .portState, .portTooEarly, .portTooLate], scope: scope
         )
     }
 }

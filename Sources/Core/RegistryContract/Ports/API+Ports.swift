@@ -15,6 +15,10 @@ extension API {
             "proposedDueAt", optional: .time,
             "An earlier date that the gaining carrier has asked for. dueAt stands until the losing carrier accepts it."
         )
+        public let portNowFrom = Member(
+            "portNowFrom", optional: .time,
+            "From this time on, the gaining carrier can carry out an approved port before it is due."
+        )
         public let conflictUntil = Member("conflictUntil", nullable: .time)
         public let silence = Member("silence", .openChoice(PortSilence.self))
         public let approvedAt = Member("approvedAt", nullable: .time)
@@ -61,6 +65,8 @@ extension API {
         public let respondByLocal = Member.localTime("respondByLocal")
         public let verdict = Member.verdict
         public let verdictDetail = Member.verdictDetail
+        public let conversation = Member.conversation
+        public let otherDesk = Member.otherDesk
         public let number = Member("number", .object(Number.self))
         public let warnings = Member.warnings
     }

@@ -35,6 +35,14 @@ public struct PortEndpoints: EndpointGroup {
     public let resubmit: Step<API.PortResubmission> = step(
         "resubmit", "Resubmit a port after a rejection or conflict", scope: .needs(.resubmitPort)
     )
+    public let remark: Step<API.PortRemarkDraft> = step("remark", "Add a remark to a port", scope: .eitherCarrier)
+    public let correct: Step<API.PortCorrection> = step(
+        "correct", "Correct a port's details before it is approved (gaining carrier)", scope: .needs(.requestPort)
+    )
+    public let reschedule: Step<API.PortDueDate> = step("move", "Reschedule a port", scope: .eitherCarrier)
+    public let portNow: Step<API.Nothing> = step(
+        "now", "Port an approved number now, on its due day (gaining carrier)", scope: .needs(.requestPort)
+    )
     public let setRouting: Step<API.PortRoutingDraft> = step(
         "routing", "Change a pending port's routing", scope: .needs(.requestPort)
     )

@@ -23,6 +23,28 @@ public enum HookEventBody {
         }
     }
 
+    /// Returns the type and the payload of an event that changes no number. A remark's text stays in the registry.
+    package static func content(of event: PortDeskEvent, cluster: String?) -> (type: String, body: String) {
+        var data = Model<API.HookEventData> { if let cluster { $0.cluster = cluster } }
+        let type: API.HookEvent.Kind
+        switch event.kind {
+        case .remark(let party):
+            type = .remark
+            data.remark = Model {
+                ($0.path, $0.by) = (event.subject.apiPath, party)
+                ($0.losing, $0.gaining) = (event.losing, event.gaining)
+            }
+        case .reversal(let reversal):
+            type = .reversal
+            data.reversal = Model {
+                ($0.path, $0.state) = (event.subject.apiPath, reversal.state)
+                ($0.requestedBy, $0.respondBy) = (reversal.requestedBy, reversal.respondBy)
+                ($0.losing, $0.gaining) = (reversal.port.losing, reversal.port.gaining)
+            }
+        }
+        return (type.rawValue, text(type.rawValue, at: event.provenance.time) { $0 = data })
+    }
+
     /// Returns the payload of a test event, which has no data.
     public static func test(at time: Timestamp) -> String { text(API.HookEvent.Kind.test.rawValue, at: time) { _ in } }
 

@@ -106,13 +106,7 @@ extension Model<API.Carrier> {
             if let caller, record.showsContacts(to: caller),
                 caller.hasScope(.readHistory) || caller.hasScope(.manageOCNs)
             {
-                $0.contacts = record.contacts.map { contact in
-                    Model<API.CarrierContact> {
-                        $0.name = contact.name
-                        $0.mail = contact.mail
-                        $0.telephone = contact.telephone
-                    }
-                }
+                $0.contacts = record.contacts.map { Model<API.CarrierContact>($0) }
             }
             $0.lrn = record.routing.standard
             if record.declinesSubscriberPorts { $0.declinesSubscriberPorts = true }
@@ -120,6 +114,16 @@ extension Model<API.Carrier> {
             $0.areaLRNs = record.routing.areas.map { ($0.areaCode.description, $0.routingNumber) }
             $0.version = entry.version
             $0.updatedAt = record.updatedAt
+        }
+    }
+}
+
+extension Model<API.CarrierContact> {
+    init(_ contact: OCNRecord.Contact) {
+        self.init {
+            $0.name = contact.name
+            $0.mail = contact.mail
+            $0.telephone = contact.telephone
         }
     }
 }

@@ -26,6 +26,7 @@ extension Model<API.PortOrderSummary> {
             $0.dueAt = order.dueAt
             $0.dueAtLocal = zone.clock(order.dueAt)
             if let proposed = order.proposedDueAt { $0.proposedDueAt = proposed }
+            if let earliest = order.portNowFrom { $0.portNowFrom = earliest }
             // An order with a PIN needs no response from the losing carrier.
             $0.hasPIN = order.pin != nil
             $0.respondBy = order.pin == nil ? order.respondBy : nil
@@ -64,6 +65,7 @@ extension Model<API.PortOrderStatus> {
         }
         self.init {
             $0.order = .init(summarizing: order, zone)
+            if let remarks = order.details.conversationModel { $0.conversation = remarks }
             $0.numbers = remaining + removed
         }
     }

@@ -17,8 +17,20 @@ struct PortOrderController: Controller {
             Route(api.place, place), Route(api.list, list), Route(api.show, show),
             route(api.approve) { (.approve, $0) }, route(api.reject) { (.reject($0.cause), $0.step) },
             route(api.cancel) { (.cancel, $0) }, route(api.reschedule) { (.move(to: $0.dueAt), $0.step) },
-            Route(api.setRouting, setRouting),
+            Route(api.setRouting, setRouting), amendment(api.remark) { .remark($0.text) },
+            amendment(api.correct) { (body) throws(Problem) in .correct(try PortDetails(body.details)) },
+            amendment(api.portNow) { _ in .portNow },
         ]
+    }
+
+    private func amendment<Input>(
+        _ endpoint: PortOrderEndpoints.Step<Input>,
+        _ step: @escaping @Sendable (Model<Input>) throws(Problem) -> AmendPort.Step
+    ) -> Route {
+        Route(endpoint) { (call, body) throws(Problem) in
+            let (id, command) = (try Self.id(call), try call.command())
+            return try Reply(await ports.amend(order: id, try step(body), command), to: call, status)
+        }
     }
 
     private func route<Input>(
@@ -89,11 +101,13 @@ struct PortOrderController: Controller {
     }
 
     private func show(_ call: APIRequest) async throws(Problem) -> Status {
-        let entry = try await portOrders.show(try Self.id(call), caller: try call.identifiedCaller()).get()
+        let caller = try call.identifiedCaller()
+        let entry = try await portOrders.show(try Self.id(call), caller: caller).get()
         let reversed = await registry.portReversals.reversedNumbers(of: entry.record, checksNumbers: true)
         var model = status(entry).showing(reversed: reversed, of: entry.record)
-        if let verdict = await registry.portQueue.verdict(on: entry.record, for: try call.identifiedCaller()) {
-            model.show(verdict)
+        if let verdict = await registry.portQueue.verdict(on: entry.record, for: caller) { model.show(verdict) }
+        if let desk = ports.otherDeskModel(gaining: entry.record.gaining, losing: entry.record.losing, for: caller) {
+            model.otherDesk = desk
         }
         return Reply(model, version: entry.version)
     }

@@ -19,7 +19,20 @@ struct PortController: Controller {
             route(api.dispute, remarks: { $0.remarks }) { .dispute($0.cause) },
             route(api.cancel) { _ in .cancel },
             route(api.restore) { _ in .restore }, Route(api.resubmit, resubmit), Route(api.setRouting, setRouting),
+            amendment(api.remark) { .remark($0.text) },
+            amendment(api.correct) { (body) throws(Problem) in .correct(try PortDetails(body.details)) },
+            amendment(api.reschedule) { .move(to: $0.dueAt) }, amendment(api.portNow) { _ in .portNow },
         ]
+    }
+
+    private func amendment<Input>(
+        _ endpoint: PortEndpoints.Step<Input>,
+        _ step: @escaping @Sendable (Model<Input>) throws(Problem) -> AmendPort.Step
+    ) -> Route {
+        Route(endpoint) { (call, body) throws(Problem) in
+            let (number, command) = (try call.number(), try call.command())
+            return try reply(await ports.amend(portOf: number, try step(body), command), to: call)
+        }
     }
 
     private func route<Input>(
@@ -60,7 +73,8 @@ struct PortController: Controller {
             guard record.showsPort(to: caller) || records.mayReadHistory(of: record.resource, caller) else {
                 throw Problem(.notHolder)
             }
-            return reply(entry, .ok, caller: caller)
+            let desk = record.port.flatMap { ports.otherDeskModel(gaining: $0.gaining, losing: $0.losing, for: caller) }
+            return reply(entry, .ok, caller: caller, otherDesk: desk)
         case .available: throw Problem(.notAssigned)
         }
     }
@@ -121,7 +135,8 @@ struct PortController: Controller {
         _ entry: Versioned<NumberRecord>,
         _ status: HTTPResponse.Status,
         caller: Caller,
-        isReplay: Bool = false
+        isReplay: Bool = false,
+        otherDesk: [Model<API.CarrierContact>]? = nil
     ) -> Status {
         let head = Model<API.PortStatus> {
             $0.state = API.PortSummary(entry.record.portState)
@@ -129,7 +144,10 @@ struct PortController: Controller {
             if let gaining = entry.record.port?.gaining, ports.lacksRoute(afterPortOf: entry.record) {
                 $0.warnings = PortWarning.noRoute([entry.record.number], at: "carrier \(gaining)").map { [$0.model] }
             }
-            guard let port = entry.record.port, port.isOpen else { return }
+            if let otherDesk { $0.otherDesk = otherDesk }
+            guard let port = entry.record.port else { return }
+            if port.showsDetails(to: caller), let remarks = port.details.conversationModel { $0.conversation = remarks }
+            guard port.isOpen else { return }
             let zone = ports.calendar(of: entry.record.number).zone
             $0.completesAt = port.dueAt
             $0.dueAtLocal = zone.clock(port.dueAt)

@@ -19,6 +19,7 @@ extension JSONWriter {
         member("respondBy", port.respondBy)
         member("dueAt", port.dueAt)
         if let proposed = port.proposedDueAt { member("proposedDueAt", proposed) }
+        if let earliest = port.portNowFrom { member("portNowFrom", earliest) }
         member("conflictUntil", port.conflictUntil)
         member("silence", port.silence.rawValue)
         member("approvedAt", port.approvedAt)
@@ -35,7 +36,7 @@ extension JSONWriter {
         if let orderReference { member("orderReference", orderReference) }
         member("formerCause", port.formerCause?.rawValue)
         if port.isReversed { member("reversed", true) }
-        if port.showsDetails(to: reader), port.details.readable != .none {
+        if port.showsDetails(to: reader), port.details.readable.withoutConversation != .none {
             if let answer = port.details.answer { member("answer", answer) }
             member("name", port.details.name)
             member("accountNumber", port.details.accountNumber)

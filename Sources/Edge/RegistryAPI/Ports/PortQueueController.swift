@@ -33,17 +33,17 @@ struct PortQueueController: Controller {
 
 extension Model<API.PortQueueEntry> {
     fileprivate init(_ entry: PortEntry, _ zone: CivilZone) {
-        let (id, kind, path): (String, API.PortQueueEntry.Kind, String) =
+        let (id, kind): (String, API.PortQueueEntry.Kind) =
             switch entry.subject {
-            case .number(let number): ("\(number)", .port, "/v1/numbers/\(number)/port")
-            case .order(let id): (id.uuid, .order, "/v1/port-orders/" + id.uuid)
-            case .reversal(let id): (id.uuid, .reversal, "/v1/port-reversals/" + id.uuid)
+            case .number(let number): ("\(number)", .port)
+            case .order(let id): (id.uuid, .order)
+            case .reversal(let id): (id.uuid, .reversal)
             }
         let dueAt = kind == .reversal ? nil : entry.dueAt
         self.init {
             $0.id = id
             $0.kind = kind
-            $0.path = path
+            $0.path = entry.subject.apiPath
             $0.number = entry.numbers.first
             $0.count = entry.count
             $0.gaining = entry.gaining

@@ -7,7 +7,7 @@ extension PageRoute {
         "/numbers/{number}/lock", "/numbers/{number}/unlock", "/numbers/{number}/pin",
         "/numbers/{number}/pin/clear", "/numbers/{number}/contact/{kind}/remove", "/numbers/{number}/port/hand-over",
         "/numbers/{number}/port/approve", "/numbers/{number}/port/reject", "/numbers/{number}/port/cancel",
-        "/port-orders/{id}/reject", "/port-orders/{id}/cancel", "/port-orders/{id}/move",
+        "/numbers/{number}/port/now", "/port-orders/{id}/reject", "/port-orders/{id}/cancel", "/port-orders/{id}/move",
         "/port-reversals/{id}/approve",
         "/my-numbers/pin", "/my-numbers/stop", "/my-numbers/lock", "/my-numbers/unlock",
         "/customers/{id}", "/customers/{id}/remove", "/customers/{id}/pin", "/customers/{id}/people/{mail}/disable",

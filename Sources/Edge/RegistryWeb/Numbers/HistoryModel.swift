@@ -132,6 +132,7 @@ extension PortOutcome {
         case .ported: "Ported"
         case .autoApproved: "Port auto-approved"
         case .rescheduled: "Port schedule updated"
+        case .amended: "Port updated"
         case .expired: "Port expired"
         case .stopped: "Port stopped"
         }

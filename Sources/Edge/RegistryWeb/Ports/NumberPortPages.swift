@@ -20,10 +20,7 @@ struct NumberPortPages: Sendable {
             PageRoute(.post, Self.root + "/pin/clear", .operation(.clearPIN), handle: clearPIN),
             PageRoute(.post, Self.root + "/port/hand-over", .operation(.handOverNumber), handle: handOver),
             PageRoute(.post, Self.root + "/port/routing", .operation(.requestPort), handle: setRouting),
-            step("approve", .approvePort) { request in
-                // Choosing "now" completes the port as soon as the approval is committed.
-                .approve(dueAt: request.form["when"] == "now" ? request.now : nil)
-            },
+            step("approve", .approvePort) { _ in .approve(dueAt: nil) },
             step("reject", .rejectPort) { .reject(try Self.cause($0)) },
             step("dispute", .disputePort) { .dispute(try Self.cause($0)) },
             step("cancel", .cancelPort) { _ in .cancel },

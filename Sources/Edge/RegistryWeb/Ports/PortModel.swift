@@ -10,6 +10,8 @@ struct PortModel {
     var next = ""
     /// Whether the model is for the port's own page, which has the form that resubmits the port.
     var isOwnPage = false
+    /// The first of the actions, which only the port's own page has.
+    var portNow: PortAction?
 
     private var site: Site { request.site }
     private var record: NumberRecord { entry.record }
@@ -26,12 +28,12 @@ struct PortModel {
     var model: Model {
         var model: Model = [
             "number": site.numberModel(record.number),
-            "portState": port.state.rawValue, "portText": port.isReversed ? "Reversed" : PortWords.state(port.state),
+            "portText": port.isReversed ? "Reversed" : PortWords.state(port.state),
             "portTag": PortWords.tag(port.state),
             "summary": summary, "isPortOpen": port.isOpen, "hasPIN": port.hasPIN,
             "gaining": site.carrierModel(port.gaining) ?? [:], "requested": site.timeModel(port.requestedAt),
             "cause": port.cause.map { PortWords.cause($0) } ?? "",
-            "path": "/numbers/\(record.number)/port/", "version": "\(entry.version)", "next": next,
+            "path": SinglePortPages.path(record.number), "version": "\(entry.version)", "next": next,
             "token": request.formToken, "request": request.records.identifiers.requestID().text,
             "steps": steps,
         ]
@@ -39,9 +41,9 @@ struct PortModel {
         if let deadline { model["deadline"] = deadline }
         if port.showsDetails(to: request.caller) {
             if let order = port.order { model["orderPath"] = "/port-orders/" + order.uuid }
-            model["csr"] = PortDetailsModel.facts(port.details.readable)
             model["answer"] = port.details.readable.answer ?? ""
             let verdict = request.caller.flatMap { request.site.portQueue.verdict(onPortOf: entry.record, for: $0) }
+            model["csr"] = PortDetailsModel.facts(port.details.readable, besideVerdict: isOwnPage && verdict != nil)
             model["verdict"] = verdict.map { PortVerdictModel.make($0, port.details.readable, request.site) }
         }
         if port.order == nil, PageRoute.admits(request.caller, .operation(.listPorts)) {
@@ -54,7 +56,7 @@ struct PortModel {
                 request
             )
         }
-        if port.isOpen { model["focDate"] = clock(port.dueAt) }
+        model["earlyStart"] = PortWords.earlyStart(port.portNowFrom, by: port.gaining, zone, request)
         if port.isOpen, let cause = port.formerCause { model["formerCause"] = PortWords.cause(cause).lowercasedFirst }
         model.merge(choices) { _, new in new }
         return model
@@ -162,22 +164,54 @@ struct PortModel {
         return request.site.ports.refusal(ofPortStep: step, for: entry, caller: caller) == nil
     }
 
-    private var choices: Model {
+    private var actions: [PortAction] {
+        func action(
+            _ step: MovePort.Step,
+            _ verb: String,
+            _ label: String,
+            _ style: PortAction.Style,
+            asking: String = ""
+        )
+            -> PortAction?
+        {
+            guard permits(step) else { return nil }
+            let (path, version) = (SinglePortPages.path(record.number) + "/" + verb, "\(entry.version)")
+            return PortAction(
+                label: label,
+                path: path,
+                style: style,
+                question: asking,
+                fields: ["version": version, "next": next]
+            )
+        }
+        let cancelText = request.caller?.role.isServed == true ? "Stop port" : "Cancel port"
+        return [
+            portNow, action(.approve(dueAt: nil), "approve", "Approve port", .main),
+            action(.restore, "restore", "Undo cancellation", .plain),
+            action(.cancel, "cancel", cancelText, .danger, asking: "The number stays with its current carrier."),
+        ].compactMap(\.self)
+    }
+
+    /// The form with which the losing carrier rejects a port, or disputes one that it can no longer reject.
+    private var objection: Model? {
         // The rules accept a repeated rejection, for the sake of programs.
         let rejection = port.isOpen ? causes { .reject($0) } : []
-        let conflict = causes { .dispute($0) }
-        let canApprove = permits(.approve(dueAt: nil))
-        let isOwn = request.caller?.role.isServed ?? false
-        var model: Model = [
-            "canApprove": canApprove, "canReject": !rejection.isEmpty, "rejectionCauses": rejection,
-            "canDispute": !conflict.isEmpty, "conflictCauses": conflict, "canCancel": permits(.cancel),
-            "canRestore": permits(.restore), "canResubmit": !isOwnPage && permits(.resubmit),
-            "cancelText": isOwn ? "Stop port" : "Cancel port",
+        let causes = rejection.isEmpty ? causes { .dispute($0) } : rejection
+        guard !causes.isEmpty else { return nil }
+        return [
+            "verb": rejection.isEmpty ? "dispute" : "reject",
+            "label": rejection.isEmpty ? "Dispute port" : "Reject port",
+            "causes": causes, "typedRemarks": request.form["remarks"] ?? "",
         ]
-        // A refused form keeps its remarks.
-        for verb in ["reject", "dispute"] {
-            model[verb + "Remarks"] = request.ownAddress.hasSuffix(verb) ? request.form["remarks"] ?? "" : ""
-        }
+    }
+
+    private var choices: Model {
+        let (actions, objection, canResubmit) = (actions, objection, !isOwnPage && permits(.resubmit))
+        var model: Model = [
+            "actions": actions.map(\.model), "canResubmit": canResubmit,
+            "hasChoices": !actions.isEmpty || objection != nil || canResubmit,
+        ]
+        model["objection"] = objection
         if port.state == .conflict, let caller = request.caller,
             case .portTooEarly(let until) = request.site.ports.refusal(
                 ofPortStep: .resubmit,
@@ -187,9 +221,6 @@ struct PortModel {
         {
             model["resubmitFrom"] = clock(until)
         }
-        model["hasChoices"] =
-            ["canApprove", "canReject", "canDispute", "canCancel", "canRestore", "canResubmit"]
-            .contains { model[$0] as? Bool == true }
         return model
     }
 

@@ -13,9 +13,8 @@ struct PortOrderModel {
     private var isForVisitor: Bool { request.caller?.sides(with: order.losing, against: order.gaining) ?? false }
 
     var model: Model {
-        let title = Self.count(order.count, of: order.count + removedCount)
         var model: Model = [
-            "id": order.id.uuid, "path": "/port-orders/" + order.id.uuid, "title": title,
+            "id": order.id.uuid, "path": "/port-orders/" + order.id.uuid, "title": size,
             "stateText": PortWords.state(order.state), "tag": PortWords.tag(order.state.portState),
             "gaining": site.carrierModel(order.gaining) ?? [:], "losing": site.carrierModel(order.losing) ?? [:],
             "due": site.clock(order.dueAt, zone), "dueTime": site.timeModel(order.dueAt),
@@ -40,6 +39,11 @@ struct PortOrderModel {
     static func count(_ remaining: Int, of requested: Int) -> String {
         (remaining > 0 && remaining < requested ? CountWords.grouped(remaining) + " of " : "") + count(requested)
     }
+
+    private var size: String { Self.count(order.count, of: order.count + removedCount) }
+
+    /// The due date after an approval of the whole order, which accepts a proposed date.
+    private var approvalDue: String { site.clock(order.proposedDueAt ?? order.dueAt, zone) }
 
     private var removedCount: Int { order.removals.reduce(0) { $0 + $1.numbers.count } }
 
@@ -69,13 +73,10 @@ struct PortOrderModel {
                 model["reversePath"] = PortReversalModel.requestPath(port, of: .order(order.id), request)
             }
         }
-        model["isLosing"] = isForVisitor
-        model["hasApproval"] = order.pin == nil && !order.agreed.isEmpty
-        model["approvalDue"] = site.clock(order.proposedDueAt ?? order.dueAt, zone)
-        model["proposal"] = proposal
+        (model["heading"], model["cardID"]) = ("Port order for " + size, "port-order")
+        (model["portText"], model["portTag"]) = (model["stateText"], model["tag"])
+        (model["isPortOpen"], model["approvalDue"]) = (order.state.isOpen, approvalDue)
         model["latestDays"] = CountWords.counted(porting.otherDays, "business day")
-        model["zone"] = zone.longName
-        model["dueValue"] = request.form.raw("due") ?? String(zone.reading(order.dueAt).description.prefix(16))
         model["typedRemarks"] = request.form["remarks"] ?? ""
         model["isAll"] = request.form.flag("all")
         model["token"] = request.formToken
@@ -83,28 +84,16 @@ struct PortOrderModel {
         return model
     }
 
-    /// The request for an earlier date, if there is one.
-    private var proposal: Model? {
-        order.proposedDueAt.map {
-            [
-                "asker": site.company(order.gaining), "answerer": site.company(order.losing),
-                "earlierValue": $0.description, "agreedValue": order.dueAt.description,
-                "canAccept": request.may(.approvePort, .init(ocn: order.losing)),
-                "canWithdraw": request.may(.requestPort, .init(ocn: order.gaining)),
-            ]
-        }
-    }
-
     /// Says what a request for another date has done.
     func dateNotice(after former: PortOrderRecord) -> String {
         let due = site.clock(order.dueAt, zone)
         guard order.dueAt == former.dueAt else { return "The order was rescheduled to \(due)." }
         return order.proposedDueAt == nil
-            ? "The order stays due on \(due)." : "\(site.company(order.losing)) was asked to accept the earlier date."
+            ? "The order stays due on \(due)." : PortWords.dateProposed(to: order.losing, site)
     }
 
     /// The actions that the rules would accept from the visitor at this version of the order.
-    func choices(at version: UInt64) throws -> Model {
+    func choices(at version: UInt64, verdict: PortVerdict?, portNow: PortAction?) throws -> Model {
         let caller = try request.person()
         func allows(_ step: ChangePortOrder.Step, _ numbers: [TelephoneNumber]? = nil) -> Bool {
             site.ports.allows(step, numbers: numbers, on: Versioned(order, version: version), caller: caller)
@@ -113,15 +102,37 @@ struct PortOrderModel {
         let samples = [order.asked.first, order.agreed.first].compactMap(\.self)
         let causes = PortCause.allCases.filter { cause in samples.contains { allows(.reject(cause), [$0]) } }
         let (canApprove, canCancel) = (!order.asked.isEmpty && allows(.approve), allows(.cancel))
+        let suggested = verdict.flatMap { PortVerdictModel.answer($0, order, due: site.clock(order.dueAt, zone)) }
+        let doubt = verdict.flatMap { $0.result.isMismatch || $0.groups.count > 1 ? $0.summary + " " : nil } ?? ""
+        let actions = [portNow, canApprove ? suggested ?? approval(doubt) : nil, canCancel ? cancellation : nil]
         return [
+            "actions": actions.compactMap { $0?.model }, "doubt": doubt, "suggested": suggested != nil,
             "canApprove": canApprove, "canReject": !causes.isEmpty, "canCancel": canCancel,
             "pickText": canApprove
                 ? "Other answer" : causes.isEmpty ? "Remove numbers" : "Reject numbers",
             "canPick": canApprove || canCancel || !causes.isEmpty,
-            // A visitor who can choose any other due date can also postpone by a minute.
-            "canMove": allows(.move(to: order.dueAt.adding(milliseconds: 60_000))),
             "causes": Choices.model(causes.map { ($0.rawValue, PortWords.cause($0)) }, chosen: request.form["cause"]),
         ]
+    }
+
+    private func approval(_ doubt: String) -> PortAction {
+        PortAction(
+            label: "Approve all numbers",
+            path: "/port-orders/\(order.id.uuid)/approve",
+            style: doubt.isEmpty ? .main : .plain,
+            question: doubt + "All the numbers that are waiting port out on \(approvalDue).",
+            fields: ["reschedulings": "\(order.reschedulings)"]
+        )
+    }
+
+    private var cancellation: PortAction {
+        PortAction(
+            label: "Cancel order",
+            path: "/port-orders/\(order.id.uuid)/cancel",
+            style: .danger,
+            question: "All numbers stay with their current carrier. To port them later, place a new order.",
+            fields: ["all": "1"]
+        )
     }
 
     /// The links to the orders that correct this one, and the form for the failed numbers that remain.
@@ -141,7 +152,7 @@ struct PortOrderModel {
         form["wasStopped"] = order.removals.contains { removal in
             removal.by == .subscriber && removal.numbers.contains(where: open.isSortedAndContains)
         }
-        model["correction"] = form
+        model["orderCorrection"] = form
         return model
     }
 

@@ -43,12 +43,12 @@ struct PortOrderPages: Sendable {
 
     // MARK: - One order
 
-    private static func id(_ request: PageRequest) throws -> Identifier {
+    static func id(_ request: PageRequest) throws -> Identifier {
         guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
         return id
     }
 
-    private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
+    func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
         let entry = try await portOrders.show(Self.id(request), caller: caller).value(request.site)
         let (order, zone) = (entry.record, portOrders.zone(of: entry.record))
@@ -59,18 +59,15 @@ struct PortOrderPages: Sendable {
         let timeline = PortTimelineModel(gaining: order.gaining, losing: order.losing, zone: zone, site: request.site)
         var model = try await shown.page()
         model.merge(try await PortOrderNumbersModel(request: request, order: order).page(from: first ?? 0)) { $1 }
-        model.merge(try shown.choices(at: entry.version)) { _, new in new }
+        let (desk, verdict) = (try PortDeskModel(request, entry, zone), await queue.verdict(on: order, for: caller))
+        model.merge(desk.model) { $1 }
+        model.merge(try shown.choices(at: entry.version, verdict: verdict, portNow: desk.portNow)) { $1 }
         model.merge(shown.model(of: await portOrders.corrections(of: order, caller: caller))) { _, new in new }
         model["timeline"] = timeline.model(await queue.timeline(of: entry, caller: caller))
         model["nextPort"] = await request.nextPort(after: .order(order.id))
         (model["version"], model["reschedulings"]) = ("\(entry.version)", "\(order.reschedulings)")
-        let verdict = await queue.verdict(on: order, for: caller)
         model["csr"] = PortDetailsModel.facts(order.details, besideVerdict: verdict != nil)
-        if let verdict {
-            model["verdict"] = PortVerdictModel.make(verdict, order.details, request.site)
-            model["suggested"] = PortVerdictModel.answer(verdict, order, due: request.site.clock(order.dueAt, zone))
-            model["doubt"] = verdict.result.isMismatch || verdict.groups.count > 1 ? verdict.summary : ""
-        }
+        model["verdict"] = verdict.map { PortVerdictModel.make($0, order.details, request.site) }
         model["noRoute"] =
             PortWarning.noRoute(
                 request.site.routes.unrouted(in: order),
@@ -96,7 +93,7 @@ struct PortOrderPages: Sendable {
             model["routingChange"] = change
         }
         if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("port-order", title: "Port order", model, status: problem?.status ?? .ok)
+        return request.page("port-page", title: "Port order", model, status: problem?.status ?? .ok)
     }
 
     private func export(_ request: PageRequest) async throws -> Response {

@@ -34,6 +34,9 @@ struct PortTimelineModel {
             case .dateKept:
                 "request for an earlier date "
                     + (event.party == nil ? "lapsed" : event.party == .gaining ? "withdrawn" : "declined")
+            case .remark: "remark"
+            case .corrected: "details corrected"
+            case .broughtForward: "started early"
             case .rerouted: "routing changed"
             case .expired: "expired"
             case .completed: "ported"

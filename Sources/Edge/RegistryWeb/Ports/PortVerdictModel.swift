@@ -24,7 +24,7 @@ enum PortVerdictModel {
 
     /// The form that answers an order as its verdict suggests, unless all numbers match. It lists its numbers, so that a
     /// click acts on what the page showed.
-    static func answer(_ verdict: PortVerdict, _ order: PortOrderRecord, due: String) -> Model? {
+    static func answer(_ verdict: PortVerdict, _ order: PortOrderRecord, due: String) -> PortAction? {
         let (matching, wrong) = (verdict.numbers { $0 == .match }, verdict.numbers(where: \.isMismatch))
         guard order.state == .requested, verdict.result != .match, !(matching + wrong).isEmpty else { return nil }
         let cause = order.details.causeOfMismatch
@@ -46,11 +46,16 @@ enum PortVerdictModel {
             matching.count + (rejects ? wrong.count : 0) < order.asked.count
                 ? "The others still need your answer." : nil,
         ]
-        return [
-            "label": label, "verb": matching.isEmpty ? "reject" : "approve", "cause": cause.rawValue,
-            "question": sentences.compactMap(\.self).joined(separator: " "),
-            "lines": (matching.isEmpty ? wrong : matching).map(\.description).joined(separator: "\n"),
-        ]
+        return PortAction(
+            label: label,
+            path: "/port-orders/\(order.id.uuid)/\(matching.isEmpty ? "reject" : "approve")",
+            style: .main,
+            question: sentences.compactMap(\.self).joined(separator: " "),
+            fields: [
+                "cause": cause.rawValue, "reschedulings": "\(order.reschedulings)",
+                "csv": (matching.isEmpty ? wrong : matching).map(\.description).joined(separator: "\n"),
+            ]
+        )
     }
 
     /// The verdict in a row of the queue, which is empty if there is nothing to tell.

@@ -114,6 +114,18 @@ package enum PortWords {
         return text.asSentence
     }
 
+    static func dateProposed(to losing: OCN, _ site: Site) -> String {
+        "\(site.company(losing)) was asked to accept the earlier date."
+    }
+
+    /// Says from when the gaining carrier can choose *Port now*. The text is empty if it can't.
+    static func earlyStart(_ time: Timestamp?, by gaining: OCN, _ zone: CivilZone, _ request: PageRequest) -> String {
+        guard let time else { return "" }
+        let who = request.caller?.isCarrier(gaining) == true ? "you" : request.site.company(gaining)
+        let when = time > request.now ? "from " + request.site.clock(time, zone) : "at any moment"
+        return "With everything approved, \(who) can start the port \(when)."
+    }
+
     /// A warning if this carrier has entered wrong PINs or is temporarily blocked, and otherwise an empty text.
     static func attempts(of ocn: OCN, _ request: PageRequest) -> String {
         guard let attempts = request.records.tables.ocn(ocn)?.record.portAttempts else { return "" }

@@ -32,14 +32,15 @@ struct SinglePortPages: Sendable {
         {
             return request.redirect("/port-orders/" + order.uuid)
         }
-        shown.isOwnPage = true
+        let desk = try PortDeskModel(request, entry, port)
+        (shown.isOwnPage, shown.portNow) = (true, desk.portNow)
         let zone = request.site.ports.calendar(of: number).zone
         let timeline = PortTimelineModel(gaining: port.gaining, losing: port.losing, zone: zone, site: request.site)
-        var model = shown.model
+        var model = shown.model.merging(desk.model) { $1 }
         model["timeline"] = timeline.model(await queue.timeline(of: entry, caller: caller))
         model["openReversal"] = await PortReversalModel.openRequest(for: entry.record, request)
         model["nextPort"] = await request.nextPort(after: .number(number))
-        if let customer = await queue.customers(of: [number], caller: caller)[number] {
+        if model["verdict"] == nil, let customer = await queue.customers(of: [number], caller: caller)[number] {
             model["ownCustomer"] = PortDetailsModel.customer(customer)
         }
         let (routingForm, routing) = (PortRoutingForm(request: request), port.routing(for: caller))
@@ -61,7 +62,8 @@ struct SinglePortPages: Sendable {
         if let correction = correction(shown, request) { model["correction"] = correction }
         if let problem { model["problem"] = AlertModel.make(problem) }
         let title = "Port of " + request.site.configuration.national(number)
-        return request.page("single-port", title: title, model, status: problem?.status ?? .ok)
+        (model["heading"], model["cardID"]) = (title, "port")
+        return request.page("port-page", title: title, model, status: problem?.status ?? .ok)
     }
 
     /// The form that resubmits the port, or `nil` if the visitor has nothing to correct.

@@ -35,6 +35,7 @@ public enum RegistryWeb {
         let company = CompanyLogInPages(sessions: registry.sessions)
         let orders = OrderPages(orders: registry.orders)
         let port = SinglePortPages(numbers: registry.numbers, queue: registry.portQueue)
+        let portOrder = PortOrderPages(portOrders: registry.portOrders, queue: registry.portQueue)
         let search = SiteSearch(
             freeNumbers: registry.freeNumbers,
             numbers: registry.numbers,
@@ -89,7 +90,8 @@ public enum RegistryWeb {
             PortPages(queue: registry.portQueue).routes,
             port.routes,
             PortInPages(portOrders: registry.portOrders).routes,
-            PortOrderPages(portOrders: registry.portOrders, queue: registry.portQueue).routes,
+            portOrder.routes,
+            PortAmendmentPages(ports: registry.ports, single: port, order: portOrder).routes,
             PortReversalPages(reversals: registry.portReversals, dryRun: registry.dryRun().portReversals).routes,
             NumberPortPages(ports: registry.ports, page: number, portPage: port).routes,
             ContactPages(accounts: registry.accounts, page: number).routes,

@@ -28,7 +28,8 @@ struct PortOrderPrinter {
             }
             return RecordPrinter("id", columns: PortOrderCommand.columns, output).show(order)
         }
-        let members = (order.json.members ?? []).filter { !["numbers", "counts", "routing"].contains($0.name) }
+        let apart = ["numbers", "counts", "routing", "conversation", "otherDesk"]
+        let members = (order.json.members ?? []).filter { !apart.contains($0.name) }
         let count = JSONValue.Member("numbers", .number("\(numbers.count)"))
         let routing = order.order.routing?.flattened ?? []
         RecordPrinter("id", columns: PortOrderCommand.columns, output).show(.object(members + [count] + routing))
@@ -49,6 +50,7 @@ struct PortOrderPrinter {
         }
         let reversed = numbers.filter { $0.reversed == true }
         if !reversed.isEmpty { Terminal.say("Reversed: \(reversed.count) of the \(numbers.count) numbers.") }
+        PortConversationPrinter.show(order.conversation, order.otherDesk, output)
     }
 
     /// A row has only its number's own routing, so that the table can be edited and read again.

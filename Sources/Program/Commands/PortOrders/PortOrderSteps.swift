@@ -85,7 +85,9 @@ struct PortOrderApprove: AsyncParsableCommand {
         if matching { try order.refuseNumbers(with: "--matching") }
     }
 
-    func run() async throws {
+    func run() async throws { try await Self.approve(order, matching: matching) }
+
+    static func approve(_ order: PortOrderOptions, matching: Bool) async throws {
         var (step, question) = (order, "Approve port-out order \(order.id)?")
         if matching || !order.options.output.quiet {
             try await order.options.client.run { client in

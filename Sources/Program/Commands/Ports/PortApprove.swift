@@ -10,7 +10,7 @@ struct PortApprove: AsyncParsableCommand {
         example: "e164 port approve +12125550123 --due 2026-02-01T12:00:00Z"
     )
 
-    @OptionGroup var port: PortOptions
+    @OptionGroup var port: PortOrOrderOptions
 
     @Option(
         help: ArgumentHelp(
@@ -20,7 +20,15 @@ struct PortApprove: AsyncParsableCommand {
     )
     var due: String?
 
+    func validate() throws {
+        guard due == nil || !PortOrOrderOptions.isOrder(port.subject) else {
+            throw ValidationError("--due is only for a number. To change an order's date, use 'e164 port reschedule'.")
+        }
+    }
+
     func run() async throws {
-        try await port.run(\.approve, asking: "Approve the port-out of \(port.number)?") { $0[text: \.dueAt] = due }
+        if let order = try port.order() { return try await PortOrderApprove.approve(order, matching: false) }
+        let question = "Approve the port-out of \(port.subject)?"
+        try await port.single().run(\.approve, asking: question) { $0[text: \.dueAt] = due }
     }
 }

@@ -10,9 +10,10 @@ struct PortCancel: AsyncParsableCommand {
         example: "e164 port cancel +12125550123"
     )
 
-    @OptionGroup var port: PortOptions
+    @OptionGroup var port: PortOrOrderOptions
 
     func run() async throws {
-        try await port.run(\.cancel)
+        guard let order = try port.order() else { return try await port.single().run(\.cancel) }
+        try await order.run(\.cancel) { $0 = $1 }
     }
 }

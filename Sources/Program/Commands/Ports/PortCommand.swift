@@ -10,12 +10,14 @@ struct PortCommand: AsyncParsableCommand {
             which the subscriber can stop the port. Without a PIN, the gaining carrier sends a port request (LSR), \
             which the losing carrier must confirm (FOC) or reject by a deadline.
 
-            Start every port with 'e164 port in', and see what needs your answer with 'e164 port queue'.
+            Start every port with 'e164 port in', and see what needs your answer with 'e164 port queue'. The steps take a \
+            number or an order's ID. To answer for only some numbers of an order, use 'e164 port order'.
             """,
         subcommands: [
             PortInCommand.self, PortQueueCommand.self, PortPIN.self, PortCheck.self, PortTransfer.self,
             Former<Word.HandOver, PortTransfer>.self,
             PortApprove.self, PortReject.self,
+            PortRemarkCommand.self, PortCorrect.self, PortReschedule.self, PortNow.self,
             PortDispute.self, PortCancel.self, PortRestore.self, PortResubmit.self, PortRoutingCommand.self,
             PortShow.self, PortOrderCommand.self, PortReverse.self, PortReversalCommand.self, PortRequest.self,
             PortList.self,

@@ -35,6 +35,7 @@ struct PortOptions: ParsableArguments {
         let hidden = ["routing"] + (output.format == .table && routing?.routingNumber != nil ? ["routingNumber"] : [])
         let members = (row(status.number).members ?? []).filter { !hidden.contains($0.name) }
         printer.show(.object(members + local + (routing?.flattened ?? [])))
+        PortConversationPrinter.show(status.conversation, status.otherDesk, output)
     }
 
     /// Flattens a number and its port into one record.

@@ -11,7 +11,7 @@ struct PortReject: AsyncParsableCommand {
         example: "e164 port reject +12125550123 --cause not-authorized"
     )
 
-    @OptionGroup var port: PortOptions
+    @OptionGroup var port: PortOrOrderOptions
 
     @Option(help: ArgumentHelp(PortReject.causes, valueName: "cause"))
     var cause: String
@@ -23,7 +23,13 @@ struct PortReject: AsyncParsableCommand {
     static let causes = PortCause.sentence(of: PortCause.allCases.filter(\.permitsRejection))
 
     func run() async throws {
-        try await port.run(\.reject) {
+        if let order = try port.order(remarks: remarks) {
+            return try await order.run(\.reject) {
+                $0[text: \.cause] = PortCause.apiName(cause)
+                $0.step = $1
+            }
+        }
+        try await port.single().run(\.reject) {
             $0[text: \.cause] = PortCause.apiName(cause)
             $0.remarks = remarks
         }

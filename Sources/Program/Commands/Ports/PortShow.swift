@@ -6,14 +6,19 @@ import RegistryContract
 struct PortShow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "show",
-        abstract: "Show a number's port status.",
+        abstract: "Show a port or an order, with its remarks.",
         example: "e164 port show +12125550123"
     )
 
-    @Argument(help: "The phone number, in any common format.")
-    var number: String
+    @Argument(help: PortOrOrderOptions.subjectHelp)
+    var subject: String
 
     @OptionGroup var show: ShowOptions
 
-    func run() async throws { try await show.run(\.ports.show, number, printing: PortOptions.show) }
+    func run() async throws {
+        guard PortOrOrderOptions.isOrder(subject) else {
+            return try await show.run(\.ports.show, subject, printing: PortOptions.show)
+        }
+        try await show.run(\.portOrders.show, subject, printing: { PortOrderPrinter(output: $1).show($0) })
+    }
 }

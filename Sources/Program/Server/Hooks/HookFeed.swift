@@ -99,6 +99,7 @@ package actor HookFeed {
             let page = await registry.hooks.versions(after: position, since: since, limit: Self.pageSize)
             let senders = ids.reduce(into: [String: [UInt16]]()) { $0[$1] = registry.hooks.senders(of: $1) }
             for version in page.versions { await take(version, group, readers, senders) }
+            for event in page.deskEvents { await take(event, group, readers, senders) }
             for reader in readers { positions[reader] = page.next }
             hasMore = hasMore || (page.next > position && page.next < head)
         }
@@ -140,24 +141,61 @@ package actor HookFeed {
         for event in version.record.events(after: version.former) {
             let priority: Message.Priority =
                 event.kind != .port ? .ordinary : version.record.port?.order == nil ? .urgent : .portOrder
-            for hook in hooks where hook.hears(event, at: provenance.time) && registry.hooks.admits(event, to: hook) {
-                guard readers.contains(Reader(hook: hook.id, priority: priority)) else { continue }
-                let recipient = Recipient.webhook(hook.id)
+            for hook in listeners(to: event, at: provenance.time, priority, hooks, readers) {
                 let change = "\(version.record.number) \(version.version) \(event.kind.rawValue)"
-                let cause = registry.records.restores.distinguishing(change, at: provenance.time)
-                let id = MessageID(cause: cause, recipient: recipient)
                 let body = HookEventBody.text(event, registry.hooks.shown(version, to: hook), cluster: cluster)
-                var message = Message(
-                    id: id,
-                    recipient: recipient,
-                    event: HookEventBody.type(of: event),
-                    content: .event(id: id.description, body: body),
-                    isSecret: false,
-                    priority: priority
-                )
-                message.senders = senders[hook.id]
-                await sender.take(message, causedBy: provenance, registry)
+                await queue((HookEventBody.type(of: event), body), of: change, by: provenance, priority, hook, senders)
             }
         }
+    }
+
+    private func take(
+        _ event: PortDeskEvent,
+        _ hooks: [HookRecord],
+        _ readers: Set<Reader>,
+        _ senders: [String: [UInt16]]
+    ) async {
+        let content = HookEventBody.content(of: event, cluster: cluster)
+        let change = "\(event.subject.apiPath) \(event.version)"
+        for hook in listeners(to: event.audience, at: event.provenance.time, .urgent, hooks, readers) {
+            await queue(content, of: change, by: event.provenance, .urgent, hook, senders)
+        }
+    }
+
+    private func listeners(
+        to event: NumberEvent,
+        at time: Timestamp,
+        _ priority: Message.Priority,
+        _ hooks: [HookRecord],
+        _ readers: Set<Reader>
+    ) -> [HookRecord] {
+        hooks.filter {
+            $0.hears(event, at: time) && registry.hooks.admits(event, to: $0)
+                && readers.contains(Reader(hook: $0.id, priority: priority))
+        }
+    }
+
+    /// `change` identifies the event, and is the same on every node.
+    private func queue(
+        _ content: (type: String, body: String),
+        of change: String,
+        by provenance: Provenance,
+        _ priority: Message.Priority,
+        _ hook: HookRecord,
+        _ senders: [String: [UInt16]]
+    ) async {
+        let recipient = Recipient.webhook(hook.id)
+        let cause = registry.records.restores.distinguishing(change, at: provenance.time)
+        let id = MessageID(cause: cause, recipient: recipient)
+        var message = Message(
+            id: id,
+            recipient: recipient,
+            event: content.type,
+            content: .event(id: id.description, body: content.body),
+            isSecret: false,
+            priority: priority
+        )
+        message.senders = senders[hook.id]
+        await sender.take(message, causedBy: provenance, registry)
     }
 }

@@ -1541,7 +1541,7 @@ nonisolated struct WirePort: @unchecked Sendable {
     set {_uniqueStorage()._didSetCallerName = newValue}
   }
 
-  /// A copy of the order's.
+  /// The earlier due date that the gaining carrier has asked for.
   var proposedDueAt: UInt64 {
     get {_storage._proposedDueAt ?? 0}
     set {_uniqueStorage()._proposedDueAt = newValue}
@@ -1550,6 +1550,16 @@ nonisolated struct WirePort: @unchecked Sendable {
   var hasProposedDueAt: Bool {_storage._proposedDueAt != nil}
   /// Clears the value of `proposedDueAt`. Subsequent reads from it will return its default value.
   mutating func clearProposedDueAt() {_uniqueStorage()._proposedDueAt = nil}
+
+  /// Until when the owner was told that it can stop the port. Absent: until it is due.
+  var stoppableUntil: UInt64 {
+    get {_storage._stoppableUntil ?? 0}
+    set {_uniqueStorage()._stoppableUntil = newValue}
+  }
+  /// Returns true if `stoppableUntil` has been explicitly set.
+  var hasStoppableUntil: Bool {_storage._stoppableUntil != nil}
+  /// Clears the value of `stoppableUntil`. Subsequent reads from it will return its default value.
+  mutating func clearStoppableUntil() {_uniqueStorage()._stoppableUntil = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -1828,7 +1838,29 @@ nonisolated struct WirePortDetails: Sendable {
   /// The losing carrier's remarks on rejecting or disputing a single port.
   var answer: String = String()
 
+  var conversation: [WirePortDetails.Remark] = []
+
+  /// How often the details were corrected while the port awaited an answer.
+  var corrections: UInt32 = 0
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  /// What one carrier has written to the other, outside any step.
+  nonisolated struct Remark: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var party: WirePort.Party = .none
+
+    var time: UInt64 = 0
+
+    var text: String = String()
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
+  }
 
   init() {}
 }
@@ -1971,7 +2003,7 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
     set {_uniqueStorage()._isDismissed = newValue}
   }
 
-  /// How often the due date or the proposed one was changed.
+  /// How often the due date, the proposed one or the details were changed.
   var reschedulings: UInt32 {
     get {_storage._reschedulings}
     set {_uniqueStorage()._reschedulings = newValue}
@@ -2019,6 +2051,26 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
     get {_storage._needsAnswer}
     set {_uniqueStorage()._needsAnswer = newValue}
   }
+
+  /// Until when the owners were told that they can stop the port. Absent: until the order closes.
+  var stoppableUntil: UInt64 {
+    get {_storage._stoppableUntil ?? 0}
+    set {_uniqueStorage()._stoppableUntil = newValue}
+  }
+  /// Returns true if `stoppableUntil` has been explicitly set.
+  var hasStoppableUntil: Bool {_storage._stoppableUntil != nil}
+  /// Clears the value of `stoppableUntil`. Subsequent reads from it will return its default value.
+  mutating func clearStoppableUntil() {_uniqueStorage()._stoppableUntil = nil}
+
+  /// The due date that `stoppable_until` is for. If they differ, an older node has changed the date, and it is void.
+  var stoppableFor: UInt64 {
+    get {_storage._stoppableFor ?? 0}
+    set {_uniqueStorage()._stoppableFor = newValue}
+  }
+  /// Returns true if `stoppableFor` has been explicitly set.
+  var hasStoppableFor: Bool {_storage._stoppableFor != nil}
+  /// Clears the value of `stoppableFor`. Subsequent reads from it will return its default value.
+  mutating func clearStoppableFor() {_uniqueStorage()._stoppableFor = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -5533,7 +5585,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Port"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0\u{3}stoppable_until\0")
 
   fileprivate class _StorageClass {
     var _state: WirePort.State = .idle
@@ -5560,6 +5612,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     var _routing: WirePortRouting? = nil
     var _didSetCallerName: Bool = false
     var _proposedDueAt: UInt64? = nil
+    var _stoppableUntil: UInt64? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5594,6 +5647,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       _routing = source._routing
       _didSetCallerName = source._didSetCallerName
       _proposedDueAt = source._proposedDueAt
+      _stoppableUntil = source._stoppableUntil
     }
   }
 
@@ -5636,6 +5690,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         case 86: try { try decoder.decodeSingularMessageField(value: &_storage._routing) }()
         case 87: try { try decoder.decodeSingularBoolField(value: &_storage._didSetCallerName) }()
         case 88: try { try decoder.decodeSingularUInt64Field(value: &_storage._proposedDueAt) }()
+        case 89: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableUntil) }()
         default: break
         }
       }
@@ -5720,6 +5775,9 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       try { if let v = _storage._proposedDueAt {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 88)
       } }()
+      try { if let v = _storage._stoppableUntil {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 89)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5753,6 +5811,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         if _storage._routing != rhs_storage._routing {return false}
         if _storage._didSetCallerName != rhs_storage._didSetCallerName {return false}
         if _storage._proposedDueAt != rhs_storage._proposedDueAt {return false}
+        if _storage._stoppableUntil != rhs_storage._stoppableUntil {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5829,7 +5888,7 @@ nonisolated extension WirePortRouting: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortDetails"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{3}account_number\0\u{3}postal_code\0\u{3}authorized_on\0\u{3}documents_url\0\u{1}answer\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}name\0\u{3}account_number\0\u{3}postal_code\0\u{3}authorized_on\0\u{3}documents_url\0\u{1}answer\0\u{1}conversation\0\u{1}corrections\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -5843,6 +5902,8 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
       case 4: try { try decoder.decodeSingularStringField(value: &self.authorizedOn) }()
       case 5: try { try decoder.decodeSingularStringField(value: &self.documentsURL) }()
       case 6: try { try decoder.decodeSingularStringField(value: &self.answer) }()
+      case 7: try { try decoder.decodeRepeatedMessageField(value: &self.conversation) }()
+      case 8: try { try decoder.decodeSingularUInt32Field(value: &self.corrections) }()
       default: break
       }
     }
@@ -5867,6 +5928,12 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if !self.answer.isEmpty {
       try visitor.visitSingularStringField(value: self.answer, fieldNumber: 6)
     }
+    if !self.conversation.isEmpty {
+      try visitor.visitRepeatedMessageField(value: self.conversation, fieldNumber: 7)
+    }
+    if self.corrections != 0 {
+      try visitor.visitSingularUInt32Field(value: self.corrections, fieldNumber: 8)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -5877,6 +5944,48 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
     if lhs.authorizedOn != rhs.authorizedOn {return false}
     if lhs.documentsURL != rhs.documentsURL {return false}
     if lhs.answer != rhs.answer {return false}
+    if lhs.conversation != rhs.conversation {return false}
+    if lhs.corrections != rhs.corrections {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WirePortDetails.Remark: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WirePortDetails.protoMessageName + ".Remark"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}party\0\u{1}time\0\u{1}text\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularEnumField(value: &self.party) }()
+      case 2: try { try decoder.decodeSingularUInt64Field(value: &self.time) }()
+      case 3: try { try decoder.decodeSingularStringField(value: &self.text) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    if self.party != .none {
+      try visitor.visitSingularEnumField(value: self.party, fieldNumber: 1)
+    }
+    if self.time != 0 {
+      try visitor.visitSingularUInt64Field(value: self.time, fieldNumber: 2)
+    }
+    if !self.text.isEmpty {
+      try visitor.visitSingularStringField(value: self.text, fieldNumber: 3)
+    }
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WirePortDetails.Remark, rhs: WirePortDetails.Remark) -> Bool {
+    if lhs.party != rhs.party {return false}
+    if lhs.time != rhs.time {return false}
+    if lhs.text != rhs.text {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
@@ -5884,7 +5993,7 @@ nonisolated extension WirePortDetails: SwiftProtobuf.Message, SwiftProtobuf._Mes
 
 nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortOrder"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{3}needs_answer\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{3}needs_answer\0\u{3}stoppable_until\0\u{3}stoppable_for\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -5917,6 +6026,8 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
     var _proposedDueAt: UInt64? = nil
     var _proposedIn: UInt32 = 0
     var _needsAnswer: Bool = false
+    var _stoppableUntil: UInt64? = nil
+    var _stoppableFor: UInt64? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5957,6 +6068,8 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       _proposedDueAt = source._proposedDueAt
       _proposedIn = source._proposedIn
       _needsAnswer = source._needsAnswer
+      _stoppableUntil = source._stoppableUntil
+      _stoppableFor = source._stoppableFor
     }
   }
 
@@ -6005,6 +6118,8 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         case 28: try { try decoder.decodeSingularUInt64Field(value: &_storage._proposedDueAt) }()
         case 29: try { try decoder.decodeSingularUInt32Field(value: &_storage._proposedIn) }()
         case 30: try { try decoder.decodeSingularBoolField(value: &_storage._needsAnswer) }()
+        case 31: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableUntil) }()
+        case 32: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableFor) }()
         default: break
         }
       }
@@ -6107,6 +6222,12 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       if _storage._needsAnswer != false {
         try visitor.visitSingularBoolField(value: _storage._needsAnswer, fieldNumber: 30)
       }
+      try { if let v = _storage._stoppableUntil {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 31)
+      } }()
+      try { if let v = _storage._stoppableFor {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 32)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6146,6 +6267,8 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         if _storage._proposedDueAt != rhs_storage._proposedDueAt {return false}
         if _storage._proposedIn != rhs_storage._proposedIn {return false}
         if _storage._needsAnswer != rhs_storage._needsAnswer {return false}
+        if _storage._stoppableUntil != rhs_storage._stoppableUntil {return false}
+        if _storage._stoppableFor != rhs_storage._stoppableFor {return false}
         return true
       }
       if !storagesAreEqual {return false}

@@ -1,0 +1,60 @@
+// When the gaining carrier can port before the due time. Every notice tells the owner that time, so it is stored with
+// the port. A port that was requested while an older node could send its notices has none, and waits until it is due.
+
+extension PortingPolicy {
+    /// Returns the time until which the owner can count on stopping a port: the start of the day on which it is due, but
+    /// at least a hold period from now. `former` is what the owner was last told about the same pending port.
+    func stoppableUntil(
+        _ dueAt: Timestamp,
+        replacing former: (dueAt: Timestamp, until: Timestamp)?,
+        _ calendar: BusinessCalendar,
+        at time: Timestamp
+    ) -> Timestamp {
+        let hold = time.adding(milliseconds: max(cooling, carefulCooling))
+        let kept = former.map { dueAt >= $0.dueAt ? $0.until : min($0.until, hold) } ?? hold
+        return min(dueAt, max(calendar.startOfDay(due: dueAt), kept))
+    }
+}
+
+extension NumberPort {
+    /// When *Port now* becomes possible, or `nil` if that is no earlier than the port happens anyway.
+    package var portNowFrom: Timestamp? {
+        guard isOpen, state != .conflict, let stoppableUntil else { return nil }
+        return stoppableUntil < dueAt.adding(milliseconds: -PortOrderRecord.cutoff) ? stoppableUntil : nil
+    }
+
+    /// Follows a step from `former`. An owner who was told that the port had failed gets a whole hold period again.
+    mutating func updateStoppableUntil(
+        after former: NumberPort,
+        _ policy: PortingPolicy,
+        _ calendar: BusinessCalendar,
+        at time: Timestamp
+    ) {
+        guard isOpen, state != .conflict, let until = stoppableUntil else { return }
+        let told = former.isOpen && former.state != .conflict ? (former.dueAt, until) : nil
+        stoppableUntil = policy.stoppableUntil(dueAt, replacing: told, calendar, at: time)
+    }
+}
+
+extension PortOrderRecord {
+    /// When *Port now* becomes possible, or `nil` if the order closes before that.
+    package var portNowFrom: Timestamp? {
+        guard state.isOpen, state != .moving, let stoppableUntil else { return nil }
+        return stoppableUntil < closesAt ? stoppableUntil : nil
+    }
+
+    /// Follows a change of the due date.
+    mutating func updateStoppableUntil(
+        formerlyDue: Timestamp,
+        _ policy: PortingPolicy,
+        _ calendar: BusinessCalendar,
+        at time: Timestamp
+    ) {
+        stoppableUntil = stoppableUntil.map {
+            max(
+                policy.stoppableUntil(dueAt, replacing: (formerlyDue, $0), calendar, at: time),
+                pin?.coolsUntil ?? .epoch
+            )
+        }
+    }
+}

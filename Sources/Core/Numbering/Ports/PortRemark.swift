@@ -1,0 +1,13 @@
+/// What one of a port's carriers has written to the other, outside any step.
+package struct PortRemark: Hashable, Sendable {
+    package let party: PortParty
+    package let time: Timestamp
+    package let text: String
+
+    /// How many remarks each party can add to one port.
+    package static let limit: Int = 10
+
+    package init(party: PortParty, time: Timestamp, text: String) {
+        (self.party, self.time, self.text) = (party, time, text)
+    }
+}

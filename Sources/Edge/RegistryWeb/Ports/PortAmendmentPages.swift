@@ -1,0 +1,67 @@
+import Hummingbird
+import Numbering
+import Registry
+import RegistryHTTP
+
+/// The forms of `PortDeskModel`, below the page of a single port and of an order.
+struct PortAmendmentPages: Sendable {
+    let ports: Ports
+    /// The pages that are shown again with the error if a form fails.
+    let single: SinglePortPages
+    let order: PortOrderPages
+
+    private typealias Reader = @Sendable (PageRequest) throws -> AmendPort.Step
+
+    var routes: [PageRoute] {
+        let steps: [(verb: String, operation: Numbering.Operation, read: Reader)] = [
+            ("remark", .listPorts, { .remark($0.form["text"] ?? "") }),
+            ("correct", .requestPort, { .correct(try $0.portDetails()) }),
+            ("now", .requestPort, { _ in .portNow }),
+        ]
+        // An order's own page reschedules it.
+        let move = singleRoute("move", .listPorts) { .move(to: try $0.dueAt(in: ports.calendar(of: $0.number()).zone)) }
+        return steps.map { singleRoute($0.verb, $0.operation, $0.read) }
+            + steps.map { orderRoute($0.verb, $0.operation, $0.read) } + [move]
+    }
+
+    private func singleRoute(_ verb: String, _ operation: Numbering.Operation, _ read: @escaping Reader) -> PageRoute {
+        PageRoute(.post, "/numbers/{number}/port/" + verb, .operation(operation)) { request in
+            try await request.failing({ try await single.show(request, problem: $0) }) {
+                let (number, step, site) = (try request.number(), try read(request), request.site)
+                let zone = ports.calendar(of: number).zone
+                let answer = await ports.amend(portOf: number, step, try request.command())
+                let port = try answer.value(site, reader: request.caller, zone: zone).record.port
+                var notice = port.map { PortWords.result(of: $0, number, site) } ?? ""
+                if case .move = step, port?.proposedDueAt != nil, let losing = port?.losing {
+                    notice = PortWords.dateProposed(to: losing, site)
+                }
+                return request.redirect(
+                    afterPortChange: SinglePortPages.path(number),
+                    notice: Self.notice(step) ?? notice
+                )
+            }
+        }
+    }
+
+    private func orderRoute(_ verb: String, _ operation: Numbering.Operation, _ read: @escaping Reader) -> PageRoute {
+        PageRoute(.post, "/port-orders/{id}/" + verb, .operation(operation)) { request in
+            let id = try PortOrderPages.id(request)
+            return try await request.failing({ try await order.show(request, problem: $0) }) {
+                let step = try read(request)
+                let shown = try await order.portOrders.show(id, caller: request.person()).value(request.site).record
+                let answer = await ports.amend(order: id, step, try request.command())
+                _ = try answer.value(request.site, zone: order.portOrders.zone(of: shown))
+                let notice = Self.notice(step) ?? "The numbers port in one minute."
+                return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
+            }
+        }
+    }
+
+    private static func notice(_ step: AmendPort.Step) -> String? {
+        switch step {
+        case .remark: "Your remark was added."
+        case .correct: "The details were saved."
+        case .move, .portNow: nil
+        }
+    }
+}

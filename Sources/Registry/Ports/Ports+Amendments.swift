@@ -1,0 +1,91 @@
+import Numbering
+import Replication
+import Wire
+
+/// Remarks, corrections, dates and *Port now*.
+extension Ports {
+    /// The size of a number's record from which it takes no more remarks, which leaves room for its carrier's own values.
+    private static let remarkedNumberLimit: Int = 24 << 10
+
+    /// Whether a new port can get *Port now*. An older node would not tell the owner how early that is.
+    var offersPortNow: Bool { !records.hasMembers(below: .sixth) }
+
+    package func amend(portOf number: TelephoneNumber, _ step: AmendPort.Step, _ request: RegistryRequest) async
+        -> Answer<Versioned<NumberRecord>>
+    {
+        await records.deciding(about: number) {
+            let amend = amendment(try step.validated(), calendar(of: number), request)
+            let command = Command(key: RegisterKeys.key(number), decide: amend.decide(number:version:))
+            return await records.run(guarded(command, step, limit: Self.remarkedNumberLimit))
+        }
+    }
+
+    package func amend(order id: Identifier, _ step: AmendPort.Step, _ request: RegistryRequest) async -> Answer<
+        Versioned<PortOrderRecord>
+    > {
+        await .of {
+            let (step, order) = (try step.validated(), try await PortOrderRecord.latest(id, in: records).value().record)
+            let amend = amendment(step, calendar(of: order), request)
+            let command = Command(key: RegisterKeys.key(portOrder: id), decide: amend.decide(order:version:))
+            let answer = await records.run(guarded(command, step, limit: PortOrderRecord.byteLimit))
+            if case .done(let changed, _) = answer, !records.isDryRun {
+                await orderBook.settleFirst(changed.record.numbers, under: changed.record)
+            }
+            return await records.shown(answer, at: command.key, to: request)
+        }
+    }
+
+    /// Returns why a step would be refused on a port that was just read, if it would.
+    package func refusal(of step: AmendPort.Step, on entry: Versioned<NumberRecord>, caller: Caller) -> Refusal? {
+        records.refusal(for: caller, on: entry) {
+            amendment(step, calendar(of: entry.record.number), $0).decide(number:version:)
+        }
+    }
+
+    package func refusal(of step: AmendPort.Step, on entry: Versioned<PortOrderRecord>, caller: Caller) -> Refusal? {
+        records.refusal(for: caller, on: entry) {
+            amendment(step, calendar(of: entry.record), $0).decide(order:version:)
+        }
+    }
+
+    /// Returns the other carrier of the caller's port with the contacts that get its notices, or `nil` if the caller is
+    /// on neither side.
+    package func otherDesk(gaining: OCN, losing: OCN?, for caller: Caller) -> (ocn: OCN, contacts: [OCNRecord.Contact])?
+    {
+        let isLosing = caller.sides(with: losing, against: gaining)
+        guard isLosing || caller.sides(with: gaining, against: losing), let other = isLosing ? gaining : losing else {
+            return nil
+        }
+        return (other, records.tables.ocn(other)?.record.contacts ?? [])
+    }
+
+    private func amendment(_ step: AmendPort.Step, _ calendar: BusinessCalendar, _ request: RegistryRequest)
+        -> AmendPort
+    {
+        AmendPort(context: records.context(request), step: step, policy: policy, calendar: calendar)
+    }
+
+    /// An older node would drop a remark, and announce any of these steps as a new request.
+    private func guarded<Record>(_ command: Command<Record>, _ step: AmendPort.Step, limit: Int) -> Command<Record> {
+        command.refusing { [outdated = records.upgradeNeeded(for: .sixth)] _, next in
+            guard outdated == nil, case .remark = step, next.content(over: nil).count > limit else { return outdated }
+            let rule = "doesn't fit into the port's record; shorten it, or contact the other port desk"
+            return .field(FieldError(field: "text", value: "", rule: rule))
+        }
+    }
+}
+
+extension AmendPort.Step {
+    fileprivate func validated() throws(FieldError) -> Self {
+        switch self {
+        case .remark(let typed):
+            guard let text = try PortDetails.text(typed, "text", atMost: PortDetails.remarksLength),
+                !text.allSatisfy(\.isWhitespace)
+            else { throw FieldError(field: "text", value: "", rule: "must not be blank") }
+            return .remark(text)
+        case .correct(PortDetails.none):
+            throw FieldError(field: "details", value: "", rule: "must have a value to correct")
+        case .correct, .move, .portNow: return self
+        }
+    }
+}
