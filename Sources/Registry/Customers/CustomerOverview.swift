@@ -27,9 +27,11 @@ public struct PendingPort: Sendable {
     public private(set) var numbers: [TelephoneNumber] = []
     /// How many of the numbers will be ported without any further approval.
     public private(set) var approvedCount = 0
-    /// The earliest time at which one of the numbers can port.
+    /// The earliest due date.
     public private(set) var dueAt: Timestamp
-    /// The latest due date.
+    /// The earliest time at which one of the numbers can port, which *Port now* can put before its due date.
+    package private(set) var earliestAt: Timestamp
+    /// The latest due date. It can differ from `dueAt` only for a group of single-number ports.
     public private(set) var lastDueAt: Timestamp
     /// Whether the customer can still stop the port. A port order is closed to changes one minute before its due date.
     public let canStop: Bool
@@ -38,7 +40,8 @@ public struct PendingPort: Sendable {
         id = Self.id(of: port, customer)
         gaining = port.gaining
         isOrder = port.order != nil
-        dueAt = port.portNowFrom ?? port.dueAt
+        dueAt = port.dueAt
+        earliestAt = port.portNowFrom ?? port.dueAt
         lastDueAt = port.dueAt
         self.canStop = canStop
     }
@@ -51,7 +54,8 @@ public struct PendingPort: Sendable {
     mutating func add(_ number: TelephoneNumber, _ port: NumberPort) {
         numbers.append(number)
         if port.state == .approved || port.state == .cooling { approvedCount += 1 }
-        dueAt = min(dueAt, port.portNowFrom ?? port.dueAt)
+        dueAt = min(dueAt, port.dueAt)
+        earliestAt = min(earliestAt, port.portNowFrom ?? port.dueAt)
         lastDueAt = max(lastDueAt, port.dueAt)
     }
 }

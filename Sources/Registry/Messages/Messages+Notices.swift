@@ -79,8 +79,7 @@ extension Messages {
             let (event, adviser) = (notice.event, PortAdviser(notice, of: cause.record, self))
             let announced: Timestamp? =
                 switch event {
-                case .portRequested: cause.record.port.map { $0.portNowFrom ?? $0.dueAt }
-                case .portPending: cause.record.port?.dueAt
+                case .portRequested, .portPending: cause.record.port.map { $0.portNowFrom ?? $0.dueAt }
                 default: nil
                 }
             let readers = notice.audience.flatMap { addressees(of: $0, notice, cause, isAboutPort: adviser != nil) }

@@ -40,7 +40,7 @@ struct PortAdviser {
         case .portPending, .portOrderMoved, .portOrderDateKept:
             stage = .scheduled(disputeBy: port?.disputeDeadline(calendar, at: record.updatedAt))
         case .portOrderDateProposed:
-            stage = .dateProposed(until: port?.proposalLapse(after: .epoch) ?? .latest, agreed: port?.dueAt ?? .latest)
+            stage = .dateProposed(until: port?.proposalLapsesAt ?? .latest, agreed: port?.dueAt ?? .latest)
         case .portRemark: stage = .remarked
         case .portRejected:
             stage = port?.state == .conflict ? .disputed(until: port?.conflictUntil ?? .latest) : .failed

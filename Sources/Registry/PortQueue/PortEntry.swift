@@ -89,7 +89,7 @@ public struct PortEntry: Sendable {
         cause = port.cause
         customer = record.customer
         nextEventAt = port.nextEventAt
-        proposalLapsesAt = port.proposalLapse(after: now)
+        proposalLapsesAt = port.proposal(at: now) == nil ? nil : port.proposalLapsesAt
         isReversed = port.isReversed
         let until = port.changedAt.adding(days: policy.resubmissionDays)
         // A merger may have given the number to the gaining carrier since.

@@ -2,6 +2,8 @@ import Numbering
 import Replication
 import Wire
 
+package typealias PortDesk = (ocn: OCN, contacts: [OCNRecord.Contact])
+
 /// Remarks, corrections, dates and *Port now*.
 extension Ports {
     /// The size of a number's record from which it takes no more remarks, which leaves room for its carrier's own values.
@@ -48,14 +50,22 @@ extension Ports {
         }
     }
 
-    /// Returns the other carrier of the caller's port with the contacts that get its notices, or `nil` if the caller is
-    /// on neither side.
-    package func otherDesk(gaining: OCN, losing: OCN?, for caller: Caller) -> (ocn: OCN, contacts: [OCNRecord.Contact])?
-    {
+    /// Returns the other carrier of the caller's port with the contacts that get its notices. Returns `nil` if the caller
+    /// is on neither side, or once the port can no longer be resubmitted or reversed.
+    package func otherDesk(of port: NumberPort, for caller: Caller) -> PortDesk? {
+        otherDesk(port.gaining, port.losing, endedAt: port.isOpen ? nil : port.changedAt, caller)
+    }
+
+    package func otherDesk(of order: PortOrderRecord, for caller: Caller) -> PortDesk? {
+        otherDesk(order.gaining, order.losing, endedAt: order.state.isOpen ? nil : order.changedAt, caller)
+    }
+
+    private func otherDesk(_ gaining: OCN, _ losing: OCN?, endedAt: Timestamp?, _ caller: Caller) -> PortDesk? {
         let isLosing = caller.sides(with: losing, against: gaining)
-        guard isLosing || caller.sides(with: gaining, against: losing), let other = isLosing ? gaining : losing else {
-            return nil
-        }
+        guard isLosing || caller.sides(with: gaining, against: losing), let other = isLosing ? gaining : losing,
+            records.denial(of: .listPorts, caller: caller, resource: .init(ocn: isLosing ? losing : gaining)) == nil,
+            records.now < endedAt?.adding(days: max(policy.resubmissionDays, policy.reversalDays)) ?? .latest
+        else { return nil }
         return (other, records.tables.ocn(other)?.record.contacts ?? [])
     }
 
@@ -69,8 +79,7 @@ extension Ports {
     private func guarded<Record>(_ command: Command<Record>, _ step: AmendPort.Step, limit: Int) -> Command<Record> {
         command.refusing { [outdated = records.upgradeNeeded(for: .sixth)] _, next in
             guard outdated == nil, case .remark = step, next.content(over: nil).count > limit else { return outdated }
-            let rule = "doesn't fit into the port's record; shorten it, or contact the other port desk"
-            return .field(FieldError(field: "text", value: "", rule: rule))
+            return .field(PortRemark.noRoom)
         }
     }
 }

@@ -43,6 +43,7 @@ package struct AmendPort: Sendable {
             let time = context.time(after: record)
             var port = former
             try apply(to: &port, at: time, by: party)
+            guard port != former || step == .portNow else { return .repeated(record) }
             port.updateStoppableUntil(after: former, policy, calendar, at: time)
             record.port = port
             if step == .portNow {
@@ -87,7 +88,9 @@ package struct AmendPort: Sendable {
             let party = try party(gaining: order.gaining, losing: order.losing)
             if let refusal = context.mismatch(with: version, of: order.provenance) { throw refusal }
             try order.refuseIfClosed()
+            let former = order
             try apply(to: &order, at: max(context.now, order.updatedAt), by: party)
+            guard order != former else { return .repeated(order) }
             context.sign(&order, operation: .requestPort, digest: digest, version: version, previous: order.provenance)
             return .write(order)
         } catch {
@@ -150,9 +153,13 @@ package struct AmendPort: Sendable {
     private func add(_ text: String, to details: inout PortDetails, at time: Timestamp, by party: PortParty)
         throws(Refusal)
     {
-        guard details.conversation.count(where: { $0.party == party }) < PortRemark.limit else {
+        let own = details.conversation.filter { $0.party == party }
+        guard own.count < PortRemark.limit else {
             let rule = "can't be added, because you have made \(PortRemark.limit) remarks; contact the other port desk"
             throw .field(FieldError(field: "text", value: "", rule: rule))
+        }
+        guard own.reduce(text.utf8.count, { $0 + $1.text.utf8.count }) <= PortRemark.byteLimit else {
+            throw .field(PortRemark.noRoom)
         }
         details.conversation.append(PortRemark(party: party, time: time, text: text))
     }

@@ -121,10 +121,11 @@ public struct NumberPort: Hashable, Sendable {
         state == .approved && !wasDisputed ? calendar.disputeDeadline(before: dueAt, at: now) : nil
     }
 
-    /// When it becomes too late to accept the proposed date, or `nil` if no date awaits an answer at `now`.
-    package func proposalLapse(after now: Timestamp) -> Timestamp? {
-        proposedDueAt.map { $0.adding(milliseconds: -PortOrderRecord.cutoff) }.flatMap { now < $0 ? $0 : nil }
-    }
+    /// When it becomes too late to accept the proposed date.
+    package var proposalLapsesAt: Timestamp? { proposedDueAt?.adding(milliseconds: -PortOrderRecord.cutoff) }
+
+    /// The date that awaits the losing carrier's answer. Unlike an order, a single port gets no new version when that lapses.
+    package func proposal(at now: Timestamp) -> Timestamp? { now < proposalLapsesAt ?? .epoch ? proposedDueAt : nil }
 
     /// Moves the port to a new state on behalf of `party`.
     mutating func move(to state: PortState, at time: Timestamp, by party: PortParty?) {

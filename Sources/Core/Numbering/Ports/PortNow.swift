@@ -10,10 +10,17 @@ extension PortingPolicy {
         _ calendar: BusinessCalendar,
         at time: Timestamp
     ) -> Timestamp {
-        let hold = time.adding(milliseconds: max(cooling, carefulCooling))
-        let kept = former.map { dueAt >= $0.dueAt ? $0.until : min($0.until, hold) } ?? hold
+        var kept = endOfHold(from: time)
+        if let former, dueAt < former.dueAt {
+            kept = min(kept, former.until)
+        } else if let former {
+            // A due date that came before the end of the hold period must not shorten that of a later date.
+            kept = former.until < former.dueAt ? former.until : max(kept, former.until)
+        }
         return min(dueAt, max(calendar.startOfDay(due: dueAt), kept))
     }
+
+    func endOfHold(from time: Timestamp) -> Timestamp { time.adding(milliseconds: max(cooling, carefulCooling)) }
 }
 
 extension NumberPort {

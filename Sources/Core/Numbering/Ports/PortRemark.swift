@@ -7,6 +7,15 @@ package struct PortRemark: Hashable, Sendable {
     /// How many remarks each party can add to one port.
     package static let limit: Int = 10
 
+    /// How much of the record they can take, which only text outside ASCII reaches.
+    static let byteLimit: Int = limit * PortDetails.remarksLength
+
+    package static let noRoom: FieldError = FieldError(
+        field: "text",
+        value: "",
+        rule: "doesn't fit into the port's record; shorten it, or contact the other port desk"
+    )
+
     package init(party: PortParty, time: Timestamp, text: String) {
         (self.party, self.time, self.text) = (party, time, text)
     }

@@ -19,7 +19,9 @@ public enum HookEventBody {
             $0.operation = record.provenance.operation
             $0.state = record.state
             $0.ocn = record.ocn
-            if event.kind == .port { $0.port = record.port.map { model($0, version.orderReference) } }
+            if event.kind == .port {
+                $0.port = record.port.map { model($0, version.orderReference, at: record.updatedAt) }
+            }
         }
     }
 
@@ -59,13 +61,15 @@ public enum HookEventBody {
         return String(decoding: event.json.bytes, as: UTF8.self)
     }
 
-    private static func model(_ port: NumberPort, _ orderReference: String?) -> Model<API.HookEventPort> {
+    private static func model(_ port: NumberPort, _ orderReference: String?, at time: Timestamp) -> Model<
+        API.HookEventPort
+    > {
         Model {
             $0.state = port.state
             $0.losing = port.losing
             $0.gaining = port.gaining
             $0.dueAt = port.dueAt
-            if let proposed = port.proposedDueAt { $0.proposedDueAt = proposed }
+            if let proposed = port.proposal(at: time) { $0.proposedDueAt = proposed }
             $0.cause = port.cause
             if let order = port.order { $0.order = order.uuid }
             if let orderReference { $0.orderReference = orderReference }

@@ -64,7 +64,8 @@ extension JSONWriter {
                 port,
                 routingNumber: record.gainingRoutingNumber,
                 orderReference: orderReference,
-                reader: isForPortDesk ? caller : nil
+                reader: isForPortDesk ? caller : nil,
+                now: now
             )
         }
         member("ported_from", record.portedFrom?.description)

@@ -106,7 +106,7 @@ struct PortOrderController: Controller {
         let reversed = await registry.portReversals.reversedNumbers(of: entry.record, checksNumbers: true)
         var model = status(entry).showing(reversed: reversed, of: entry.record)
         if let verdict = await registry.portQueue.verdict(on: entry.record, for: caller) { model.show(verdict) }
-        if let desk = ports.otherDeskModel(gaining: entry.record.gaining, losing: entry.record.losing, for: caller) {
+        if let desk = [Model<API.CarrierContact>](ports.otherDesk(of: entry.record, for: caller)) {
             model.otherDesk = desk
         }
         return Reply(model, version: entry.version)

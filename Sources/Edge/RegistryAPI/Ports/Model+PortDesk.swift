@@ -22,10 +22,10 @@ extension PortDetails {
     }
 }
 
-extension Ports {
-    /// The contacts of the port's other carrier, or `nil` if the caller gets none.
-    func otherDeskModel(gaining: OCN, losing: OCN?, for caller: Caller) -> [Model<API.CarrierContact>]? {
-        let contacts = otherDesk(gaining: gaining, losing: losing, for: caller)?.contacts ?? []
-        return contacts.isEmpty ? nil : contacts.map { Model<API.CarrierContact>($0) }
+extension [Model<API.CarrierContact>] {
+    /// Returns `nil` if there are no contacts to show.
+    init?(_ desk: PortDesk?) {
+        guard let contacts = desk?.contacts, !contacts.isEmpty else { return nil }
+        self = contacts.map { Model<API.CarrierContact>($0) }
     }
 }

@@ -73,7 +73,7 @@ struct PortController: Controller {
             guard record.showsPort(to: caller) || records.mayReadHistory(of: record.resource, caller) else {
                 throw Problem(.notHolder)
             }
-            let desk = record.port.flatMap { ports.otherDeskModel(gaining: $0.gaining, losing: $0.losing, for: caller) }
+            let desk = record.port.flatMap { ports.otherDesk(of: $0, for: caller) }
             return reply(entry, .ok, caller: caller, otherDesk: desk)
         case .available: throw Problem(.notAssigned)
         }
@@ -136,7 +136,7 @@ struct PortController: Controller {
         _ status: HTTPResponse.Status,
         caller: Caller,
         isReplay: Bool = false,
-        otherDesk: [Model<API.CarrierContact>]? = nil
+        otherDesk: PortDesk? = nil
     ) -> Status {
         let head = Model<API.PortStatus> {
             $0.state = API.PortSummary(entry.record.portState)
@@ -144,7 +144,7 @@ struct PortController: Controller {
             if let gaining = entry.record.port?.gaining, ports.lacksRoute(afterPortOf: entry.record) {
                 $0.warnings = PortWarning.noRoute([entry.record.number], at: "carrier \(gaining)").map { [$0.model] }
             }
-            if let otherDesk { $0.otherDesk = otherDesk }
+            if let contacts = [Model<API.CarrierContact>](otherDesk) { $0.otherDesk = contacts }
             guard let port = entry.record.port else { return }
             if port.showsDetails(to: caller), let remarks = port.details.conversationModel { $0.conversation = remarks }
             guard port.isOpen else { return }

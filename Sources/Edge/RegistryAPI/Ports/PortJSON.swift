@@ -9,7 +9,13 @@ extension JSONWriter {
     /// `routingNumber` is the gaining carrier's LRN at the time of the request. The subscriber's CSR details are
     /// included only if `reader` is one of the two carriers or an administrator. Without a `reader`, the port's
     /// routing is reduced to its LRN.
-    mutating func port(_ port: NumberPort, routingNumber: TelephoneNumber?, orderReference: String?, reader: Caller?) {
+    mutating func port(
+        _ port: NumberPort,
+        routingNumber: TelephoneNumber?,
+        orderReference: String?,
+        reader: Caller?,
+        now: Timestamp
+    ) {
         beginObject()
         member("state", port.state.rawValue)
         member("gaining", port.gaining.description)
@@ -18,7 +24,7 @@ extension JSONWriter {
         member("requestedAt", port.requestedAt)
         member("respondBy", port.respondBy)
         member("dueAt", port.dueAt)
-        if let proposed = port.proposedDueAt { member("proposedDueAt", proposed) }
+        if let proposed = port.proposal(at: now) { member("proposedDueAt", proposed) }
         if let earliest = port.portNowFrom { member("portNowFrom", earliest) }
         member("conflictUntil", port.conflictUntil)
         member("silence", port.silence.rawValue)

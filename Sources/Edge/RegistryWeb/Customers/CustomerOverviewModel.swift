@@ -40,6 +40,9 @@ enum CustomerOverviewModel {
             case 0: "\(gaining) has asked to port \(subject) \(when)."
             default: "\(gaining) has asked to port \(subject) \(when). Approved: \(numbers(port.approvedCount))."
             }
+        if port.earliestAt < port.dueAt {
+            text += " The port can take place as early as \(site.clock(port.earliestAt, zone))."
+        }
         if !port.canStop { text += " It is too late to stop this port." }
         return [
             "id": port.id, "text": text, "canStop": port.canStop, "count": numbers(count),

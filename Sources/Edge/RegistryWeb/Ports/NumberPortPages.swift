@@ -21,8 +21,8 @@ struct NumberPortPages: Sendable {
             PageRoute(.post, Self.root + "/port/hand-over", .operation(.handOverNumber), handle: handOver),
             PageRoute(.post, Self.root + "/port/routing", .operation(.requestPort), handle: setRouting),
             step("approve", .approvePort) { _ in .approve(dueAt: nil) },
-            step("reject", .rejectPort) { .reject(try Self.cause($0)) },
-            step("dispute", .disputePort) { .dispute(try Self.cause($0)) },
+            step("reject", .rejectPort) { .reject(try Self.cause($0, for: \.permitsRejection, otherwise: "Dispute")) },
+            step("dispute", .disputePort) { .dispute(try Self.cause($0, for: \.permitsConflict, otherwise: "Reject")) },
             step("cancel", .cancelPort) { _ in .cancel },
             step("restore", .restorePort) { _ in .restore },
             step("resubmit", .resubmitPort) { _ in .resubmit },
@@ -92,10 +92,14 @@ struct NumberPortPages: Sendable {
         }
     }
 
-    private static func cause(_ request: PageRequest) throws -> PortCause {
+    /// One list has the reasons for both buttons.
+    private static func cause(_ request: PageRequest, for fits: (PortCause) -> Bool, otherwise verb: String) throws
+        -> PortCause
+    {
         guard let cause = request.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
             throw Explanation.field("cause", "must be selected from the list")
         }
+        guard fits(cause) else { throw Explanation.field("cause", "belongs to the other button. Choose \(verb) port") }
         return cause
     }
 

@@ -13,6 +13,7 @@ struct PortDeskModel {
     private let proposedDueAt: Timestamp?
     private let portNowFrom: Timestamp?
     private let details: PortDetails
+    private let desk: PortDesk?
     /// Whether an earlier date needs the losing carrier's consent.
     private let hasApproval: Bool
     /// Asks the rules about a step of the visitor.
@@ -25,8 +26,9 @@ struct PortDeskModel {
         (self.request, path, isOrder) = (request, SinglePortPages.path(entry.record.number), false)
         (zone, gaining, losing) = (ports.calendar(of: entry.record.number).zone, port.gaining, port.losing)
         (dueAt, portNowFrom, hasApproval) = (port.dueAt, port.portNowFrom, port.state == .approved)
-        proposedDueAt = port.proposalLapse(after: request.now) == nil ? nil : port.proposedDueAt
+        proposedDueAt = port.proposal(at: request.now)
         details = port.showsDetails(to: caller) ? port.details.readable : .none
+        desk = ports.otherDesk(of: port, for: caller)
         refusal = { ports.refusal(of: $0, on: entry, caller: caller) }
     }
 
@@ -36,6 +38,7 @@ struct PortDeskModel {
         (self.zone, gaining, losing, details) = (zone, order.gaining, order.losing, order.details)
         (dueAt, proposedDueAt, portNowFrom) = (order.dueAt, order.proposedDueAt, order.portNowFrom)
         hasApproval = order.pin == nil && !order.agreed.isEmpty
+        desk = ports.otherDesk(of: order, for: caller)
         refusal = { ports.refusal(of: $0, on: entry, caller: caller) }
     }
 
@@ -85,9 +88,7 @@ struct PortDeskModel {
     }
 
     private var otherDesk: Model? {
-        guard let caller = request.caller,
-            let desk = site.ports.otherDesk(gaining: gaining, losing: losing, for: caller)
-        else { return nil }
+        guard let desk else { return nil }
         let contacts = desk.contacts.map { contact -> Model in
             [
                 "contactName": contact.name, "contactMail": contact.mail,
@@ -100,6 +101,8 @@ struct PortDeskModel {
     private var detailsChange: Model? {
         guard details.corrections < PortDetails.correctionLimit, refusal(.correct(.none)) == nil else { return nil }
         var form = PortDetailsModel.fields(request.form, otherwise: details)
+        // The page can also have these fields for an order's rejected numbers.
+        form["idPrefix"] = "new-"
         form["isUnfolded"] = request.ownAddress.hasSuffix("/correct")
         form["correctionsLeft"] = CountWords.counted(
             Int(PortDetails.correctionLimit - details.corrections),

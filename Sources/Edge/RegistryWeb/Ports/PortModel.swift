@@ -165,44 +165,40 @@ struct PortModel {
     }
 
     private var actions: [PortAction] {
-        func action(
-            _ step: MovePort.Step,
-            _ verb: String,
-            _ label: String,
-            _ style: PortAction.Style,
-            asking: String = ""
+        let path = SinglePortPages.path(record.number)
+        let seen: KeyValuePairs = ["version": "\(entry.version)", "next": next]
+        let approval = PortAction(label: "Approve port", path: path + "/approve", style: .main, fields: seen)
+        let restoration = PortAction(label: "Undo cancellation", path: path + "/restore", style: .plain, fields: seen)
+        // Like a rejection, this names no version, or the gaining carrier could make it fail by changing the port.
+        let cancellation = PortAction(
+            label: request.caller?.role.isServed == true ? "Stop port" : "Cancel port",
+            path: path + "/cancel",
+            style: .danger,
+            question: "The number stays with its current carrier.",
+            fields: ["next": next]
         )
-            -> PortAction?
-        {
-            guard permits(step) else { return nil }
-            let (path, version) = (SinglePortPages.path(record.number) + "/" + verb, "\(entry.version)")
-            return PortAction(
-                label: label,
-                path: path,
-                style: style,
-                question: asking,
-                fields: ["version": version, "next": next]
-            )
-        }
-        let cancelText = request.caller?.role.isServed == true ? "Stop port" : "Cancel port"
         return [
-            portNow, action(.approve(dueAt: nil), "approve", "Approve port", .main),
-            action(.restore, "restore", "Undo cancellation", .plain),
-            action(.cancel, "cancel", cancelText, .danger, asking: "The number stays with its current carrier."),
+            portNow, permits(.approve(dueAt: nil)) ? approval : nil, permits(.restore) ? restoration : nil,
+            permits(.cancel) ? cancellation : nil,
         ].compactMap(\.self)
     }
 
-    /// The form with which the losing carrier rejects a port, or disputes one that it can no longer reject.
+    /// The form with which the losing carrier rejects or disputes a port.
     private var objection: Model? {
         // The rules accept a repeated rejection, for the sake of programs.
-        let rejection = port.isOpen ? causes { .reject($0) } : []
-        let causes = rejection.isEmpty ? causes { .dispute($0) } : rejection
-        guard !causes.isEmpty else { return nil }
-        return [
-            "verb": rejection.isEmpty ? "dispute" : "reject",
-            "label": rejection.isEmpty ? "Dispute port" : "Reject port",
-            "causes": causes, "typedRemarks": request.form["remarks"] ?? "",
-        ]
+        let rejection = port.isOpen ? PortCause.allCases.filter { permits(.reject($0)) } : []
+        let dispute = PortCause.allCases.filter { !rejection.contains($0) && permits(.dispute($0)) }
+        let steps = [("reject", rejection), ("dispute", dispute)].filter { !$0.1.isEmpty }.map {
+            verb,
+            causes -> Model in
+            let options = causes.map { ($0.rawValue, PortWords.cause($0)) }
+            return [
+                "verb": verb, "label": verb.capitalizedFirst + " port",
+                "causes": Choices.model(options, chosen: request.form["cause"]),
+            ]
+        }
+        guard let first = steps.first else { return nil }
+        return first.merging(["objections": steps, "typedRemarks": request.form["remarks"] ?? ""]) { $1 }
     }
 
     private var choices: Model {
@@ -222,11 +218,5 @@ struct PortModel {
             model["resubmitFrom"] = clock(until)
         }
         return model
-    }
-
-    private func causes(_ step: (PortCause) -> MovePort.Step) -> [Model] {
-        PortCause.allCases.filter { permits(step($0)) }.map {
-            ["value": $0.rawValue, "text": PortWords.cause($0)]
-        }
     }
 }
