@@ -18,3 +18,13 @@ extension TimeZones {
         return (first ?? order.removals.first?.numbers.first).map { zone(of: $0, in: records) } ?? .utc
     }
 }
+
+extension Records {
+    /// The zone in which people read a time about a number. Without a number, it is the home country's main zone.
+    package func localZone(of number: TelephoneNumber?) -> CivilZone {
+        if let number { return TimeZones.zone(of: number, in: self) }
+        let policy = tables.policy.numbering
+        let home = policy.customs(of: policy.homePlan?.code)
+        return TimeZones.civilZone(home.document["timeZone"]?.description, around: now).written(for: home)
+    }
+}

@@ -79,6 +79,28 @@ struct WriterTests {
         for part in ["by <Monday>", "approved automatically", "3 numbers", link] { #expect(text.contains(part)) }
     }
 
+    @Test("Messages have national numbers, local times and carriers' names")
+    func local() throws {
+        var writer = MessageWriter(
+            zone: { _ in CivilZone(name: "America/Chicago", offset: -21_600) },
+            pinWord: { $0 == nil ? nil : "PAC" }
+        )
+        writer.homeZone = { CivilZone(name: "America/New_York", offset: -18_000) }
+        writer.national = { _ in "(212) 555-0123" }
+        writer.company = { _ in "Acme" }
+        let blocked = NotificationEvent.wrongPINs(number: Sample.number("12125550123"), until: Sample.noon)
+        let code = NotificationEvent.accessCode(code: "1", expires: Sample.noon)
+        let ending = NotificationEvent.certificateEnding(ocn: try #require(OCN("9104")), ends: Sample.noon)
+        let expected: [(NotificationEvent, Channel, String)] = [
+            (blocked, .sms, "PACs for (212) 555-0123."), (blocked, .sms, "6:00 AM CT"),
+            (blocked, .voice, "\"2. 1. 2. 5. 5. 5. 0. 1. 2. 3.\""), (code, .sms, "7:00 AM ET"),
+            (ending, .mail, "certificate for Acme expires"),
+        ]
+        for (event, channel, text) in expected {
+            #expect("\(writer.content(event, channel: channel))".contains(text), "\(text)")
+        }
+    }
+
     @Test("Voice calls spell out codes and numbers")
     func spelled() {
         let code = NotificationEvent.accessCode(code: "7Q4M-K2XD", expires: Sample.noon)

@@ -284,15 +284,15 @@ extension EventTemplate {
     )
 
     private static let certificateEnding = EventTemplate(
-        subject: "The call-signing certificate for OCN {ocn} expires soon",
+        subject: "The call-signing certificate for {carrier} expires soon",
         mail: [
-            "The last call-signing certificate for OCN {ocn} expires on {ends}. "
+            "The last call-signing certificate for {carrier} expires on {ends}. "
                 + "After that, its calls can't be verified.",
             "Get a new certificate from your certificate authority (CA), add it with this command, "
                 + "and start signing with it:",
             "e164 ocn certificate add {ocn} FILE",
         ],
-        sms: "{service}: the last call-signing certificate for OCN {ocn} expires on {ends}. Add a new one.",
+        sms: "{service}: the last call-signing certificate for {carrier} expires on {ends}. Add a new one.",
         voice: ["This is {service}.", "Your call-signing certificate expires soon. Please add a new one."]
     )
 

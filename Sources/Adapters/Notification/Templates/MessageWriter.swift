@@ -10,6 +10,12 @@ public struct MessageWriter: Sendable {
     private let pinWord: @Sendable (TelephoneNumber?) -> String?
     /// The console's URL, for links that can lead to any node.
     private let origin: String?
+    /// Returns the zone of times that are about no number.
+    package var homeZone: @Sendable () -> CivilZone = { .utc }
+    /// Formats a number for national dialing.
+    package var national: @Sendable (TelephoneNumber) -> String = { $0.description }
+    /// Returns a carrier's name.
+    package var company: @Sendable (OCN) -> String? = { _ in nil }
 
     /// Creates a writer. The registry name in `service` is truncated to 40 characters.
     public init(
@@ -112,7 +118,7 @@ public struct MessageWriter: Sendable {
     private func values(of event: NotificationEvent) -> [String: String] {
         var values = ["service": service]
         if let code = event.code { values["code"] = code }
-        if let expires = event.expires { values["expires"] = Self.text(expires) }
+        if let expires = event.expires { values["expires"] = text(expires, in: homeZone()) }
         switch event {
         case .invitation(let role, let inviter, _, _):
             values.merge(["role": role.words, "inviter": inviter]) { $1 }
@@ -121,7 +127,7 @@ public struct MessageWriter: Sendable {
         case .passwordReset, .accessCode, .passwordChanged, .test:
             break
         case .wrongPasswords(let until):
-            values["until"] = Self.text(until)
+            values["until"] = text(until, in: homeZone())
         case .pinChanged(let number, _), .contactChanged(let number, _), .portLockChanged(let number, _),
             .subscriberPasswordReset(let number):
             values["number"] = number.description
@@ -168,15 +174,18 @@ public struct MessageWriter: Sendable {
         case .portStopped(let number, let gaining):
             values.merge(["number": number.description, "gaining": gaining]) { $1 }
         case .certificateEnding(let ocn, let ends):
-            values.merge(["ocn": ocn.description, "ends": Self.text(ends)]) { $1 }
+            values.merge(["ocn": ocn.description, "ends": text(ends, in: homeZone())]) { $1 }
+            values["carrier"] = company(ocn) ?? "OCN \(ocn)"
         case .mergerCompleted(let source, let target, let moved):
             values.merge(["source": source, "target": target, "moved": moved]) { $1 }
         case .mergerStopped(let source, let target):
             values.merge(["source": source, "target": target]) { $1 }
         case .wrongPINs(let number, let until), .released(let number, let until):
-            values.merge(["number": number.description, "until": Self.text(until)]) { $1 }
+            values.merge(["number": number.description, "until": text(until, in: zone(number))]) { $1 }
         }
-        values["pin"] = pinWord(values["number"].flatMap { TelephoneNumber(e164: $0) }) ?? "PIN"
+        let number = values["number"].flatMap { TelephoneNumber(e164: $0) }
+        if let number { values["number"] = national(number) }
+        values["pin"] = pinWord(number) ?? "PIN"
         return values.mapValues { String($0.prefix(200)) }
     }
 
@@ -193,7 +202,7 @@ public struct MessageWriter: Sendable {
         return values
     }
 
-    private static func text(_ time: Timestamp) -> String { CivilZone.utc.words(time, showsYear: true) }
+    private func text(_ time: Timestamp, in zone: CivilZone) -> String { zone.words(time, showsYear: true) }
 
     private func text(_ deadline: Timestamp, _ number: TelephoneNumber) -> String {
         zone(number).words(deadline: deadline)

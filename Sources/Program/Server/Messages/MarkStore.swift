@@ -1,5 +1,6 @@
 import Notification
 import Numbering
+import PhoneNumbers
 import Registry
 import Synchronization
 
@@ -21,6 +22,18 @@ final class MarkStore: MessageStore {
     func zone(of number: TelephoneNumber) -> CivilZone {
         registry.withLock { $0 }?.ports.calendar(of: number).zone ?? .utc
     }
+
+    func homeZone() -> CivilZone { registry.withLock { $0 }?.records.localZone(of: nil) ?? .utc }
+
+    /// Writes a number as the console does. The system's libphonenumber can be older than a plan, so its text is checked.
+    func national(_ number: TelephoneNumber) -> String {
+        guard let policy = registry.withLock({ $0 })?.countries.policy else { return number.description }
+        let text = PhoneNumberFormatter.national(number, home: policy.homePlan?.code)
+        let reader = NumberReader(plans: policy.plans, home: policy.homePlan)
+        return (try? reader.number(text)) == number ? text : number.description
+    }
+
+    func company(of ocn: OCN) -> String? { registry.withLock { $0 }?.records.tables.company(of: ocn) }
 
     func pinWord(of number: TelephoneNumber?) -> String? {
         guard let policy = registry.withLock({ $0 })?.countries.policy else { return nil }

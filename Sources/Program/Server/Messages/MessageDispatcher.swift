@@ -26,12 +26,16 @@ struct MessageDispatcher: Service, MessageDeliveries {
         let providers = try MessageProviders(configuration)
         guard providers.isAny || configuration.development?.outbox == true else { return nil }
         store = MarkStore()
-        writer = MessageWriter(
+        var writer = MessageWriter(
             service: configuration.messages?.service ?? "e164.space",
             origin: configuration.api.publicURL ?? configuration.members.first { $0.node == configuration.node }?.api,
             zone: store.zone,
             pinWord: store.pinWord
         )
+        writer.homeZone = store.homeZone
+        writer.national = store.national
+        writer.company = store.company
+        self.writer = writer
         let kept =
             providers.isAny ? nil : OutboxProvider(writer: writer, clock: { WallClock.now }, isLandline: isLandline)
         sender = MessageSender(
