@@ -12,6 +12,8 @@ struct DemoCountry: Sendable {
         let lrn: String
         /// The number that `DemoSamples` counts from, with its country code.
         let base: Int
+        /// An area code whose ported numbers `lrn` can't route. The carrier's first number routes them instead.
+        var landlineAreaCode: String?
 
         /// The name of the carrier's persona.
         var name: String { label.prefix { $0 != " " }.lowercased() }
@@ -123,7 +125,8 @@ extension DemoCountry {
             label: "Sample Telecom",
             blocks: ["+44 1632 960xxx", "+44 7700 9003xx"],
             lrn: "+447612",
-            base: 44_1632_960_000
+            base: 44_1632_960_000,
+            landlineAreaCode: "44-161"
         ),
         wireless: Carrier(
             ocn: "MOCK",

@@ -150,6 +150,10 @@ struct DemoSamples {
             _ = try await client.v1.carriers.update(ocn) { $0[json: \.areaLRNs] = [country.areaCode: .string(lrn)] }
             // A routing prefix is not a number that could be allocated.
             if lrn == carrier.number(0) { _ = try await client.v1.numbers.administrative(lrn) }
+            guard let area = carrier.landlineAreaCode else { return }
+            let whole = carrier.number(0)
+            _ = try await client.v1.carriers.update(ocn) { $0[json: \.areaLRNs] = [area: .string(whole)] }
+            _ = try await client.v1.numbers.administrative(whole)
         }
     }
 
