@@ -56,7 +56,7 @@ struct AdministrationTests {
         let web = try await WebFixture()
         let page = try await web.post("/people", as: .ocnManager, ["mail": "new@test.example", "name": "New"]).text
         #expect(
-            page.contains("/register?name=new%40test.example</code>") && page.contains(">Tue, Feb 3, 12:00 PM UTC<")
+            page.contains("/register?name=new%40test.example</code>") && page.contains(">Tue, Feb 3, 7:00 AM ET<")
         )
     }
 

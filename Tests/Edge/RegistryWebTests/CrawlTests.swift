@@ -96,7 +96,7 @@ struct CrawlTests {
         return pages
     }
 
-    @Test("No page has a broken link or is too large", arguments: visitors)
+    @Test("No page has a broken link, shows a time in UTC or is too large", arguments: visitors)
     func links(visitor: WebFixture.Visitor) async throws {
         let web = try await filled()
         let pages = try await crawl(web, as: visitor)
@@ -105,6 +105,13 @@ struct CrawlTests {
         for (path, reply) in pages where !starts.contains(path) {
             #expect([200, 303].contains(reply.status), "\(path) as \(visitor): \(reply.status)")
             #expect(reply.text.utf8.count < Self.weight, "\(path) as \(visitor) has \(reply.text.utf8.count) bytes")
+            // The fixture has no time zone for its messages.
+            guard path != "/outbox" else { continue }
+            let shown = reply.text.utf8.split(separator: UInt8(ascii: "<")).map { piece in
+                String(decoding: piece.drop { $0 != UInt8(ascii: ">") }, as: UTF8.self)
+            }
+            let times = shown.filter { strstr($0, ":") != nil && $0.contains(/\d-\d\dT\d\d:|:\d\d( [AP]M)? UTC/) }
+            #expect(times.isEmpty, "\(path) as \(visitor): \(times)")
         }
     }
 

@@ -34,9 +34,26 @@ struct NoRouteTests {
             as: .subscriber,
             ["csv": "\(WebFixture.number)", "ocn": "073H"]
         )
-        #expect(own.text.contains("The new carrier is Telnyx LLC") && own.text.contains("have no route"))
+        #expect(own.text.contains("The new carrier is Telnyx LLC") && own.text.contains("take calls to"))
+        #expect(!own.text.contains("have no route"))
         let routed = ["csv": number, "routingNumber": "\(home)2129990000", "confirm": ""]
         #expect(try await web.post("/ports/new", as: .carrier, routed).status == 303)
+    }
+
+    @Test("The news that calls fail is a warning, and no part of the notice of success")
+    func banner() async throws {
+        let cookies = try await web.portIn(as: .carrier, ["csv": number]).cookies
+        let notice = try #require(cookies.first { $0.hasPrefix("e164_notice=") })
+        #expect(!notice.contains("route"))
+        #expect(cookies.contains { $0.hasPrefix("e164_warning=") && $0.contains("route") })
+    }
+
+    @Test("An LRN of another carrier is refused with that carrier's name")
+    func foreignLRN() async throws {
+        await web.core.setDefaultLRNs()
+        let fields = ["csv": number, "routingNumber": "\(home)3129990000", "run": "dry"]
+        let page = try await web.post("/ports/new", as: .carrier, fields).text
+        #expect(page.contains("belongs to Telnyx LLC (073H)"))
     }
 
     @Test("Undoing a cancellation asks first, but only if the port has no route", arguments: [false, true])

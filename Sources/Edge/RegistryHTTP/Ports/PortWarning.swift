@@ -8,6 +8,7 @@ package struct PortWarning: Sendable {
     package let detail: String
 
     package var model: Model<API.Warning> { Model(code: code, detail) }
+    package var isAboutRoute: Bool { code == "no-route" }
 
     /// Returns `nil` if there are no numbers.
     package static func noRoute(_ numbers: [TelephoneNumber], at carrier: String, terms: (String) -> String = { $0 })

@@ -4,8 +4,9 @@ import RegistryHTTP
 import Replication
 
 extension Explanation {
-    /// Explains a refusal by the registry. `reader` is needed to say "yours", and a port's times are shown in `zone`.
-    init(_ refusal: Refusal, site: Site, reader: Caller? = nil, zone: CivilZone = .utc) {
+    /// Explains a refusal by the registry. `reader` is needed to say "yours", and times are shown in `zone`, or else
+    /// in the page's.
+    init(_ refusal: Refusal, site: Site, reader: Caller? = nil, zone: CivilZone? = nil) {
         self.init(Problem(refused: refusal))
         let now = site.records.now
         switch refusal {
@@ -87,7 +88,8 @@ extension Explanation {
         case .portState(let state):
             say("The port's status does not allow this action.", "Current status: \(PortWords.state(state)).")
         case .portTooEarly(let until): say("It's too early for this. Try again \(TimeWords.ahead(until, now: now)).")
-        case .portTooLate(let since): say("The deadline for this passed on \(site.deadline(since, zone)).")
+        case .portTooLate(let since):
+            say("The deadline for this passed on \(site.deadline(since, zone ?? site.pageZone)).")
         case .notHolder: say("Only the number's holder can do this.", "Check that you are using the right account.")
         case .denied(let error):
             title = "You don't have permission to do this."
@@ -98,7 +100,7 @@ extension Explanation {
     }
 
     /// Rewords the rules that are about the task rather than about a value, or that name the API's values.
-    private mutating func explain(_ error: FieldError, _ site: Site, _ reader: Caller?, _ zone: CivilZone) {
+    private mutating func explain(_ error: FieldError, _ site: Site, _ reader: Caller?, _ zone: CivilZone?) {
         if let holder = error.currentCarrier {
             let isOwn = reader?.isCarrier(holder) ?? false
             say(
@@ -111,8 +113,10 @@ extension Explanation {
             say("You can't choose your own \(PageCountry.pin).", "Generate a \(PageCountry.pin) instead.")
         } else if error.field == "ocn", error.rule.hasPrefix("is required") {
             say("Choose a carrier.")
+        } else if error.field == "reference", error.rule.hasPrefix("must be unique; customer") {
+            say("Another customer already has this reference.", "Search for the reference to find that customer.")
         } else {
-            title = site.replacingTimestamps(in: title, zone)
+            title = site.readable(title, zone)
         }
     }
 }

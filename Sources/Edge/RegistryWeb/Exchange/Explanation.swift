@@ -94,7 +94,7 @@ package struct Explanation: Error, Sendable {
 
 extension Answer {
     /// Returns the value, or throws the explanation of the failure. See `Explanation` for `reader` and `zone`.
-    func value(_ site: Site, reader: Caller? = nil, zone: CivilZone = .utc) throws(Explanation) -> Value {
+    func value(_ site: Site, reader: Caller? = nil, zone: CivilZone? = nil) throws(Explanation) -> Value {
         switch self {
         case .done(let value, _): return value
         case .rejected(let refusal): throw Explanation(refusal, site: site, reader: reader, zone: zone)

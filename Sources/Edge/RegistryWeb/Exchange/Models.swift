@@ -12,6 +12,22 @@ extension Site {
     /// A carrier's name alone, for sentences.
     func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "\(FieldWords.label("ocn")) \(ocn)" }
 
+    /// Rewords a sentence that was written for the API, with national numbers, carriers' names and local times.
+    func readable(_ text: String, _ zone: CivilZone? = nil) -> String {
+        // An example or a URI shows what to type.
+        let national = text.replacing(/(such as |:)?(\+\d{7,})/) { match -> String in
+            guard match.1 == nil, let number = TelephoneNumber(e164: String(match.2)) else { return String(match.0) }
+            return configuration.national(number)
+        }
+        // Only the words before a code tell it from a year or a count.
+        let codes = /(?:[Cc]arrier |(belongs to |customer of |not include ))([0-9A-Z]{4})(?!\w|-)/
+        let named = national.replacing(codes) { match -> String in
+            guard let ocn = OCN(String(match.2)), records.tables.company(of: ocn) != nil else { return String(match.0) }
+            return String(match.1 ?? "") + carrier(ocn)
+        }
+        return replacingTimestamps(in: named, zone ?? pageZone)
+    }
+
     func carrierModel(_ ocn: OCN?) -> Model? {
         guard let ocn else { return nil }
         return ["ocn": ocn.description, "company": records.tables.company(of: ocn) ?? "not in the table"]
@@ -37,7 +53,7 @@ extension Site {
     func timeModel(_ time: Timestamp) -> Model {
         [
             "iso": time.description, "ago": TimeWords.distance(time, now: records.now),
-            "exact": clock(time, .utc), "date": TimeWords.date(time),
+            "exact": clock(time, pageZone), "date": TimeWords.date(time),
             "left": TimeWords.left(time, now: records.now),
         ]
     }

@@ -13,8 +13,8 @@ extension PageRequest {
         (cookies[Cookies.warning]?.percentDecoded ?? "").prefix(1_000).split(separator: "|").map(String.init)
     }
 
-    func carryRouteWarnings(in redirect: inout Response) {
-        let text = routeWarnings.joined(separator: "|")
+    func carryRouteWarnings(in redirect: inout Response, and others: [String]) {
+        let text = (routeWarnings + others).joined(separator: "|")
         if !text.isEmpty { set(&redirect, Cookies.warning, text.percentEncoded, seconds: 30) }
     }
 }

@@ -191,11 +191,12 @@ package struct PageRequest: Sendable {
     }
 
     /// Redirects to a console path. If the target is not a console path, the visitor is redirected to the home page.
-    func redirect(_ path: String, notice: String? = nil) -> Response {
+    /// `warnings` get their own banners, because a notice looks like good news.
+    func redirect(_ path: String, notice: String? = nil, warnings: [String] = []) -> Response {
         let target = Self.isOwnPath(path) ? path : "/"
         var response = Response(status: .seeOther, headers: [.location: target])
         if let notice { set(&response, Cookies.notice, notice.percentEncoded, seconds: 30) }
-        carryRouteWarnings(in: &response)
+        carryRouteWarnings(in: &response, and: warnings)
         return response
     }
 

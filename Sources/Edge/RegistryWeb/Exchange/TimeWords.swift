@@ -52,14 +52,12 @@ enum TimeWords {
     static func date(_ time: Timestamp) -> String {
         CivilZone.utc.written(for: PageCountry.current.plan).day(time, showsYear: true)
     }
-
-    /// The date and time in UTC with the year, such as `Thu, Mar 12, 2026, 12:00 PM UTC`.
-    static func exact(_ time: Timestamp) -> String {
-        CivilZone.utc.written(for: PageCountry.current.plan).words(time, showsYear: true)
-    }
 }
 
 extension Site {
+    /// The zone of the number that the page is about, or else that of the home country.
+    var pageZone: CivilZone { records.localZone(of: PageCountry.current.number) }
+
     /// Formats a time, such as `Sat, Jan 9, 10:00 PM ET`. A port's times are in its number's zone, so that they read
     /// the same for every party. The year appears only if the time is more than half a year away.
     func clock(_ time: Timestamp, _ zone: CivilZone) -> String {

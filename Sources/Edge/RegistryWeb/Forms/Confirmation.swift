@@ -87,7 +87,7 @@ enum Confirmation {
         }
         let impact = preview.routes.impact
         guard !isRerouting else { return RouteImpact(lost: impact.lost).sentences }
-        return await request.site.routes.warnings(beyondLossesOf: preview)
+        return await request.site.routes.warnings(beyondLossesOf: preview).map { request.site.readable($0) }
             + impact.sentences(losing: preview.entries.lossCounts.map(\.field))
             + LossWords(request: request).lines(preview.entries)
     }

@@ -38,9 +38,8 @@ struct LossWords {
             }
             return "These numbers stay where they are: " + national
         }
-        if loss.field == "dueAt", let old = loss.old, let new = loss.new, let number = request.country.number {
-            let zone = site.ports.calendar(of: number).zone
-            return site.replacingTimestamps(in: "The numbers port on \(new) instead of \(old)", zone)
+        if loss.field == "dueAt", let old = loss.old, let new = loss.new {
+            return site.replacingTimestamps(in: "The numbers port on \(new) instead of \(old)", site.pageZone)
         }
         guard loss.field == "port", let state = loss.new.flatMap(PortState.init(rawValue:)) else { return nil }
         return "The port will be \(PortWords.state(state).lowercased())"
@@ -53,8 +52,11 @@ struct LossWords {
     }
 
     func shown(_ text: String, in field: String) -> String {
-        if [NumberField.ocn.name, NumberField.altSPID.name].contains(field), let ocn = OCN(text) {
+        if [NumberField.ocn, .altSPID, .portedFrom, .originalOCN].map(\.name).contains(field), let ocn = OCN(text) {
             return request.site.carrier(ocn)
+        }
+        if field == NumberField.stateUntil.name {
+            return request.site.replacingTimestamps(in: text, request.site.pageZone)
         }
         if field == NumberField.reachability.name { return text.replacing("100 10 sip ", with: "") }
         if field == NumberField.lock.name { return text.replacing("_", with: " ") }

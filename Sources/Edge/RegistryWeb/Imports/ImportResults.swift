@@ -69,7 +69,7 @@ struct ImportResults<List: MappableList> {
             "isDryRun": TableForm.isDryRun(request), "headingLine": "\(table.headingLine ?? 0)",
             "headline": ImportFigure.sentence(main, otherwise: "No changes"), "others": ImportFigure.sentence(others),
             "warnings": (table.warnings + warnings + report.warnings).map { ["text": $0] as Model },
-            "problems": rejections.map(\.row), "reasons": RejectionModel.groups(rejections),
+            "problems": rejections.map(\.row), "reasons": RejectionModel.groups(rejections, request.site),
             "hasProblems": !rejections.isEmpty,
             "head": head,
             "guessed": (upload.sketch?.columns ?? []).filter(\.isGuess).map(\.name).joined(separator: ", "),

@@ -48,16 +48,16 @@ struct RejectionModel {
     var row: Model { ["line": "\(line)", "detail": advice.isEmpty ? detail : detail + " " + advice, "text": text] }
 
     /// Groups rows by reason, with the most frequent reason first.
-    static func groups(_ rejections: [RejectionModel]) -> [Model] {
+    static func groups(_ rejections: [RejectionModel], _ site: Site) -> [Model] {
         Dictionary(grouping: rejections, by: \.reason).values
             .sorted { ($1.count, $0[0].line) < ($0.count, $1[0].line) }
             .map { group -> Model in
                 let examples = group.prefix(exampleCount).map { rejection -> Model in
-                    let own = rejection.detail == rejection.reason ? "" : rejection.detail
+                    let own = rejection.detail == rejection.reason ? "" : site.readable(rejection.detail)
                     return ["line": "\(rejection.line)", "text": rejection.text, "detail": own]
                 }
                 return [
-                    "reason": group[0].reason, "advice": group[0].advice, "count": "\(group.count)",
+                    "reason": site.readable(group[0].reason), "advice": group[0].advice, "count": "\(group.count)",
                     "figure": CountWords.grouped(group.count),
                     "examples": examples,
                 ]

@@ -99,7 +99,7 @@ enum HistoryModel {
 
     private static func shown(_ text: String?, of field: NumberField?, _ site: Site) -> String {
         switch field {
-        case .stateUntil, .createdAt: site.replacingTimestamps(in: text ?? "", .utc)
+        case .stateUntil, .createdAt: site.replacingTimestamps(in: text ?? "", site.pageZone)
         case .portedFrom, .originalOCN: text.flatMap { OCN($0) }.map(site.carrier) ?? ""
         case .routingNumber:
             text.flatMap { TelephoneNumber(e164: $0) }.map(PageCountry.current.written(lrn:)) ?? shown(text)

@@ -193,9 +193,8 @@ struct OCNPages: Sendable {
             let entry = try await ocns.put(ocn, draft, mustExist: true, request.command()).value(request.site)
             return request.redirect(
                 "/ocns/\(ocn)",
-                notice: (["Routing updated."] + request.site.routes.warnings(about: draft, of: ocn)).joined(
-                    separator: " "
-                ) + "|" + DecisionWords.make(entry.version, start, request.site)
+                notice: "Routing updated.|" + DecisionWords.make(entry.version, start, request.site),
+                warnings: request.site.routes.warnings(about: draft, of: ocn).map { request.site.readable($0) }
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
             return try await show(request, problem: explanation)

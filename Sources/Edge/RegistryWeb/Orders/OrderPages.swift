@@ -108,13 +108,15 @@ struct OrderPages: Sendable {
             model["undo"] = Self.undoPath(job.requestID)
         }
         model["shortfall"] = ReclaimWarning(partlyRestored: job.partlyRestored)?.text
-        let routes = job.isDryRun ? job.routes.sentences : job.routeWarnings.map { PageCountry.terms($0.detail()) }
+        let national = request.site.configuration.national
+        let routes =
+            job.isDryRun ? job.routes.sentences : job.routeWarnings.map { PageCountry.terms($0.detail(national)) }
         let carriers = orders.sentences(naming: job.changedCarriers, to: try request.person())
         model["routes"] = (carriers + routes).map { ["text": $0] as Model }
         if first + results.count < job.position, !results.isEmpty {
             model["more"] = "/orders/" + job.requestID.text.percentEncoded + "?from=\(first + results.count)"
         }
-        return request.page("order", title: "Order", model)
+        return request.page("order", title: job.operation.verb, model)
     }
 
     /// Resubmits a dry-run order as a real one.

@@ -56,9 +56,7 @@ struct PortInModel {
         let result =
             group.isOrder
             ? "Port order submitted for \(PortOrderModel.count(group.numbers.count))." : outlook(of: group)
-        return ([result + rest + form.unusedColumns] + (group.isOrder ? [] : warnings(about: group))).joined(
-            separator: " "
-        )
+        return result + rest + form.unusedColumns
     }
 
     func path(of group: PortInPlan.Group) -> String {
@@ -75,6 +73,8 @@ struct PortInModel {
         let through =
             lrns.isEmpty
             ? "" : PageCountry.terms(" through LRN ") + lrns + (group.routingNumbers.count > 3 ? " and others" : "")
+        let routed = group.numbers.count - group.unrouted.count
+        let calls = group.unrouted.isEmpty ? "Calls" : "Calls to \(CountWords.grouped(routed)) of these numbers"
         return [
             "size": PortOrderModel.count(group.numbers.count), "loser": group.losing.map(site.company) ?? "",
             "ranges": site.ranges(group.numbers, limit: 20), "href": path(of: group),
@@ -82,8 +82,7 @@ struct PortInModel {
             "failure": problem.map { $0.sentence + ($0.isUnknown || group.hasWrongPIN ? " " + $0.advice : "") } ?? "",
             "outlook": outlook(of: group),
             "csr": PortDetailsModel.facts(form.portIn.rows.isEmpty ? .none : group.draft.details),
-            "calls": group.unrouted.count == group.numbers.count
-                ? "" : "Calls then go to \(site.company(plan.gaining))\(through)".asSentence,
+            "calls": routed == 0 ? "" : "\(calls) then go to \(site.company(plan.gaining))\(through)".asSentence,
             "warnings": warnings(about: group).map { ["text": $0] as Model },
             "routingFacts": PortRoutingForm(request: request).facts(ofOrder: group.routing, group.numbers),
         ]
@@ -105,13 +104,22 @@ struct PortInModel {
                 : " It needs the losing carrier's approval.")
     }
 
-    private func warnings(about group: PortInPlan.Group) -> [String] {
-        PortWarning.all(of: group, at: site.company(plan.gaining), terms: PageCountry.terms).map(\.detail)
+    func warnings(about group: PortInPlan.Group) -> [String] {
+        let gaining = site.company(plan.gaining)
+        return PortWarning.all(of: group, at: gaining, terms: PageCountry.terms).map { warning -> String in
+            guard warning.isAboutRoute, request.caller?.role.isServed == true else {
+                return site.readable(warning.detail)
+            }
+            // Subscribers and customers can't set a route.
+            let numbers = site.ranges(group.unrouted, limit: 3)
+            return "\(gaining) can't take calls to \(numbers) yet. Ask that carrier to set up the routing, "
+                + "or calls will fail after the port."
+        }
     }
 
     private func problem(of group: PortInPlan.Group) -> Explanation? {
         do {
-            try PortRoutingForm.checkRows(group.outcome, group.draft.routing)
+            try PortRoutingForm.checkRows(group.outcome, group.draft.routing, site)
             _ = try group.outcome.value(site, reader: request.caller, zone: form.zone)
             return nil
         } catch {

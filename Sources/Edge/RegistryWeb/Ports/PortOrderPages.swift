@@ -73,8 +73,8 @@ struct PortOrderPages: Sendable {
                 request.site.routes.unrouted(in: order),
                 at: request.site.carrier(order.gaining),
                 terms: PageCountry.terms
-            )?
-            .detail
+            )
+            .map { request.site.readable($0.detail) }
         // A refused list returns only to its own form, because the other one removes numbers from the order.
         let isRouting = request.ownAddress.hasSuffix("/routing")
         var list: Model = ["csv": request.form.raw("csv") ?? "", "listColumns": ""]
@@ -134,7 +134,7 @@ struct PortOrderPages: Sendable {
             let plan = await portOrders.plan(of: id, for: try request.command().caller)
             let changes = try await PortRoutingForm(request: request).orderChanges(with: list, in: plan)
             let answer = await portOrders.setRouting(of: id, changes, try request.command())
-            try PortRoutingForm.checkRows(answer, changes)
+            try PortRoutingForm.checkRows(answer, changes, request.site)
             _ = try answer.value(request.site)
             let notice = "The routing was saved." + PortRoutingForm.unusedColumns(of: list)
             return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)

@@ -133,19 +133,19 @@ struct PortRoutingForm {
 
     /// Throws if the registry refused a value from the list, so that the error appears at the list and not at the
     /// order's own field.
-    static func checkRows<Value>(_ answer: Answer<Value>, _ sent: PortOrderRouting.Changes) throws {
+    static func checkRows<Value>(_ answer: Answer<Value>, _ sent: PortOrderRouting.Changes, _ site: Site) throws {
         guard !sent.numbers.isEmpty, case .rejected(.field(let error)) = answer else { return }
         if error.field == "numberRouting" {
             let value = error.value.isEmpty ? "" : " (\(error.value))"
             throw Explanation.field("csv", "can't be used: their routing \(error.rule)\(value)")
         }
         if error.field == NumberField.customer.name, error.value != sent.common.changes.customer?.text {
-            throw Explanation.field("csv", "can't be used: the customer “\(error.value)” \(error.rule)")
+            throw Explanation.field("csv", "can't be used: the customer “\(error.value)” \(site.readable(error.rule))")
         }
         if error.field == NumberField.routingNumber.name, error.value != sent.common.routingNumber?.description {
             throw Explanation.field(
                 "csv",
-                "can't be used: \(PageCountry.terms("each LRN " + error.rule)); correct or delete that column"
+                "can't be used: \(site.readable(PageCountry.terms("each LRN " + error.rule))); correct or delete that column"
             )
         }
     }

@@ -34,7 +34,7 @@ struct DisconnectionPages: Sendable {
             "query": filters, "more": page.next.map { "/reports/disconnected?cursor=\($0)&" + filters } ?? "",
             "rows": page.items.map { row -> Model in
                 [
-                    "number": site.numberModel(row.number), "date": TimeWords.exact(row.time),
+                    "number": site.numberModel(row.number), "date": site.clock(row.time, site.pageZone),
                     "carrier": row.ocn.map(site.carrier) ?? "", "isReassigned": row.isReassigned,
                 ]
             },
