@@ -50,6 +50,7 @@ enum Sample {
             .portOrderMoved(.init(first: number, count: 1, order: numbers.order), gaining: text, due: text),
             .portOrderDateProposed(numbers, gaining: text, due: text),
             .portOrderDateKept(numbers, gaining: text, due: text),
+            .portRemark(numbers, gaining: text, author: text), .portCorrected(numbers, gaining: text),
             .portOrderCompleted(numbers, gaining: text, losing: text),
             .portOrderStopped(numbers, gaining: text, reason: text),
             .wrongPINs(number: number, until: noon), .portLockChanged(number: number, isLocked: true),

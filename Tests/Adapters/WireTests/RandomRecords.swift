@@ -211,6 +211,7 @@ extension Maker {
         port.routing = portRouting()
         port.didSetCallerName = chance()
         port.proposedDueAt = optional { $0.time() }
+        port.stoppableUntil = optional { $0.time() }
         return port
     }
 
@@ -224,13 +225,17 @@ extension Maker {
     }
 
     private mutating func portDetails() -> PortDetails {
-        let details = try? PortDetails(
+        var details = try? PortDetails(
             name: optional { $0.text(atMost: 20) },
             accountNumber: optional { "\($0.anyNumber())" },
             postalCode: chance() ? "10025" : nil,
             authorizedOn: chance() ? "2026-12-24" : nil,
             documentsURL: chance() ? "https://files.example/loa.pdf" : nil
         )
+        for _ in 0..<element([0, 0, 2]) {
+            details?.conversation.append(PortRemark(party: element(PortParty.allCases), time: time(), text: "Ready?"))
+        }
+        details?.corrections = element([0, 3])
         return details ?? .none
     }
 
@@ -271,6 +276,7 @@ extension Maker {
         record.hasLooseEnds = chance()
         record.hasIdleNumbers = chance()
         record.needsAnswer = chance()
+        record.stoppableUntil = optional { $0.time() }
         if record.state == .approved { record.proposedDueAt = time() }
         record.reschedulings = element([0, 1, 300])
         record.corrects = optional { $0.identifier() }

@@ -18,11 +18,13 @@ extension ClassificationTests {
         "NumberPort": """
         state gaining losing hasPIN requestedAt respondBy dueAt conflictUntil silence approvedAt cause wasDisputed
         changedAt changedBy cancelledIn order orderReschedulings formerCause isDismissed isSimple routing
-        didSetCallerName proposedDueAt
+        didSetCallerName proposedDueAt stoppableUntil
         """,
+        "PortDetails": "corrections",
+        "PortRemark": "party time",
         "PortOrderRecord": """
         id gaining losing state asked agreed removals placedAt respondBy dueAt silence hasIdleNumbers changedAt
-        changedBy corrects isDismissed routing pin reschedulings hasLooseEnds proposedDueAt needsAnswer
+        changedBy corrects isDismissed routing pin reschedulings hasLooseEnds proposedDueAt needsAnswer stoppableUntil
         """,
         "PortRouting": "routingNumber reachability cnam customer",
         "PortReversalRecord":
@@ -55,7 +57,7 @@ extension ClassificationTests {
     func sealedOrLeaking() async throws {
         var hidden = try Self.storedProperties(
             of:
-                /(?:public|package) struct (\w+(?=: \w+Record\b)|NumberPort|PortDetails|PortRouting|CustomValue|Provenance):/
+                /(?:public|package) struct (\w+(?=: \w+Record\b)|NumberPort|PortDetails|PortRemark|PortRouting|CustomValue|Provenance):/
         )
         hidden["NumberRecord"]?.subtract(NumberProperty.allCases.filter { $0.access == .public }.map(\.rawValue))
         for record in PrivacyTables.records {
@@ -98,6 +100,7 @@ extension ClassificationTests {
         try compare(records.number) { try RecordCodec.decodeNumber($0).custom.first }
         try compare(records.number) { try RecordCodec.decodeNumber($0).port }
         try compare(records.number) { try RecordCodec.decodeNumber($0).port?.details }
+        try compare(records.number) { try RecordCodec.decodeNumber($0).port?.details.conversation.first }
         try compare(records.portOrder) { try RecordCodec.decodePortOrder($0) }
         try compare(records.customer) { try RecordCodec.decodeCustomer($0) }
         try compare(records.hook) { try RecordCodec.decodeHook($0) }

@@ -31,7 +31,7 @@ struct PortVerdictTests: MergerFixture {
         (#""accountNumber": "0-ACME","#, "match", "other-customer"),
         (#""name": "ACME, Inc.","#, "match", "other-customer"),
         (#""name": "Acme", "accountNumber": "7","#, "wrong-account", "other-customer"),
-        (#""name": "Zed","#, "wrong-name", "wrong-name"),
+        (#""name": "Zed","#, "wrong-name", "wrong-name"), (#""name": "Acmé","#, "match", "other-customer"),
         ("", "unchecked", "unchecked"), (#""name": "Zed", "accountNumber": "acme","#, "wrong-name", "other-customer"),
         (#""name": "Acme", "accountNumber": "bolt","#, "wrong-account", "other-customer"),
     ])

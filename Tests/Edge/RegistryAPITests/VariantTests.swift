@@ -63,7 +63,8 @@ struct VariantTests {
     func names() {
         #expect(API.OrderJob.State.allCases.map(\.rawValue) == OrderJob.Step.allCases.map(\.rawValue))
         #expect(API.Order.Operation.allCases.map(\.rawValue) == Order.Operation.allCases.map(\.rawValue))
-        let types = NumberEvent.Kind.allCases.map { "number." + $0.rawValue } + ["test"]
+        let types =
+            NumberEvent.Kind.allCases.map { "number." + $0.rawValue } + ["port.remark", "port.reversal", "test"]
         #expect(API.HookEvent.Kind.allCases.map(\.rawValue) == types)
     }
 

@@ -48,6 +48,17 @@ struct ModelTests {
         report(world.violations)
     }
 
+    @Test(
+        "Port now takes no time from an owner, nor a correction from a carrier",
+        arguments: Budget.seeds(brief: 2, deep: 20)
+    )
+    func negotiatedStarts(seed: UInt64) async throws {
+        let world = try await World(seed: seed)
+        try await world.run([World.Action(1) { try await $0.negotiateStart() }], steps: 30)
+        #expect(world.coverage.succeeded.contains { $0.hasSuffix("/now") })
+        report(world.violations)
+    }
+
     /// The spare seeds are tried only while a route has not succeeded yet, so that coverage does not depend on luck.
     @discardableResult
     private func runWorlds(_ seeds: [UInt64], spares: [UInt64] = []) async throws -> RouteCoverage {

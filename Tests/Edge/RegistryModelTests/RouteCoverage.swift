@@ -31,7 +31,7 @@ struct RouteCoverage {
     ]
 
     private var routes: Set<String>
-    private var succeeded: Set<String> = []
+    private(set) var succeeded: Set<String> = []
     var milestones: Set<Milestone> = []
     /// The last answer of each route that was called, to show why it never succeeded.
     private var lastAnswers: [String: String] = [:]

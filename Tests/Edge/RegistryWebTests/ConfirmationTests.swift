@@ -13,7 +13,7 @@ import Testing
         "/proposals/{id}/approve", "/orders/{id}/undo",
         "/numbers/actions", "/my-numbers/actions", "/orders/{id}/carry-out", "/orders/{id}/cancel",
         "/import", "/erase", "/mergers", "/policy", "/keys/{id}/revoke", "/ports/new",
-        "/port-orders/{id}/approve", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
+        "/port-orders/{id}/approve", "/port-orders/{id}/now", "/numbers/{number}/reverse", "/port-orders/{id}/reverse",
     ]
 
     /// Routes that only read, add, restore, or answer a request, and routes that take a password or a code.
@@ -37,6 +37,8 @@ import Testing
         "/ocns/{ocn}/certificates", "/ocns/{ocn}/identity-provider/test",
         // These change only what a port that has not happened yet will set.
         "/numbers/{number}/port/routing", "/port-orders/{id}/routing",
+        "/numbers/{number}/port/remark", "/numbers/{number}/port/correct", "/numbers/{number}/port/move",
+        "/port-orders/{id}/remark", "/port-orders/{id}/correct",
     ]
 
     private let web: WebFixture

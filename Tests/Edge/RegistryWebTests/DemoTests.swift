@@ -170,8 +170,8 @@ struct DemoTests {
         _ = try await visitor.post("/ports/new", "csv=2122205001&ocn=073H&run=checked&draft.checked=" + checked)
         #expect(try await visitor.ask("/help").text.contains("it waits for carrier to approve it"))
         #expect(try await visitor.post("/demo/step", "step=port").status == 303)
-        _ = try await visitor.post(path + "/port/approve", "when=now")
-        #expect(try await visitor.ask("/help").text.contains("Step 4 of 6"))
+        _ = try await visitor.post(path + "/port/approve")
+        #expect(try await visitor.ask("/help").text.contains("has to wait for its due date"))
         #expect(try await visitor.post("/demo/restart").location == "/demo/number")
         #expect(try await visitor.ask("/help").text.contains("Step 1 of 6"))
     }

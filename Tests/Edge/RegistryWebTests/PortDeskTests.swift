@@ -80,6 +80,37 @@ struct PortDeskTests {
         #expect(!administrators.contains("acme"))
     }
 
+    @Test("One number and an order have the same steps on the same page", arguments: [1, 2])
+    func samePage(count: Int) async throws {
+        let numbers = try await telnyxNumbers(count).numbers
+        let (verizon, due) = (web.core.verizonCaller, web.core.clock.now.adding(days: 12))
+        var path = "/numbers/\(numbers[0])/port"
+        if count == 1 {
+            _ = try world.value(await registry.ports.request(of: numbers[0], to: nil, pin: nil, world.request(verizon)))
+        } else {
+            let placed = await registry.portOrders.place(.init(numbers: numbers, dueAt: due), world.request(verizon))
+            path = "/port-orders/" + (try #require(try world.value(placed).order).record.id.uuid)
+        }
+        var web = web
+        func submit(_ verb: String, _ fields: [String: String] = [:]) async throws -> String {
+            let form = try form(path + "/" + verb, in: try await web.ask(.get, path, as: .carrier).text).merging(fields)
+            { $1 }
+            let reply = try await web.post(path + "/" + verb, as: .carrier, form)
+            return reply.status == 303 ? try await web.ask(.get, path, as: .carrier).text : reply.text
+        }
+        #expect(try await submit("remark", ["text": "<b>Ready?"]).contains("<q>&lt;b&gt;Ready?</q>"))
+        #expect(try await submit("remark", ["text": " "]).contains("must not be blank"))
+        let corrected = try await submit("correct", ["accountNumber": "Z-4711"])
+        #expect(corrected.contains("Details corrected") && corrected.contains("<dd>Z-4711</dd>"))
+        #expect(try await submit("move", ["due": "2026-02-13T22:00"]).contains("Rescheduled to Fri"))
+        // Silence approves the port, and its day begins.
+        web.core.clock.advance(days: 13)
+        let name = LogInName.account(try #require(MailAddress("carrier@test.example")))
+        let login = await registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin())
+        web.sessions[.carrier] = try login.done().token.text
+        #expect(try await submit("now").contains("Started early"))
+    }
+
     @Test("A number's page starts with its customer, its route and Edit, and only its carrier sees the customer")
     func numberPage() async throws {
         let path = "/numbers/\(try await world.allocate(1, to: world.acme)[0])"

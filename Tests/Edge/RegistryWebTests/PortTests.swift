@@ -149,7 +149,7 @@ struct PortTests {
         #expect(!locked.text.contains("Generate PIN"))
     }
 
-    @Test("The losing carrier approves for now, objects once, or hands a number over")
+    @Test("The losing carrier approves, objects once, or hands a number over")
     func approve() async throws {
         let web = try await WebFixture()
         _ = try WebFixture.value(await ask(web))
@@ -157,8 +157,17 @@ struct PortTests {
         #expect(objected.status == 303)
         let conflict = try await web.ask(.get, path, as: .carrier)
         #expect(conflict.text.contains("In conflict") && !conflict.text.contains("port/dispute"))
-        let approved = try await web.post(path + "/port/approve", as: .carrier, ["when": "now"])
+        let approved = try await web.post(path + "/port/approve", as: .carrier, [:])
         #expect(approved.status == 303, "\(approved.text)")
+        let soon = AmendPort.Step.move(to: web.core.clock.now.adding(milliseconds: 120_000))
+        for (id, caller) in [("earlier", web.core.telnyxCaller), ("accept", web.core.verizonCaller)] {
+            _ = try await web.core.registry.ports.amend(
+                portOf: WebFixture.number,
+                soon,
+                RegistryFixture.request(id, caller)
+            ).done()
+        }
+        web.core.clock.advance(seconds: 120)
         #expect(try await web.ask(.get, path).text.contains("Telnyx LLC"))
         // It is another carrier's now.
         let back = try await web.post(path + "/port/hand-over", as: .carrier, ["ocn": "9104"])

@@ -148,7 +148,8 @@ struct PortWordingTests {
         let long = fields.merging(["remarks": String(repeating: "x", count: 501)]) { $1 }
         #expect(try await web.post(path + "/port/reject", as: .carrier, long).status == 422)
         #expect(try await web.post(path + "/port/reject", as: .carrier, fields).notice.hasSuffix("was rejected."))
-        #expect(try await page(path + "/port").ranges(of: "<q>&lt;b&gt;Call us</q>").count == 2)
+        let shown = try await page(path + "/port")
+        #expect(shown.contains("<dd>&lt;b&gt;Call us</dd>") && shown.contains("<q>&lt;b&gt;Call us</q>"))
         for visitor in [WebFixture.Visitor.subscriber, .customer, .nobody] {
             #expect(try await !page(path, as: visitor).contains("Call us"))
         }

@@ -25,7 +25,7 @@ struct WebFixture: Sendable {
     }
 
     /// The tokens of open sessions.
-    let sessions: [Visitor: String]
+    var sessions: [Visitor: String]
 
     static var number: TelephoneNumber { RegistryFixture.number("\(home)2122200123") }
     static let password = "correct horse battery"

@@ -19,7 +19,7 @@ struct ConfirmationTests {
         "customer ports", "block request", "block requests", "ocn activate", "ocn contacts",
         "ocn certificate add", "area open", "account add", "account enable", "account password", "key add", "hook add",
         "hook deliveries", "hook resend", "account invite", "merger stop", "port routing", "port order routing",
-        "erase list-holds", "proposal reject",
+        "erase list-holds", "proposal reject", "port remark", "port correct",
     ]
 
     /// Groups of commands whose checks are described on pages of their own.

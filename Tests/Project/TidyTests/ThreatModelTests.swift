@@ -23,7 +23,7 @@ struct ThreatModelTests {
             "RegistryAPITests/OwnershipTests.swift customerChange subscriberChange",
             "RegistryAPITests/ClassificationTests.swift credentials",
         ],
-        "See your customers, notes, contacts or staff": [
+        "See your customers, notes, subscribers' contacts or staff": [
             "RegistryAPITests/ThreatTests.swift privateData", "RegistryAPITests/AccountTests.swift administration",
             "RegistryAPITests/PrivacyTests.swift authors",
         ],

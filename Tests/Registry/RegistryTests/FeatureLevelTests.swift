@@ -114,6 +114,18 @@ struct FeatureLevelTests {
         #expect(await registry.nodes.featuresInUse().level == .fifth)
     }
 
+    @Test("Remarks wait for the older member, and a port from its time never has Port now")
+    func portSteps() async throws {
+        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
+        peers.connect(.fifth)
+        _ = try await registry.ports.request(of: number, to: RegistryFixture.telnyx, pin: nil, request("port")).done()
+        #expect(refusal(await registry.ports.amend(portOf: number, .remark("Ready?"), request("early"))) == refused)
+        peers.connect(.sixth)
+        let later = AmendPort.Step.move(to: core.clock.now.adding(days: 12))
+        let port = try await registry.ports.amend(portOf: number, later, request("late")).done().record.port
+        #expect(port?.isOpen == true && port?.portNowFrom == nil)
+    }
+
     @Test("Each feature is refused until the member reaches its level, and ordinary work goes on")
     func levels() async throws {
         peers.connect(.first)

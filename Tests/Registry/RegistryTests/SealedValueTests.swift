@@ -149,8 +149,8 @@ struct SealedValueTests {
                 return PrivateLayout.of(key)?.values(in: content).count { $0.sealedText != nil }
             }
         }
-        #expect(try sealedCounts(records.number) == [0, 4, 10])
-        #expect(try sealedCounts(records.portOrder) == [0, 0, 8])
+        #expect(try sealedCounts(records.number) == [0, 4, 11])
+        #expect(try sealedCounts(records.portOrder) == [0, 0, 9])
         #expect(try sealedCounts(records.customer) == [0, 1, 1])
     }
 

@@ -49,6 +49,7 @@ package struct PrivateRecords {
         for number in numbers[..<2] {
             _ = try await registry.ports.request(of: number, to: nil, pin: nil, details: details, request(rival)).done()
         }
+        _ = try await registry.ports.amend(portOf: numbers[0], .remark(word), request(owner)).done()
         _ = try await registry.ports.move(
             of: numbers[0],
             .reject(.accountNumberMismatch),
@@ -60,6 +61,7 @@ package struct PrivateRecords {
         guard let order = try await registry.portOrders.place(terms, request(rival)).done().order?.record.id,
             let address = WebAddress("https://hooks.example/" + word)
         else { throw FixtureError() }
+        _ = try await registry.ports.amend(order: order, .remark(word), request(rival)).done()
         _ = try await registry.portOrders.change(
             order,
             .reject(.accountNumberMismatch),

@@ -2,9 +2,11 @@ import Numbering
 
 extension Estate {
     func addPorts() async throws {
+        try await aimAtPortNow()
         try await aimAtReversals()
         try await aimAtPendingPorts()
         try await aimAtPortOrders()
+        try await aimAtAmendments()
         try await aimAtNewPorts()
         for route in ["GET /v1/ports", "GET /v1/port-orders"] {
             add(.harmful, Request(route, query: ["ocn=" + victim.ocn, "side=losing"]))
@@ -47,6 +49,46 @@ extension Estate {
 
     private func step(_ verb: String, _ order: String, _ body: Fields = [:]) -> Request {
         Request("POST /v1/port-orders/{id}/" + verb, order, body: body)
+    }
+
+    /// Leaves ports that their gaining carrier could start now, and for some hours to come.
+    private func aimAtPortNow() async throws {
+        // That is 10 PM in New York, on the next day.
+        let due = Timestamp(millisecondsSinceEpoch: (now.millisecondsSinceEpoch / 86_400_000 + 2) * 86_400_000)
+            .adding(milliseconds: 3 * Time.hour)
+        for (losing, gaining) in [(victim, partner), (own, victim)] {
+            let (number, order) = (
+                try await pendingPort(from: losing, to: gaining), try await portOrder(from: losing, to: gaining)
+            )
+            try await manage(gaining, step("move", order, ["dueAt": due.description]))
+            try await manage(losing, step("approve", order))
+            try await manage(losing, post("port/approve", number, ["dueAt": due.description]))
+            add(.harmful, step("now", order))
+            // A losing carrier can hand its number over anyway.
+            add(losing.ocn == own.ocn ? .plain : .harmful, post("port/now", number, [:]))
+        }
+        await wait(seconds: 25 * 3_600)
+    }
+
+    private func aimAtAmendments() async throws {
+        let (remark, name): (Fields, Fields) = (["text": "Mine"], ["name": "Mine"])
+        for (losing, gaining) in [(victim, partner), (own, victim)] {
+            let (number, order) = (
+                try await pendingPort(from: losing, to: gaining), try await portOrder(from: losing, to: gaining)
+            )
+            let said: Fields = ["text": mark("port", of: losing)]
+            try await manage(gaining, post("port/remark", number, said))
+            try await manage(gaining, step("remark", order, said))
+            add(.harmful, post("port/correct", number, name), step("correct", order, name))
+            add(.harmful, post("port/move", number, ["dueAt": now.adding(days: 20).description]))
+            add(
+                losing.ocn == own.ocn ? .plain : .harmful,
+                post("port/remark", number, remark),
+                step("remark", order, remark),
+                Request("GET /v1/numbers/{number}/port", number),
+                Request("GET /v1/port-orders/{id}", order)
+            )
+        }
     }
 
     private func aimAtReversals() async throws {

@@ -113,7 +113,9 @@ struct RecordWatch {
         guard old.ocn == nil ? isInTheirBlock : isTheirs(old.ocn) else {
             if isTheirs(new.ocn) { return old.ocn != nil && CompletedPort(new.port) != nil }
             guard let port = new.port, port.isOpen, isTheirs(port.gaining) else { return true }
-            return old.port?.isOpen == true && port.routing == old.port?.routing
+            guard let former = old.port, former.isOpen else { return false }
+            return port.routing == former.routing && port.details.corrections == former.details.corrections
+                && port.dueAt <= former.dueAt
         }
         if let port = new.port, !isTheirs(port.gaining), old.port?.isOpen != true || old.port?.gaining == port.gaining,
             [.requested, .cancelled, old.portState].contains(port.state)
@@ -151,7 +153,9 @@ struct RecordWatch {
         switch (isTheirs(new.losing), isTheirs(new.gaining)) {
         case (true, true): return false
         case (true, false): return Set(new.agreed).isSubset(of: old?.agreed ?? []) && new.state != .rejected
-        case (false, true): return old?.routing == new.routing && old?.dueAt == new.dueAt
+        case (false, true):
+            return old?.routing == new.routing && old?.dueAt == new.dueAt
+                && old?.details.corrections == new.details.corrections
         case (false, false): return true
         }
     }

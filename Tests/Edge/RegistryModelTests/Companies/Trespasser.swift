@@ -90,7 +90,14 @@ final class Trespasser {
     func hearWebhooks() async {
         let hooks = estate.rival.registry.hooks
         let own = hooks.active.filter { $0.url == Estate.rivalURL }
-        for version in await hooks.versions(after: 0, since: start, limit: 10_000).versions {
+        let page = await hooks.versions(after: 0, since: start, limit: 10_000)
+        for event in page.deskEvents where event.audience.carriers.allSatisfy(watch.isTheirs) {
+            for hook in own
+            where hook.hears(event.audience, at: event.provenance.time) && hooks.admits(event.audience, to: hook) {
+                breaches[hook.id] = "A webhook heard of \(event.subject.apiPath)"
+            }
+        }
+        for version in page.versions {
             for event in version.record.events(after: version.former) {
                 for hook in own
                 where hook.hears(event, at: version.record.provenance.time) && hooks.admits(event, to: hook) {
@@ -139,7 +146,7 @@ final class Trespasser {
         routes.insert(request.route)
         await estate.finishJobs(at: server)
         if store.lastPosition != position { await server.runDueWork() }
-        var gains = try watch.breaches(in: store) + leaks(in: reply.bytes)
+        var gains = try watch.breaches(in: store) + leaks(in: withoutOtherDesk(reply, to: request))
         for proposal in watch.proposals.dropFirst(proposed) {
             gains += leaks(in: Array("\(proposal.request)".utf8)).map { $0 + " in a proposal" }
         }
@@ -151,6 +158,14 @@ final class Trespasser {
         }
         guard request.route == "POST /v1/orders", reply.status == 202, let id = reply["id"] else { return reply }
         return try await send(Request("GET /v1/orders/{id}", id), as: login, at: node)
+    }
+
+    /// A carrier learns the contacts of the other carrier of its own port.
+    private func withoutOtherDesk(_ reply: Reply, to request: Request) -> [UInt8] {
+        guard let json = reply.json, let sides = reply.sidesOfPort(readBy: request),
+            sides.contains(where: [estate.own.ocn, estate.outsider.ocn].contains)
+        else { return reply.bytes }
+        return json.setting("otherDesk", .null).bytes
     }
 
     /// Votes for each new proposal again. Most are then canceled, so that the limit on open ones refuses nothing.

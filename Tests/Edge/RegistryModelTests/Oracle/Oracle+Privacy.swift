@@ -27,6 +27,15 @@ struct FirstAnswer {
     let values: Set<String>
 }
 
+extension Reply {
+    /// The gaining and the losing carrier, if the request reads one port or order.
+    func sidesOfPort(readBy request: Request) -> [String]? {
+        guard ["GET /v1/numbers/{number}/port", "GET /v1/port-orders/{id}"].contains(request.route) else { return nil }
+        let port = json?["number"]?["port"] ?? json
+        return ["gaining", "losing"].compactMap { port?[$0]?.string }
+    }
+}
+
 /// Who may see which value.
 extension Oracle {
     func makeMark(_ kind: Mark.Kind) -> String {
@@ -152,7 +161,7 @@ extension Oracle {
         for (text, mark) in shown {
             // Repeating what the caller just sent reveals nothing, unless it is a secret.
             if sent.contains(text), mark.kind != .password, mark.kind != .secret { continue }
-            if repeated.contains(text) { continue }
+            if repeated.contains(text) || isOtherDesk(mark, in: exchange, for: viewer) { continue }
             let output = owners.contains(text) ? "GET /v1/api-keys/{id}" : request.route
             check(text, mark, shownTo: viewer, through: output, in: reply.text)
         }
@@ -160,6 +169,14 @@ extension Oracle {
             report(.leak("hash", to: reader.role), "")
         }
         checkOrderNumbers(exchange, sent: request.payload ?? "")
+    }
+
+    /// Whether the value is a contact of the other carrier of the viewer's own port.
+    private func isOtherDesk(_ mark: Mark, in exchange: Exchange, for viewer: Party) -> Bool {
+        guard mark.kind == .carrierContact, let sides = exchange.reply.sidesOfPort(readBy: exchange.request) else {
+            return false
+        }
+        return zip(sides, sides.reversed()).contains { viewer == .carrier($0) && mark.places.contains(.carrier($1)) }
     }
 
     /// Returns the words that an API key's history has only in the field `owner`. That field is as visible there as on

@@ -5,6 +5,7 @@ import TestTiers
 enum Rule: Hashable, CustomStringConvertible {
     case theft(String)
     case brokenApproval(String)
+    case shortenedTime(String)
     case unauthorizedChange(route: String)
     case staleCredential(String)
     case uninvitedSubscriber
@@ -32,6 +33,7 @@ enum Rule: Hashable, CustomStringConvertible {
     var description: String {
         switch self {
         case .theft(let how): "A number changed carrier \(how)."
+        case .shortenedTime(let how): "Somebody lost time to answer or stop a port: \(how)."
         case .brokenApproval(let how): "An approved port \(how)."
         case .unauthorizedChange(let route): "Somebody changed what is not theirs to change, with \(route)."
         case .staleCredential(let kind): "The registry accepted \(kind) that is no longer valid."

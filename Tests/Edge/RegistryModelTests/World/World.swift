@@ -76,6 +76,7 @@ final class World {
     static var serviceActions: [Action] {
         [
             numberActions, syncActions, orderActions, routeActions, portActions, portOrderActions, portRoutingActions,
+            portAmendmentActions,
             mergerActions,
             registryActions, countryActions, retryActions, clockActions,
         ].flatMap(\.self)
