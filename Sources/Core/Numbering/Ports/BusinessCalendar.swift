@@ -41,8 +41,9 @@ public struct BusinessCalendar: Hashable, Sendable {
     }
 
     /// Returns the start of the day on which a port is due, which for a port at midnight is the day that ends then.
+    /// That is 12:01 AM, because readers take 12:00 AM for either end of a day.
     func startOfDay(due: Timestamp) -> Timestamp {
-        zone.instant(day: zone.local(due.adding(milliseconds: -1)).day, hour: 0)
+        zone.instant(day: zone.local(due.adding(milliseconds: -1)).day, hour: 0).adding(milliseconds: 60_000)
     }
 
     /// Noon of each public holiday, or day off in its place, in the year that starts at `time`.
