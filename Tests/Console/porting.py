@@ -87,9 +87,11 @@ def porting_tests(demo, person, pages):
         page.press("Reject port").shows("was rejected")
         other.open("/ports").shows("The subscriber did not authorize the port").shows("Resubmit by")
         other.click(other.find(link)).shows("Ann called us").press("Resubmit port")
-        page.open("/numbers/" + number).shows("Awaiting response").press("Port out now")
-        page.shows("is now with Telnyx")
-        other.open("/numbers/" + number).shows("Held by Telnyx")
+        page.open("/numbers/" + number).shows("Awaiting response")
+        assert [b.text for b in page.all(".port-choices button")] == ["Approve port", "Reject port"]
+        page.press("Approve port").shows("The port is approved")
+        assert not page.all(".port-choices form[action$='/approve'], .port-choices form[action$='/reject']")
+        assert other.open(f"/numbers/{number}/port").find("main .card-head .tag").text == "Approved"
 
     @test("Several numbers are asked for at once, each with its own answer")
     def _():

@@ -1,5 +1,6 @@
 """The demo's checklist, followed as a newcomer would, and the absence of its logins on a normal node."""
 
+import datetime
 import subprocess
 import sys
 from collections.abc import Callable
@@ -11,6 +12,7 @@ from urllib.parse import urlsplit
 from browser import PATIENCE, Demo, Page, browser
 from harness import WORDS, check_page, test
 from moving_in import MOVING_IN, move_in
+from two_desks import TWO_DESKS, work_ports_out
 
 # The most clicks that a port may take from the first page. Focusing a field counts as one.
 CLICKS = 5
@@ -131,19 +133,21 @@ def visit_normal_node(demo: Demo, page: Page) -> None:
 
 def story_tests() -> None:
     """Runs these tests in a demo of their own, because the other tests' demo has no sample data."""
-    if WORDS and not any(word in STORY + NORMAL + MOVING_IN for word in WORDS):
+    if WORDS and not any(word in STORY + NORMAL + MOVING_IN + TWO_DESKS for word in WORDS):
         return
     for cast in CASTS:
         run_story(cast)
 
 
 def run_story(cast: Cast) -> None:
-    demo = Demo(sys.argv[1], is_plain=False, country=cast.country)
+    demo = Demo(sys.argv[1], now=datetime.datetime.now(datetime.UTC), is_plain=False, country=cast.country)
     try:
         with browser() as driver:
             test(f"{STORY} ({cast.country})")(lambda: tell_story(demo, Page(driver, demo.address()), cast))
             test(f"{MOVING_IN} ({cast.country})")(lambda: move_in(demo, Page(driver, demo.address()), cast.country))
             if cast is CASTS[0]:
                 test(NORMAL)(lambda: visit_normal_node(demo, Page(driver, demo.address())))
+            # This one comes last, because it moves the clocks forward.
+            test(f"{TWO_DESKS} ({cast.country})")(lambda: work_ports_out(demo, cast.country))
     finally:
         demo.stop()
