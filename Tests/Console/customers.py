@@ -43,7 +43,7 @@ def customer_tests(demo, person, look=lambda page, name: None):
 
         first = order(OWN + [OTHER])
         check_page(page, "/my-numbers")
-        page.open("/my-numbers").shows("53 of your numbers will be ported to Telnyx LLC between")
+        page.open("/my-numbers").shows("53 of your numbers will be ported to Telnyx LLC on")
         look(page, "banner")
         phone = person(account=account, width=390)
         check_page(phone, "/my-numbers")

@@ -72,8 +72,8 @@ class Desks:
         page.press("Port 114 numbers").shows("114 numbers submitted")
         self.look(page, "submitted")
         order, single = [link.get_attribute("pathname") for link in page.all(".port-group a")]
-        assert order.startswith("/port-orders/") and single == "/numbers/" + self.numbers[113], (order, single)
-        return order, single + "/port"
+        assert order.startswith("/port-orders/") and single == f"/numbers/{self.numbers[113]}/port", (order, single)
+        return order, single
 
     def talk(self, path, kind):
         self.look(self.gaining.open(path), kind + "-requested-gaining")
@@ -116,7 +116,7 @@ class Desks:
         self.losing.press("Accept earlier date")
         assert self.due(path) == self.earlier and not self.losing.all("#earlier-date")
         self.look(self.losing, kind + "-accepted-losing")
-        self.gaining.open(path).shows("you can start the port from")
+        self.gaining.open(path).shows("You can choose Port now from")
         assert not self.gaining.all("form[action$='/now']")
 
     def due(self, path):
@@ -125,9 +125,10 @@ class Desks:
         return datetime.datetime.fromisoformat(port["dueAt"])
 
     def port_now(self, path, kind):
-        self.losing.open(path).shows("can start the port at any moment")
+        self.losing.open(path).shows("can choose Port now at any moment")
         assert not self.losing.all("form[action$='/now']")
         self.look(self.losing, kind + "-ready-losing")
+        self.look(self.gaining.open("/ports?view=scheduled").shows("You can port now"), kind + "-ready-queue")
         check_page(self.gaining, path, in_dark=False)
         assert_first_screen(self.gaining, "Port now")
         self.look(self.gaining, kind + "-ready-gaining")
@@ -170,9 +171,10 @@ def work(desks):
     desks.agree_on_earlier_date(order, "order")
 
     desks.talk(single, "port")
+    assert not losing.all(".port-choices .btn-accent"), "the page recommends approving a wrong account number"
     desks.correct(single, "port", "7301")
     # A single port is due so soon that an earlier date would leave no time for Port now.
-    desks.reschedule("port", desks.later)
+    desks.reschedule("port", desks.later).shows("The port is due on")
     assert desks.due(single) == desks.later
     look(gaining, "port-postponed-gaining")
     check_page(losing, single, in_dark=False)

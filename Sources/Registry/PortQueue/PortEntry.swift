@@ -56,6 +56,8 @@ public struct PortEntry: Sendable {
     public private(set) var rejections: [PortOrderRemoval] = []
     /// When the request for an earlier date lapses, if there is one.
     private var proposalLapsesAt: Timestamp?
+    /// When the gaining carrier can choose *Port now*, if nothing else stands in the way.
+    package private(set) var portNowFrom: Timestamp?
     /// The carrier that must answer a request to reverse a port.
     private var respondent: OCN?
     let customer: CustomerID?
@@ -90,6 +92,7 @@ public struct PortEntry: Sendable {
         customer = record.customer
         nextEventAt = port.nextEventAt
         proposalLapsesAt = port.proposal(at: now) == nil ? nil : port.proposalLapsesAt
+        portNowFrom = state == .requested ? nil : port.portNowFrom
         isReversed = port.isReversed
         let until = port.changedAt.adding(days: policy.resubmissionDays)
         // A merger may have given the number to the gaining carrier since.
@@ -116,6 +119,7 @@ public struct PortEntry: Sendable {
         rejections = order.removals.filter { $0.state == .rejected }
         self.customer = customer
         proposalLapsesAt = order.proposalLapsesAt
+        portNowFrom = state == .requested ? nil : order.portNowFrom
         nextEventAt = state == .requested ? order.answerDeadline : state.isOpen ? order.dueAt : nil
         failure = order.lastFailure.flatMap { last in
             let until = last.at.adding(days: policy.resubmissionDays)

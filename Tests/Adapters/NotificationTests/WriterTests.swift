@@ -79,6 +79,19 @@ struct WriterTests {
         for part in ["by <Monday>", "approved automatically", "3 numbers", link] { #expect(text.contains(part)) }
     }
 
+    @Test("Only the gaining carrier is told to choose Port now, and a name's period ends its sentence")
+    func earlyStart() {
+        let numbers = OrderedNumbers(first: Sample.number("12125550123"), count: 1, order: Identifier(high: 1, low: 1))
+        let event = NotificationEvent.portRemark(numbers, gaining: "Acme Inc.", author: "X")
+        for step in [PortAdvice.Step.prepare, .keepInService(disputeBy: nil), .stopThrough(carrier: "X")] {
+            var advice = PortAdvice(step, link: nil)
+            advice.earlyStart = .from("Monday")
+            let text = "\(MessageWriter().message(event, advice: advice, cause: "c", to: .mail("a@b.c")).content)"
+            #expect(text.contains("as early as Monday") && text.contains("Port now") == (step == .prepare))
+            #expect(text.contains("Acme Inc.") && !text.contains("Inc.."))
+        }
+    }
+
     @Test("Messages have national numbers, local times and carriers' names")
     func local() throws {
         var writer = MessageWriter(

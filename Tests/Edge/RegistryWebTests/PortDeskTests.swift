@@ -108,6 +108,7 @@ struct PortDeskTests {
         let name = LogInName.account(try #require(MailAddress("carrier@test.example")))
         let login = await registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin())
         web.sessions[.carrier] = try login.done().token.text
+        #expect(try await web.ask(.get, "/ports?view=scheduled", as: .carrier).text.contains("You can port now"))
         #expect(try await submit("now").contains("Started early"))
     }
 

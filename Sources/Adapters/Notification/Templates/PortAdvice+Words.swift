@@ -2,10 +2,12 @@ import Numbering
 
 extension PortAdvice {
     var paragraphs: [String] {
-        switch earlyStart {
-        case nil: step.paragraphs
-        case .from(let time): ["The port can take place as early as \(time)."] + step.paragraphs
-        case .anyMoment: ["The port can take place at any moment before it is due."] + step.paragraphs
+        guard let earlyStart else { return step.paragraphs }
+        let when =
+            if case .from(let time) = earlyStart { "as early as " + time } else { "at any moment before it is due" }
+        return switch step {
+        case .prepare: step.paragraphs + ["When you are ready, you can choose Port now on the port's page, \(when)."]
+        default: ["The port can take place \(when)."] + step.paragraphs
         }
     }
 }

@@ -31,7 +31,8 @@ struct Template: Hashable, Sendable {
     func filled(_ values: [String: String], fit: (String) -> String) -> String {
         parts.reduce(into: "") { text, part in
             switch part {
-            case .text(let own): text += own
+            // A name such as "Acme Inc." has the sentence's period already.
+            case .text(let own): text += own.dropFirst(text.hasSuffix(".") && own.hasPrefix(".") ? 1 : 0)
             case .value(let name):
                 guard let value = values[name] else { preconditionFailure("the template has no value \(name)") }
                 text += fit(value)

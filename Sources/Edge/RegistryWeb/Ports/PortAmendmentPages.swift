@@ -31,13 +31,16 @@ struct PortAmendmentPages: Sendable {
                 let zone = ports.calendar(of: number).zone
                 let answer = await ports.amend(portOf: number, step, try request.command())
                 let port = try answer.value(site, reader: request.caller, zone: zone).record.port
-                var notice = port.map { PortWords.result(of: $0, number, site) } ?? ""
-                if case .move = step, port?.proposedDueAt != nil, let losing = port?.losing {
-                    notice = PortWords.dateProposed(to: losing, site)
+                let notice = port.map { port in
+                    guard case .move = step else { return PortWords.result(of: port, number, site) }
+                    if port.proposedDueAt != nil, let losing = port.losing {
+                        return PortWords.dateProposed(to: losing, site)
+                    }
+                    return "The port is due on \(site.deadline(port.dueAt, zone))."
                 }
                 return request.redirect(
                     afterPortChange: SinglePortPages.path(number),
-                    notice: Self.notice(step) ?? notice
+                    notice: Self.notice(step) ?? notice ?? ""
                 )
             }
         }

@@ -9,6 +9,7 @@ struct PortDeskModel {
     private let gaining: OCN
     private let losing: OCN?
     private let isOrder: Bool
+    private let state: PortState
     private let dueAt: Timestamp
     private let proposedDueAt: Timestamp?
     private let portNowFrom: Timestamp?
@@ -26,7 +27,7 @@ struct PortDeskModel {
         (self.request, path, isOrder) = (request, SinglePortPages.path(entry.record.number), false)
         (zone, gaining, losing) = (ports.calendar(of: entry.record.number).zone, port.gaining, port.losing)
         (dueAt, portNowFrom, hasApproval) = (port.dueAt, port.portNowFrom, port.state == .approved)
-        proposedDueAt = port.proposal(at: request.now)
+        (state, proposedDueAt) = (port.state, port.proposal(at: request.now))
         details = port.showsDetails(to: caller) ? port.details.readable : .none
         desk = ports.otherDesk(of: port, for: caller)
         refusal = { ports.refusal(of: $0, on: entry, caller: caller) }
@@ -37,7 +38,7 @@ struct PortDeskModel {
         (self.request, path, isOrder) = (request, "/port-orders/" + order.id.uuid, true)
         (self.zone, gaining, losing, details) = (zone, order.gaining, order.losing, order.details)
         (dueAt, proposedDueAt, portNowFrom) = (order.dueAt, order.proposedDueAt, order.portNowFrom)
-        hasApproval = order.pin == nil && !order.agreed.isEmpty
+        (state, hasApproval) = (order.state.portState, order.pin == nil && !order.agreed.isEmpty)
         desk = ports.otherDesk(of: order, for: caller)
         refusal = { ports.refusal(of: $0, on: entry, caller: caller) }
     }
@@ -51,7 +52,7 @@ struct PortDeskModel {
             "canMove": refusal(.move(to: dueAt.adding(milliseconds: 60_000))) == nil,
             "dueValue": request.form.raw("due") ?? String(zone.reading(dueAt).description.prefix(16)),
             "canRemark": refusal(.remark("?")) == nil, "typedRemark": request.form.raw("text") ?? "",
-            "earlyStart": portNow == nil ? PortWords.earlyStart(portNowFrom, by: gaining, zone, request) : "",
+            "earlyStart": portNow == nil ? PortWords.earlyStart(portNowFrom, state, by: gaining, zone, request) : "",
         ]
         model["proposal"] = proposal
         model["otherDesk"] = otherDesk

@@ -62,6 +62,8 @@ struct PortInModel {
     func path(of group: PortInPlan.Group) -> String {
         switch group.stage {
         case .order(let order): "/port-orders/" + order.id.uuid
+        case .port(let port) where port.isOpen && PageRoute.admits(request.caller, .operation(.listPorts)):
+            SinglePortPages.path(group.numbers[0])
         case .port: "/numbers/\(group.numbers[0])"
         case .planned, nil: ""
         }

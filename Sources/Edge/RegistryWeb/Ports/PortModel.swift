@@ -12,6 +12,7 @@ struct PortModel {
     var isOwnPage = false
     /// The first of the actions, which only the port's own page has.
     var portNow: PortAction?
+    private let verdict: PortVerdict?
 
     private var site: Site { request.site }
     private var record: NumberRecord { entry.record }
@@ -23,6 +24,8 @@ struct PortModel {
         self.entry = entry
         self.port = port
         self.next = next
+        let reader = port.showsDetails(to: request.caller) ? request.caller : nil
+        verdict = reader.flatMap { request.site.portQueue.verdict(onPortOf: entry.record, for: $0) }
     }
 
     var model: Model {
@@ -30,7 +33,8 @@ struct PortModel {
             "number": site.numberModel(record.number),
             "portText": port.isReversed ? "Reversed" : PortWords.state(port.state),
             "portTag": PortWords.tag(port.state),
-            "summary": summary, "isPortOpen": port.isOpen, "hasPIN": port.hasPIN,
+            "summary": summary, "isPortOpen": port.isOpen, "isPorted": port.state == .completed,
+            "hasPIN": port.hasPIN,
             "gaining": site.carrierModel(port.gaining) ?? [:], "requested": site.timeModel(port.requestedAt),
             "cause": port.cause.map { PortWords.cause($0) } ?? "",
             "path": SinglePortPages.path(record.number), "version": "\(entry.version)", "next": next,
@@ -42,7 +46,6 @@ struct PortModel {
         if port.showsDetails(to: request.caller) {
             if let order = port.order { model["orderPath"] = "/port-orders/" + order.uuid }
             model["answer"] = port.details.readable.answer ?? ""
-            let verdict = request.caller.flatMap { request.site.portQueue.verdict(onPortOf: entry.record, for: $0) }
             model["csr"] = PortDetailsModel.facts(port.details.readable, besideVerdict: isOwnPage && verdict != nil)
             model["verdict"] = verdict.map { PortVerdictModel.make($0, port.details.readable, request.site) }
         }
@@ -56,7 +59,7 @@ struct PortModel {
                 request
             )
         }
-        model["earlyStart"] = PortWords.earlyStart(port.portNowFrom, by: port.gaining, zone, request)
+        model["earlyStart"] = PortWords.earlyStart(port.portNowFrom, port.state, by: port.gaining, zone, request)
         if port.isOpen, let cause = port.formerCause { model["formerCause"] = PortWords.cause(cause).lowercasedFirst }
         model.merge(choices) { _, new in new }
         return model
@@ -167,7 +170,14 @@ struct PortModel {
     private var actions: [PortAction] {
         let path = SinglePortPages.path(record.number)
         let seen: KeyValuePairs = ["version": "\(entry.version)", "next": next]
-        let approval = PortAction(label: "Approve port", path: path + "/approve", style: .main, fields: seen)
+        let doubt = verdict.flatMap { $0.result.isMismatch ? $0.summary + " The number ports out anyway." : nil }
+        let approval = PortAction(
+            label: "Approve port",
+            path: path + "/approve",
+            style: doubt == nil ? .main : .plain,
+            question: doubt ?? "",
+            fields: seen
+        )
         let restoration = PortAction(label: "Undo cancellation", path: path + "/restore", style: .plain, fields: seen)
         // Like a rejection, this names no version, or the gaining carrier could make it fail by changing the port.
         let cancellation = PortAction(

@@ -19,7 +19,7 @@ struct PortOrderModel {
             "gaining": site.carrierModel(order.gaining) ?? [:], "losing": site.carrierModel(order.losing) ?? [:],
             "due": site.clock(order.dueAt, zone), "dueTime": site.timeModel(order.dueAt),
             "reference": order.reference ?? "", "remarks": order.remarks ?? "", "answer": order.answer ?? "",
-            "isOpen": order.state.isOpen, "hasPIN": order.pin != nil,
+            "isOpen": order.state.isOpen, "isPorted": order.state == .completed, "hasPIN": order.pin != nil,
         ]
         if order.state == .requested {
             model["isLate"] = order.dueAt < request.now.adding(days: 1)
@@ -161,6 +161,7 @@ struct PortOrderModel {
     private var ahead: String {
         switch order.state {
         case .placing: "The numbers are being added. The order will then be sent to the losing carrier."
+        case .approved where order.portNowFrom != nil: "The numbers port automatically when the order is due."
         case .approved:
             "The numbers port automatically. The order can be changed until \(site.clock(order.closesAt, zone))."
         case .moving: "The numbers port automatically. The order can no longer be stopped."

@@ -63,6 +63,7 @@ struct PortQueueModel {
             "due": entry.state.isOpen || entry.state == .completed ? site.clock(shown(entry.dueAt), zone) : "",
             "updated": site.timeModel(entry.changedAt),
         ]
+        row["canPortNow"] = ocn == entry.gaining && entry.portNowFrom ?? .latest <= request.now
         row["verdict"] = entry.verdict.map(PortVerdictModel.brief) ?? ""
         row["verdictTag"] = entry.verdict.map { PortVerdictModel.tag($0.result) } ?? ""
         if let name = entry.verdict?.groups.first?.customer?.name { row["customerName"] = name }

@@ -119,11 +119,19 @@ package enum PortWords {
     }
 
     /// Says from when the gaining carrier can choose *Port now*. The text is empty if it can't.
-    static func earlyStart(_ time: Timestamp?, by gaining: OCN, _ zone: CivilZone, _ request: PageRequest) -> String {
+    static func earlyStart(
+        _ time: Timestamp?,
+        _ state: PortState,
+        by gaining: OCN,
+        _ zone: CivilZone,
+        _ request: PageRequest
+    ) -> String {
         guard let time else { return "" }
-        let who = request.caller?.isCarrier(gaining) == true ? "you" : request.site.company(gaining)
+        let opening = state == .requested ? "After the approval, " : ""
+        let you = opening.isEmpty ? "You" : "you"
+        let who = request.caller?.isCarrier(gaining) == true ? you : request.site.company(gaining)
         let when = time > request.now ? "from " + request.site.clock(time, zone) : "at any moment"
-        return "With everything approved, \(who) can start the port \(when)."
+        return "\(opening)\(who) can choose Port now \(when), instead of waiting until the port is due."
     }
 
     /// A warning if this carrier has entered wrong PINs or is temporarily blocked, and otherwise an empty text.

@@ -179,7 +179,10 @@ enum Navigation {
 
     /// The address of the page that the request is for or is below. The longest match wins.
     private static func currentAddress(among pages: [Page], _ request: PageRequest) -> String? {
-        let asked = request.ownAddress + "/"
+        // A single port's page has an address below its number, but is part of the queue.
+        let parts = request.http.uri.path.split(separator: "/")
+        let isPort = parts.count > 2 && parts[0] == "numbers" && parts[2] == "port"
+        let asked = (isPort ? "/ports" : request.ownAddress) + "/"
         let matches = pages.flatMap { page in
             [address(of: page, request), page.details].compactMap(\.self)
                 .filter { start in ["/", "?"].contains { asked.hasPrefix(start + $0) } }
