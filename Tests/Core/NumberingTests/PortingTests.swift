@@ -161,7 +161,8 @@ struct PortingTests {
 
     @Test("The subscriber can stop a port in its hold period, and can undo that, but the gaining carrier cannot")
     func stopped() throws {
-        let cooling = PortFixture.record(.cooling)
+        var cooling = PortFixture.record(.cooling)
+        cooling.port?.dueAt = Fixture.noon.adding(milliseconds: 3_600_000)
         let stop = PortFixture.move(.cancel, PortFixture.subscriber).decide(current: cooling, version: 3)
         let stopped = try #require(stop.written)
         #expect(stopped.port?.cancelledIn == .cooling && stopped.settled(at: .latest).ocn == Fixture.verizon)

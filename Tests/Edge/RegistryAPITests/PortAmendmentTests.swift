@@ -213,6 +213,37 @@ struct PortAmendmentTests: MergerFixture {
         #expect(try await holder() == "073H")
     }
 
+    @Test("A corrected order that is moved to the end of its time to answer isn't auto-approved")
+    func correctedAndMoved() async throws {
+        let path = try await request(.order)
+        for account in ["1", "2", "3"] {
+            advance(to: try await time("respondBy", of: path).adding(milliseconds: -300_000))
+            #expect(try await correct(path, account).status < 300)
+        }
+        let deadline = try await time("respondBy", of: path)
+        advance(to: deadline.adding(milliseconds: -300_000))
+        try await move(path, to: deadline.adding(milliseconds: 60_000), as: owned.telnyx)
+        clock.advance(days: 1)
+        #expect(try await member("state", of: path) == "expired")
+        #expect(try await holder() == "9104")
+    }
+
+    @Test("A single port keeps its later date when it is resubmitted or restored", arguments: [false, true])
+    func keptDate(hasPIN: Bool) async throws {
+        let path = OwnedNumber.path + "/port"
+        if hasPIN {
+            _ = try await owned.pin(as: owned.verizon)
+            _ = try await owned.port(with: owned.pin(as: owned.verizon))
+            try await move(path, to: day(12), as: owned.telnyx)
+            for verb in ["/cancel", "/restore"] { try await api.must(.post, path + verb, as: owned.telnyx, "{}") }
+        } else {
+            _ = try await request(.single)
+            try await api.must(.post, path + "/reject", as: owned.verizon, #"{"cause": "account-number-mismatch"}"#)
+            try await api.must(.post, path + "/resubmit", as: owned.telnyx, #"{"accountNumber": "acme"}"#)
+        }
+        #expect(try await time("dueAt", of: path) == day(12))
+    }
+
     // MARK: - Port now
 
     @Test("Port now works from the start of the agreed day, as the owner was told", arguments: Kind.allCases)

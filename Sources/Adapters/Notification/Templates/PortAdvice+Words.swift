@@ -6,7 +6,10 @@ extension PortAdvice {
         let when =
             if case .from(let time) = earlyStart { "as early as " + time } else { "at any moment before it is due" }
         return switch step {
-        case .prepare: step.paragraphs + ["When you are ready, you can choose Port now on the port's page, \(when)."]
+        case .prepare:
+            step.paragraphs + [
+                "If no number still awaits an answer, you can choose Port now on the port's page, \(when)."
+            ]
         default: ["The port can take place \(when)."] + step.paragraphs
         }
     }

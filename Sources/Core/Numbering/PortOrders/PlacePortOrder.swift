@@ -191,8 +191,9 @@ extension PortingPolicy {
     func silence(of order: PortOrderRecord, _ calendar: BusinessCalendar) -> PortSilence {
         // A due date at any time on the last business day of the standard porting interval satisfies that interval.
         let earliest = calendar.end(ofBusinessDays: otherDays, after: order.placedAt).adding(days: -1)
-        // A correction can move the response deadline past the order's end.
-        let hasNoTime = order.details.corrections > 0 && order.respondBy > order.closesAt
+        // A correction moves the response deadline, until which the order can still get an earlier date. The owners
+        // must have time to stop the port after they hear of that date.
+        let hasNoTime = order.details.corrections > 0 && endOfHold(from: order.respondBy) > order.closesAt
         return order.dueAt >= earliest && !order.hasIdleNumbers && !order.needsAnswer && !hasNoTime ? silence : .refuses
     }
 }

@@ -254,7 +254,8 @@ public struct MovePort: Sendable {
             restore(&port, at: time)
         case .resubmit where move.to == .requested && !wasConflict:
             port.setDeadlines(policy, calendar, isIdle: current.isIdle, at: time)
-            port.wasDisputed = false
+            // The gaining carrier's switch may not be ready before a date that it has chosen.
+            (port.dueAt, port.wasDisputed) = (max(port.dueAt, former.dueAt), false)
         case .resubmit:
             postpone(&port, at: time)
         }
@@ -273,7 +274,7 @@ public struct MovePort: Sendable {
     /// deadlines are extended if necessary so that at least one business day remains.
     private func restore(_ port: inout NumberPort, at time: Timestamp) {
         guard port.state != .cooling else {
-            port.dueAt = time.adding(milliseconds: max(policy.cooling, policy.carefulCooling))
+            port.dueAt = max(port.dueAt, policy.endOfHold(from: time))
             return
         }
         postpone(&port, at: time)
