@@ -64,7 +64,7 @@ def draft_tests(demo: Demo, person: Callable[..., Page]) -> None:
         account = demo.account("carrier")
         ready(port.fill(name=account["mail"], password=account["password"]).press("Log in")).shows("back in this form")
         assert value(port, "csv") == "+16465550124"
-        port.press("Submit request").shows("must be entered again")
+        port.press("Preview port").shows("must be entered again")
 
         other = ready(person("ocnManager").open("/ports/new#draft=" + draft))
         assert not value(other, "csv") and not other.all("#draft-note")

@@ -43,7 +43,7 @@ def move_in(demo, page, country):
     page.find("#port-routing summary").click()
     page.fill(csv=f"{local}00 to {local}13\n{e164}50 {e164}51", name="Café Dental", accountNumber="471", customer="Café Dental")
     page.find("[name=addCustomer]").send_keys(" ")
-    page.press("Submit request").shows("14 numbers from Newco").shows("through " + route).shows("will be added")
+    page.press("Preview port").shows("14 numbers from Newco").shows("through " + route).shows("will be added")
     page.fill(**{"account." + other: "B-20"}).press("Port 16 numbers").shows("16 numbers submitted")
     first, second = [link.get_attribute("pathname") for link in page.all(".port-group a")]
     assert demo.call("GET", "/v1" + second, demo.carrier(other))["accountNumber"] == "B-20"
@@ -60,7 +60,7 @@ def move_in(demo, page, country):
     page.press("Reschedule order").shows("Newco was asked to accept the earlier date").shows("Withdraw request")
     later = day + datetime.timedelta(days=20)
     rows = ["Number,Account Number,Name,Port Date", f"{local}14,512,Town Library,{later}", f"{local}15,9,Corner Shop,ASAP"]
-    page.open("/ports/new").fill(csv="\n".join(rows)).press("Submit request").shows("Town Library").shows("Corner Shop")
+    page.open("/ports/new").fill(csv="\n".join(rows)).press("Preview port").shows("Town Library").shows("Corner Shop")
     page.press("Port 2 numbers").shows("2 numbers submitted")
     dated = page.find(".port-group a").get_attribute("pathname")
     assert demo.call("GET", "/v1" + dated, demo.file["apiKeys"]["systemAdministrator"])["dueAtLocal"].startswith(f"{later} 22:00")

@@ -98,7 +98,7 @@ def porting_tests(demo, person, pages):
         for number in ["+12125550163", "+12125550164"]:
             pages["carrier"].open("/numbers/" + number).press("Allocate number").shows("The number is yours")
         other = gaining().open("/ports/new")
-        other.fill(csv="(212) 555-0163\n2125550164, 0000-0000-0000-0\nnonsense 1\n").press("Submit request")
+        other.fill(csv="(212) 555-0163\n2125550164, 0000-0000-0000-0\nnonsense 1\n").press("Preview port")
         other.press("Port 2 numbers").shows("awaiting a response").shows("Incorrect PIN").shows("nonsense 1")
 
     @test("Without JavaScript: get a PIN, port, stop a port, reject one, lock")

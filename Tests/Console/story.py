@@ -47,9 +47,9 @@ def port_a_number(page: Page, look: Callable[[str], None], cast: Cast) -> None:
     look("number")
     page.press(f"Generate {cast.pin}").shows("Step 3 of 6")
     look("pin")
-    follow(page, f"Continue as {cast.gaining}").shows(f"You now work for {cast.gaining}")
+    follow(page, f"Continue as {cast.gaining}").shows("1 number can be ported").shows(f"You now work for {cast.gaining}")
     look("request")
-    page.click(page.find("#port-form .btn-accent")).shows("Step 4 of 6")
+    page.click(page.find("#port-results .btn-accent")).shows("Step 4 of 6")
     look("ported")
 
 

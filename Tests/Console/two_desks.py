@@ -67,7 +67,7 @@ class Desks:
         rows = [f"{number},7110,Harbor Hotel,{self.later:%Y-%m-%d}" for number in self.numbers[:113]]
         rows.append(f"{self.numbers[113]},7310,Quay Bakery,ASAP")
         page = self.gaining.open("/ports/new").paste("csv", ["Number,Account Number,Name,Port Date", *rows])
-        page.press("Submit request").shows("Harbor Hotel").shows("Quay Bakery")
+        page.press("Preview port").shows("Harbor Hotel").shows("Quay Bakery")
         self.look(page, "list")
         page.press("Port 114 numbers").shows("114 numbers submitted")
         self.look(page, "submitted")

@@ -174,6 +174,9 @@ static const cconsole_file files[] = {
     {"templates/disconnected.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/disconnected.mustache"
     , 0}},
+    {"templates/download.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/download.mustache"
+    , 0}},
     {"templates/edit-state.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/edit-state.mustache"
     , 0}},

@@ -56,7 +56,7 @@ public struct PortEntry: Sendable {
     public private(set) var rejections: [PortOrderRemoval] = []
     /// When the request for an earlier date lapses, if there is one.
     private var proposalLapsesAt: Timestamp?
-    /// When the gaining carrier can choose *Port now*, if nothing else stands in the way.
+    /// When the gaining carrier can choose *Port now*, or `nil` while an approval is missing.
     package private(set) var portNowFrom: Timestamp?
     /// The carrier that must answer a request to reverse a port.
     private var respondent: OCN?

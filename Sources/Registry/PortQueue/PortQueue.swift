@@ -160,8 +160,7 @@ public final class PortQueue: Sendable {
 
 extension PortQueueQuery {
     fileprivate func admits(_ entry: PortEntry, of ocn: OCN?) -> Bool {
-        guard view.includes(entry), state ?? entry.state == entry.state, isOrder ?? entry.isOrder == entry.isOrder
-        else { return false }
+        guard view.includes(entry) else { return false }
         if let after, PortQueuePosition(of: entry) <= after { return false }
         guard let side, let ocn else { return true }
         return ocn == (side == .gaining ? entry.gaining : entry.losing)

@@ -47,9 +47,6 @@ public struct PortQueueQuery: Sendable {
     /// The numbers that `text` stands for, if it is a range or a list.
     package var numbers: Set<TelephoneNumber> = []
     public var side: PortsQuery.Side?
-    public var state: PortState?
-    /// Whether to list only port orders (true) or only single numbers (false).
-    public var isOrder: Bool?
     public var sort = Sort.deadline
     public var isDescending = false
     /// How many matching entries to skip.

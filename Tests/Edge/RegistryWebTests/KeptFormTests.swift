@@ -64,7 +64,7 @@ struct KeptFormTests {
     @Test("A long list is kept too, with its checkboxes")
     func large() async throws {
         let list = (1_000..<2_000).map { "212220\($0)" }.joined(separator: "%0A")
-        let reply = try await submitLate("/ports/new", from: "/ports/new", "complex=1&run=dry&csv=" + list)
+        let reply = try await submitLate("/ports/new", from: "/ports/new", "complex=1&csv=" + list)
         let page = try await logIn("carrier", after: reply).text
         #expect(page.contains("2122201998\n2122201999</textarea>"))
         #expect(page.contains(#"name="complex" value="1" checked"#))

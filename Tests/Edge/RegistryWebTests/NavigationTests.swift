@@ -35,7 +35,7 @@ struct NavigationTests {
     @Test(
         "A page unfolds its entry alone, and is marked there",
         arguments: [
-            ("/ports", "Ports", "/ports"), ("/ports?kind=order&q=1", "Ports", "/ports"),
+            ("/ports", "Ports", "/ports"), ("/ports?view=all&q=1", "Ports", "/ports"),
             ("/ports/new", "Ports", "/ports/new"), ("/port-reversals", "Ports", "/port-reversals"),
             ("/jobs", "Numbers", "/jobs"), ("/numbers/+12122200123", "Numbers", "/numbers"),
             ("/reports/disconnected", "Reports", "/reports/disconnected"), ("/ocns/9104", "Settings", "/ocns/9104"),

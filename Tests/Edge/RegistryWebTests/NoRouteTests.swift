@@ -26,7 +26,7 @@ struct NoRouteTests {
         let order = try await web.post(
             "/ports/new",
             as: .carrier,
-            ["csv": number, "due": "2026-02-20T22:00", "run": "real"]
+            ["csv": number, "due": "2026-02-20T22:00"]
         )
         #expect(order.location == nil && order.text.contains("have no route after the port"))
         let own = try await web.post(
@@ -37,7 +37,7 @@ struct NoRouteTests {
         #expect(own.text.contains("The new carrier is Telnyx LLC") && own.text.contains("take calls to"))
         #expect(!own.text.contains("have no route"))
         let routed = ["csv": number, "routingNumber": "\(home)2129990000", "confirm": ""]
-        #expect(try await web.post("/ports/new", as: .carrier, routed).status == 303)
+        #expect(try await web.portIn(as: .carrier, routed).status == 303)
     }
 
     @Test("The news that calls fail is a warning, and no part of the notice of success")

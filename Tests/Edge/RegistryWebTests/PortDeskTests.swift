@@ -71,7 +71,8 @@ struct PortDeskTests {
         #expect(try await page("/ports?q=\(one)+\(other)").contains(">2 ports<"))
         #expect(try await page("/ports?q=\(one)+to+\(other)").contains(">3 ports<"))
         #expect(try await page("/numbers?q=\(one)+\(other)").contains("not a list"))
-        #expect(try await page("/ports/export?kind=single").split(whereSeparator: \.isNewline).count == 53)
+        #expect(try await page("/ports/export").split(whereSeparator: \.isNewline).count == 54)
+        #expect(try await page("/numbers?q=acme").contains("/numbers?customer=\(world.acme)"))
         #expect(try await page("/ports/export?format=xlsx").hasPrefix("PK"))
         let export = try await page("/port-orders/\(id.uuid)/export")
         #expect(export.contains("\(numbers[53].digits),Awaiting response,,acme,acme,\(id.uuid),SECRET"), "\(export)")
@@ -167,7 +168,7 @@ struct PortDeskTests {
     func correctedOrder() async throws {
         let numbers = try await telnyxNumbers(4).numbers
         let typed = [
-            "csv": "212-736-0000 to 212-736-0003", "due": "2026-02-20T22:00", "run": "real", "name": "Zenith",
+            "csv": "212-736-0000 to 212-736-0003", "due": "2026-02-20T22:00", "name": "Zenith",
             "accountNumber": "4711", "documentsURL": "https://files.example/loa",
         ]
         let path = try #require(try await web.portIn(as: .carrier, typed).location)
@@ -185,8 +186,8 @@ struct PortDeskTests {
         #expect(try await page("/ports").contains("Order for 3 of 4 numbers"))
         let export = try await page("/ports/export")
         #expect(export.contains("1 of 4 numbers rejected: the account") && export.contains(",4,1"), "\(export)")
-        let fields = try WebFixture.portForm(in: rejected).merging(["accountNumber": "4712", "run": "real"]) { $1 }
-        let new = try #require(try await web.post("/ports/new", as: .carrier, fields).location)
+        let fields = try WebFixture.portForm(in: rejected).merging(["accountNumber": "4712"]) { $1 }
+        let new = try #require(try await web.portIn(as: .carrier, fields).location)
         let correction = try await order(at: new)
         #expect(correction.numbers == [numbers[1]] && correction.details.name == "Zenith")
         #expect(correction.details.accountNumber == "4712")
@@ -201,10 +202,26 @@ struct PortDeskTests {
         #expect(try await attention("/home") == ["0", "0"])
     }
 
+    @Test("Numbers that failed for different reasons are resubmitted one reason at a time")
+    func reasons() async throws {
+        let numbers = try await telnyxNumbers(4).numbers
+        let typed = ["csv": "212-736-0000 to 212-736-0003", "due": "2026-02-20T22:00"]
+        let path = try #require(try await web.portIn(as: .carrier, typed).location)
+        for (cause, rejected) in [(PortCause.numberNotServed, numbers[..<1]), (.notAuthorised, numbers[1..<3])] {
+            web.core.clock.advance(seconds: 1)
+            let (id, request) = (try await order(at: path).id, world.request(telnyx))
+            _ = try world.value(await registry.portOrders.change(id, .reject(cause), numbers: Array(rejected), request))
+        }
+        for expected in [numbers[1..<3], numbers[..<1]] {
+            let placed = try await web.portIn(as: .carrier, WebFixture.portForm(in: try await page(path)))
+            #expect(try await order(at: placed.location).numbers == Array(expected))
+        }
+    }
+
     @Test("A merger leaves nothing to correct for the numbers that it gave to the gaining carrier")
     func merged() async throws {
         let numbers = try await telnyxNumbers(4).numbers
-        let typed = ["csv": "212-736-0000 to 212-736-0002", "due": "2026-02-20T22:00", "run": "real"]
+        let typed = ["csv": "212-736-0000 to 212-736-0002", "due": "2026-02-20T22:00"]
         let path = try #require(try await web.portIn(as: .carrier, typed).location)
         let (id, cause) = (try await order(at: path).id, PortCause.numberNotServed)
         let rejected = Array(numbers[..<2])
@@ -212,8 +229,8 @@ struct PortDeskTests {
             await registry.portOrders.change(id, .reject(cause), numbers: rejected, world.request(telnyx))
         )
         let again = typed.merging(["csv": "\(numbers[0])", "corrects": id.uuid]) { $1 }
-        let correction = try #require(try await web.post("/ports/new", as: .carrier, again).location)
-        _ = try await web.post("/ports/new", as: .carrier, ["csv": "\(numbers[3])"])
+        let correction = try #require(try await web.portIn(as: .carrier, again).location)
+        _ = try await web.portIn(as: .carrier, ["csv": "\(numbers[3])"])
         _ = try world.value(await registry.ports.move(of: numbers[3], .reject(cause), world.request(telnyx)))
         #expect(try await attention("/home") == ["2", "2"])
 
@@ -233,7 +250,7 @@ struct PortDeskTests {
     func correctedPort() async throws {
         let number = try await telnyxNumbers(1).numbers[0]
         let path = "/numbers/\(number)/port"
-        _ = try await web.post("/ports/new", as: .carrier, ["csv": "\(number)", "accountNumber": "4711"])
+        _ = try await web.portIn(as: .carrier, ["csv": "\(number)", "accountNumber": "4711"])
         _ = try world.value(
             await registry.ports.move(of: number, .reject(.accountNumberMismatch), world.request(telnyx))
         )

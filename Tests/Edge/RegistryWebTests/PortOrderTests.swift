@@ -15,16 +15,15 @@ struct PortOrderTests {
         let second = RegistryFixture.number("\(home)2127360777")
         let allocate = RegistryFixture.request("second", web.core.verizonCaller)
         _ = await web.core.registry.numbers.allocate(second, to: nil, changes: .none, allocate)
-        var fields = [
-            "csv": "\(WebFixture.number)\n\(second)\n", "due": "2026-02-07T22:00", "ocn": "073H", "run": "dry",
+        let fields = [
+            "csv": "\(WebFixture.number)\n\(second)\n", "due": "2026-02-07T22:00", "ocn": "073H",
             "reference": "<b>PO-7</b>",
         ]
         let check = try await web.post("/ports/new", as: .systemAdministrator, fields)
         #expect(check.status == 200 && check.text.contains("2 numbers can be ported"), "\(check.text)")
         // By the clocks where the numbers are.
         #expect(check.text.contains(home.choose(us: "Sat, Feb 7, 10:00 PM ET", gb: "Sat 7 Feb, 22:00 London time")))
-        fields["run"] = "real"
-        let placed = try await web.post("/ports/new", as: .systemAdministrator, fields)
+        let placed = try await web.portIn(as: .systemAdministrator, fields)
         let path = try #require(placed.location)
         let desk = try await web.ask(.get, "/ports", as: .carrier)
         #expect(desk.text.contains(path) && desk.text.contains("Approve or reject") && !desk.text.contains("<b>PO-7"))
@@ -76,7 +75,7 @@ struct PortOrderTests {
         #expect(try await picking()["through\(numbers[112].digits)"] == "\(numbers[0])")
         let rejection = try await picking().merging(["cause": "not-authorised", "csv": "\(numbers[10])"]) { $1 }
         #expect(try await web.post(path + "/reject", as: .carrier, rejection).status == 303)
-        #expect(try await web.ask(.get, path, as: .carrier).text.matches(of: /class="number-cell"/).count == 3)
+        #expect(try await web.ask(.get, path, as: .carrier).text.matches(of: /class="number-cell/).count == 3)
 
         let none = try await web.post(path + "/approve", as: .carrier, try await picking())
         #expect(none.status == 422 && none.text.contains(#"id="pick-numbers" open"#))

@@ -55,7 +55,7 @@ struct PortRoutingPageTests {
     /// Requests the first number with every routing field, and returns the path of the port's page.
     private func requestPort() async throws -> String {
         let fields = Self.typed.merging(["csv": "\(numbers[0])"]) { $1 }
-        let reply = try await submit("/ports/new", on: try await page("/ports/new"), fields)
+        let reply = try await web.portIn(as: .carrier, fields)
         try #require(reply.status == 303)
         return "/numbers/\(numbers[0])/port"
     }
@@ -80,7 +80,7 @@ struct PortRoutingPageTests {
 
     @Test("An error names its field, and the form keeps what was typed", arguments: ["routingNumber", "customer"])
     func refused(field: String) async throws {
-        let list = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "run": "real"]
+        let list = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00"]
         let fields = Self.typed.merging(list) { $1 }.merging([field: "wrong"]) { $1 }
         for due in ["", "2026-02-20T22:00"] {
             let reply = try await web.post("/ports/new", as: .carrier, fields.merging(["due": due]) { $1 })
@@ -164,8 +164,9 @@ struct PortRoutingPageTests {
 
         let step = ChangePortOrder.Step.reject(.notAuthorised)
         _ = try world.value(await registry.portOrders.change(original.id, step, numbers: [numbers[0]], telnyx))
-        let edits = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "run": "real", "cnam": ""]
-        let resubmitted = try await submit(new, on: try await page(path), edits)
+        let edits = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "cnam": ""]
+        let preview = try await submit(new, on: try await page(path), edits).text
+        let resubmitted = try await submit(new, on: preview, edits.merging(["run": "checked"]) { $1 })
         let correctionPath = try #require(resubmitted.location)
         let routing = try await order(at: correctionPath).routing.common
         #expect(routing.cnam == nil && routing.routingNumber == Self.lrn && routing.customer == world.bolt)

@@ -71,8 +71,8 @@ struct PortTests {
             as: .systemAdministrator,
             ["csv": WebFixture.number.description, "pin": text, "ocn": "073H"]
         )
-        // An empty field is a request without a PIN.
-        #expect(asked.status == (text.isEmpty ? 303 : 422))
+        // An empty field previews a request without a PIN.
+        #expect(asked.status == (text.isEmpty ? 200 : 422))
         if text.utf8.count > 4 {
             #expect(!set.text.contains(text) && !asked.text.contains(text))
         }

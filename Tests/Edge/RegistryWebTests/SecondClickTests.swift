@@ -19,6 +19,8 @@ struct SecondClickTests {
         await web.core.setDefaultLRNs()
         let typed = ["csv": "\(WebFixture.number)", "pin": pin, "ocn": "073H"]
         var page = try await web.post(Self.path, as: .systemAdministrator, typed)
+        // The preview notices a mistyped PIN, and only the request checks a well-formed one.
+        if page.status == 200 { page = try await web.portIn(as: .systemAdministrator, typed) }
         for _ in 0..<2 {
             #expect(page.text.contains("Enter the PIN again") && !page.text.contains(pin))
             #expect(page.text.firstMatch(of: /placeholder="[^"]*\w{4}-\w{4}-\w{4}/) == nil)
@@ -26,7 +28,10 @@ struct SecondClickTests {
             #expect(page.status == 422 && page.text.contains("must be entered again"))
         }
         #expect(try await !port(web))
-        let fresh = try await web.post(Self.path, as: .systemAdministrator, typed.filter { $0.key != "pin" })
+        let bare = typed.filter { $0.key != "pin" }
+        let preview = try await web.post(Self.path, as: .systemAdministrator, bare)
+        #expect(try await !port(web) && preview.text.contains("no name or account number"))
+        let fresh = try await web.portIn(as: .systemAdministrator, bare)
         #expect(fresh.notice.contains("is awaiting a response"))
         #expect(try await port(web))
     }
@@ -35,8 +40,8 @@ struct SecondClickTests {
     func unknownOutcome() async throws {
         let web = try await WebFixture()
         await web.core.setDefaultLRNs()
-        let typed = ["csv": "\(WebFixture.number)", "due": "2026-02-07T22:00", "ocn": "073H", "run": "real"]
-        let order = try #require(try await web.post("/ports/new", as: .systemAdministrator, typed).location)
+        let typed = ["csv": "\(WebFixture.number)", "due": "2026-02-07T22:00", "ocn": "073H"]
+        let order = try #require(try await web.portIn(as: .systemAdministrator, typed).location)
         for (form, isRepeated) in [(["csv": "\(WebFixture.number)"], false), (["all": "1"], true)] {
             web.core.registers.prepare(.unknown(isWritten: false))
             let page = try await web.post(order + "/approve", as: .carrier, form).text

@@ -229,7 +229,7 @@ struct WebFixture: Sendable {
 
     /// Previews a port-in, and presses the preview's button.
     func portIn(as visitor: Visitor, _ fields: [String: String]) async throws -> Reply {
-        let preview = try await post("/ports/new", as: visitor, fields.merging(["run": "dry"]) { $1 }).text
+        let preview = try await post("/ports/new", as: visitor, fields.filter { $0.key != "run" }).text
         let run = try #require(preview.firstMatch(of: /form="port-form" name="run" value="(\w+)"/), "\(preview)").1
         return try await post(
             "/ports/new",

@@ -29,8 +29,10 @@ struct CountryPages: Sendable {
         request.country.follow(plan.code)
         var model = summary(plan, request)
         for key in ["trunkPrefix", "fictional"] { model[key] = text(plan.document[key]) }
-        model["holidays"] = BusinessCalendar(zone: .utc, plan: plan).holidays(from: request.now).map(TimeWords.date)
-            .joined(separator: " · ")
+        model["holidays"] = BusinessCalendar(zone: .utc, plan: plan).holidays(from: request.now).map {
+            TimeWords.date($0, .utc)
+        }
+        .joined(separator: " · ")
         let kinds = (plan.document["kinds"]?.members ?? []).compactMap { NumberingPlan.Kind(rawValue: $0.key) }
         model["kinds"] = (kinds + (kinds.count < NumberingPlan.Kind.allCases.count ? [nil] : [])).map {
             porting(of: $0, plan, request)

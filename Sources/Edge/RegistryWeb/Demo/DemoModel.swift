@@ -151,7 +151,7 @@ struct DemoModel {
             "This port has no \(pin), so it waits for \(losing) to approve it."
         case .port where story.pendingPort != nil:
             "This port has to wait for its due date. To see one complete at once, start over."
-        case .port: "You now work for \(gaining). Submit the request with the subscriber's \(pin)."
+        case .port: "You now work for \(gaining). Port the number with the subscriber's \(pin)."
         case .route: summary(of: step)
         case .node: "Disconnect node n\(story.nodes.last { $0 != request.records.node } ?? 0) from the others."
         case .race:

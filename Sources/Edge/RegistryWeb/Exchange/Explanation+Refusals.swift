@@ -12,8 +12,10 @@ extension Explanation {
         switch refusal {
         case .field(let error): explain(error, site, reader, zone)
         case .taken(let holder, let since): say("Taken by \(site.carrier(holder)) \(TimeWords.ago(since, now: now)).")
-        case .reserved(let until): title = "The number is already reserved until \(TimeWords.date(until))."
-        case .aging(let until): title = "The number was disconnected and is aging until \(TimeWords.date(until))."
+        case .reserved(let until):
+            title = "The number is already reserved until \(TimeWords.date(until, site.pageZone))."
+        case .aging(let until):
+            title = "The number was disconnected and is aging until \(TimeWords.date(until, site.pageZone))."
         case .state(let state): say("You can't do this while the number is \(state.rawValue).")
         case .locked(.holds):
             say("This data is under a legal hold.", "Only a system administrator can lift or override the hold.")

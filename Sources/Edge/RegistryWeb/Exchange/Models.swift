@@ -45,15 +45,16 @@ extension Site {
     func stateModel(_ state: NumberState, until: Timestamp? = nil) -> Model {
         var model: Model = ["name": state.rawValue, "text": state.rawValue]
         if let until, state == .aging || state == .reserved {
-            model["text"] = "\(state.rawValue) until \(TimeWords.date(until))"
+            model["text"] = "\(state.rawValue) until \(TimeWords.date(until, pageZone))"
         }
         return model
     }
 
     func timeModel(_ time: Timestamp) -> Model {
-        [
+        let zone = pageZone
+        return [
             "iso": time.description, "ago": TimeWords.distance(time, now: records.now),
-            "exact": clock(time, pageZone), "date": TimeWords.date(time),
+            "exact": clock(time, zone), "date": TimeWords.date(time, zone),
             "left": TimeWords.left(time, now: records.now),
         ]
     }

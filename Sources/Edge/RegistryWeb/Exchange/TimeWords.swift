@@ -48,9 +48,9 @@ enum TimeWords {
         }
     }
 
-    /// The date in UTC, such as `Mar 12, 2026`.
-    static func date(_ time: Timestamp) -> String {
-        CivilZone.utc.written(for: PageCountry.current.plan).day(time, showsYear: true)
+    /// A date, such as `Mar 12, 2026`.
+    static func date(_ time: Timestamp, _ zone: CivilZone) -> String {
+        zone.written(for: PageCountry.current.plan).day(time, showsYear: true)
     }
 }
 

@@ -96,6 +96,9 @@ struct HoldingsPages: Sendable {
             }
             let hasMore = list["more"] as? String != ""
             model["isEmpty"] = entries.isEmpty && !hasMore
+            if entries.isEmpty, let text = query["q"], case .id(let id)? = try? await request.customer(named: text) {
+                model["namedCustomer"] = "\(id)"
+            }
             model["isThin"] = entries.isEmpty && hasMore
         } catch let explanation as Explanation {
             model["problem"] = AlertModel.make(explanation)

@@ -85,7 +85,7 @@ struct PortInModel {
             "outlook": outlook(of: group),
             "csr": PortDetailsModel.facts(form.portIn.rows.isEmpty ? .none : group.draft.details),
             "calls": routed == 0 ? "" : "\(calls) then go to \(site.company(plan.gaining))\(through)".asSentence,
-            "warnings": warnings(about: group).map { ["text": $0] as Model },
+            "warnings": (warnings(about: group) + anonymity(of: group)).map { ["text": $0] as Model },
             "routingFacts": PortRoutingForm(request: request).facts(ofOrder: group.routing, group.numbers),
         ]
     }
@@ -117,6 +117,15 @@ struct PortInModel {
             return "\(gaining) can't take calls to \(numbers) yet. Ask that carrier to set up the routing, "
                 + "or calls will fail after the port."
         }
+    }
+
+    /// A mistyped number would be a stranger's, and its carrier could not tell from the request.
+    private func anonymity(of group: PortInPlan.Group) -> [String] {
+        let details = group.draft.details
+        guard !group.isPlaced, group.draft.pin == nil, details.name == nil, details.accountNumber == nil,
+            request.caller?.role.isServed == false
+        else { return [] }
+        return ["There is no name or account number, so the losing carrier can't check that this is your customer."]
     }
 
     private func problem(of group: PortInPlan.Group) -> Explanation? {

@@ -34,9 +34,7 @@ struct PortInPages: Sendable {
             let confirms = ["checked", "rest"].contains(request.form["run"])
             let wasEdited = confirms && request.form["draft.checked"] != fingerprint
             let isWhole = form.list.unread.isEmpty && plan.obstacles.isEmpty
-            let isWanted =
-                confirms ? !wasEdited : request.form["run"] != "dry" && !Self.needsPreview(plan, form, request)
-            let isSubmitted = isWanted && plan.canBePlaced && (isWhole || form.portIn.draft.leavesOut)
+            let isSubmitted = confirms && !wasEdited && plan.canBePlaced && (isWhole || form.portIn.draft.leavesOut)
             if isSubmitted {
                 plan = try await portOrders.portIns.place(plan, command).value(request.site)
                 request.site.portQueue.noteChange(by: command.caller)
@@ -52,18 +50,6 @@ struct PortInPages: Sendable {
             (model["wasEdited"], model["checked"]) = (wasEdited, fingerprint)
             return await page(request, pins, plan, model)
         }
-    }
-
-    /// Only a carrier's one port or order that holds no surprise can do without.
-    private static func needsPreview(_ plan: PortInPlan, _ form: PortInForm, _ request: PageRequest) -> Bool {
-        guard plan.groups.count == 1, let group = plan.groups.first, request.caller?.role.isServed == false else {
-            return true
-        }
-        guard form.portIn.pins.isEmpty, form.portIn.rows.isEmpty, form.unusedColumns.isEmpty,
-            !form.list.numbers.isEmpty, plan.newCustomer == nil
-        else { return true }
-        return !PortWarning.all(of: group, at: "").isEmpty || request.country.reading?.isDoubtful == true
-            || group.isOrder && group.draft.dueAt == nil
     }
 
     private func page(

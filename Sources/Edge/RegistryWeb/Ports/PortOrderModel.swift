@@ -55,6 +55,8 @@ struct PortOrderModel {
         let porting = site.ports.policy.following(site.ports.calendar(ofOrder: order.numbers))
         var model = model
         model["ahead"] = ahead
+        let export = "/port-orders/\(order.id.uuid)/export?format="
+        model["downloads"] = ["csv": export + "csv", "xlsx": export + "xlsx"] as Model
         model["ranges"] = site.ranges(order.numbers, limit: 10)
         // Reload the page automatically when the due date is near, because porting teams watch the page at that time.
         let isNear = order.state == .approved && order.dueAt < request.now.adding(milliseconds: 900_000)
@@ -144,7 +146,13 @@ struct PortOrderModel {
                     .compactMapValues(\.self)
             }
         ]
-        let open = corrections.uncorrected
+        // Numbers that failed for different reasons need different corrections, so the latest reason comes first.
+        let open =
+            order.removals.filter(\.isFailure).sorted { $0.at > $1.at }.lazy
+            .map { latest in
+                order.removals.filter { $0.isFailure && $0.state == latest.state && $0.cause == latest.cause }
+                    .flatMap(\.numbers).filter(corrections.uncorrected.isSortedAndContains).sorted()
+            }.first { !$0.isEmpty } ?? []
         guard !open.isEmpty, request.may(.requestPort, .init(ocn: order.gaining)) else { return model }
         var form = PortInForm.model(correcting: order, open, zone, request)
         form["size"] = Self.count(open.count)

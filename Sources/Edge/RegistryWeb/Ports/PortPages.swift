@@ -22,17 +22,10 @@ struct PortPages: Sendable {
         var model: Model = [
             "q": values["q"] ?? "", "ocn": values["ocn"] ?? "",
             "isForAll": request.caller?.role.isForAllCarriers ?? false,
-            "hasSides": request.caller?.ocn != nil || values["ocn"] != nil,
             "canRequest": PageRoute.admits(request.caller, .operation(.requestPort)),
             "kept": ["view", "ended", "sort", "order"].compactMap { name in
                 values[name].map { ["name": name, "value": $0] as Model }
             },
-            "sides": Choices.model([("gaining", "Port-ins"), ("losing", "Port-outs")], chosen: values["side"]),
-            "kinds": Choices.model([("order", "Port orders"), ("single", "Single numbers")], chosen: values["kind"]),
-            "states": Choices.model(
-                PortState.allCases.filter { $0 != .idle }.map { ($0.rawValue, PortWords.state($0)) },
-                chosen: values["state"]
-            ),
         ]
         if let ocn = request.caller?.ocn {
             model["carrier"] = request.site.carrierModel(ocn)
@@ -60,14 +53,10 @@ struct PortPages: Sendable {
         var query = PortQueueQuery(limit: limit)
         query.text = try values.read("q", "must be at most 100 characters") { $0.count <= 100 ? $0 : nil }
         query.numbers = request.site.configuration.api.numbers(searchedBy: query.text ?? "")
-        query.state = try values.read("state", choice) { PortState(rawValue: $0) }
-        // A search or a status can be about a closed port, so either covers all ports unless a view was chosen.
-        let implied: PortQueueQuery.View =
-            values.flag("ended") ? .closed : query.text == nil && query.state == nil ? .open : .all
+        // A search can be about a closed port, so it covers all ports unless a view was chosen.
+        let implied: PortQueueQuery.View = values.flag("ended") ? .closed : query.text == nil ? .open : .all
         query.view = try values.read("view", choice) { PortQueueQuery.View(rawValue: $0) } ?? implied
         query.ocn = try request.ocn("ocn")
-        query.side = try values.read("side", choice) { PortsQuery.Side(rawValue: $0) }
-        query.isOrder = try values.read("kind", choice) { ["order": true, "single": false][$0] }
         query.sort = try values.read("sort", choice) { PortQueueQuery.Sort(rawValue: $0) } ?? .deadline
         query.isDescending = values["order"] == "descending"
         return query
@@ -81,7 +70,7 @@ struct PortPages: Sendable {
             return parts.isEmpty ? base : base + "?" + parts.joined(separator: "&")
         }
         var rows = PortQueueModel(request, of: query.ocn ?? request.caller?.ocn)
-        let isFiltered = query.text != nil || query.side != nil || query.state != nil || query.isOrder != nil
+        let isFiltered = query.text != nil
         let carrier = query.ocn.map { "&ocn=\($0)" } ?? ""
         let tabs: [(PortQueueQuery.View, String)] = [(.open, "Open"), (.closed, "Closed"), (.all, "All")]
         var model: Model = [
@@ -104,8 +93,7 @@ struct PortPages: Sendable {
             "emptyText": isFiltered || page.total > 0 ? "No ports match." : emptyText(query.view),
             "clearPath": isFiltered || page.total > 0 ? "/ports?view=all" + carrier : "",
             "total": total(page, query), "asOf": request.site.timeModel(page.asOf),
-            "csvPath": path("format=csv", base: "/ports/export"),
-            "xlsxPath": path("format=xlsx", base: "/ports/export"),
+            "csv": path("format=csv", base: "/ports/export"), "xlsx": path("format=xlsx", base: "/ports/export"),
         ]
         let number = query.offset / pageSize + 1
         if number > 1 { model["previous"] = path("page=\(number - 1)") }

@@ -73,13 +73,18 @@ enum FrameModel {
             texts.append("Changes are unavailable: \(problem).")
         }
         if request.caller?.role == .systemAdministrator {
-            texts += request.site.configuration.api.certificates().compactMap { $0.banner(now: request.now) }
+            texts += request.site.configuration.api.certificates().compactMap {
+                $0.banner(now: request.now, request.site.pageZone)
+            }
             texts += request.records.status.clocks.sorted { $0.key < $1.key }.filter(\.value.isOff).map { node, clock in
                 "Node \(node.rawValue) can't process expirations. Fix its clock: \(TimeWords.offset(of: clock))."
             }
         }
         if let ocn = request.caller?.ocn, request.may(.manageCertificates, .init(ocn: ocn)),
-            let warning = CertificateTerm(callsOf: ocn, request.records.tables)?.banner(now: request.now)
+            let warning = CertificateTerm(callsOf: ocn, request.records.tables)?.banner(
+                now: request.now,
+                request.site.pageZone
+            )
         {
             texts.append(warning)
         }
@@ -109,7 +114,7 @@ enum FrameModel {
 extension CertificateTerm {
     /// The console's expiration warning. Unlike `warning(now:)`, this text does not mention shell commands or
     /// configuration keys.
-    fileprivate func banner(now: Timestamp) -> String? {
+    fileprivate func banner(now: Timestamp, _ zone: CivilZone) -> String? {
         guard !isPrevious, warning(now: now) != nil else { return nil }
         let subject =
             switch use {
@@ -120,7 +125,7 @@ extension CertificateTerm {
             }
         let remedy =
             use == .carrier ? "Add a new certificate on your carrier page." : "Ask the node's operator to renew it."
-        return "\(subject) \(end < now ? "expired" : "expires") on \(TimeWords.date(end)). \(remedy)"
+        return "\(subject) \(end < now ? "expired" : "expires") on \(TimeWords.date(end, zone)). \(remedy)"
     }
 }
 

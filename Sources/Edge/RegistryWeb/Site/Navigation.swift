@@ -1,3 +1,4 @@
+import Hummingbird
 import Numbering
 import Registry
 
