@@ -59,12 +59,12 @@ extension Oracle {
         guard let (from, to) = carriers else { return report(.merger("moved a record although nobody had asked"), "") }
         switch move {
         case .customerCopied(let id):
-            customerCarriers[id] = to
             // A number that returns after several mergers brings its customer straight from the first seller.
             let isReturn = exchange?.request.route != "POST /v1/mergers"
-            for seller in [from]
-                + (isReturn ? service.sellers[String(id.prefix(4)), default: []].subtracting([from]).sorted() : [])
-            {
+            // Its buyer need not be that of the latest merger.
+            let buyer = isReturn ? String(id.prefix(4)) : to
+            customerCarriers[id] = buyer
+            for seller in isReturn ? service.sellers[buyer, default: []].sorted() : [from] {
                 let source = seller + id.dropFirst(4)
                 for customer in customerCarriers.keys where isUser(.customer(customer), of: source) {
                     linkedCustomers[customer, default: []].insert(id)
