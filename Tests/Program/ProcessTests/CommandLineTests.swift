@@ -117,6 +117,17 @@ struct CommandLineTests {
         #expect(actual == status, "e164 \(words.joined(separator: " ")): \(output)")
     }
 
+    @Test("A command keeps its exit status if its messages can't be written")
+    func unwritableMessages() throws {
+        let command = Process()
+        command.executableURL = URL(fileURLWithPath: TestCluster.binary)
+        command.arguments = ["number", "import", "/nonexistent"]
+        command.standardError = try #require(FileHandle(forWritingAtPath: "/dev/full"))
+        try command.run()
+        command.waitUntilExit()
+        #expect(command.terminationReason == .exit && command.terminationStatus == 1)
+    }
+
     @Test("There is a completion script for each shell, and bash can read its own", arguments: ["bash", "zsh", "fish"])
     func completion(shell: String) throws {
         let (status, script) = try ProgramHelp.run(["--generate-completion-script", shell])

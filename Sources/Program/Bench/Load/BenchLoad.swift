@@ -167,9 +167,9 @@ struct BenchLoad: AsyncParsableCommand {
         var before: UInt64 = 0
         while (try? await Task.sleep(for: .seconds(1))) != nil {
             let now = plan.handedOut
-            FileHandle.standardError.write(Data("\r\u{1B}[K\(ProgressText.grouped(Int(now - before))) requests/s".utf8))
+            Terminal.show("\r\u{1B}[K\(ProgressText.grouped(Int(now - before))) requests/s")
             before = now
         }
-        FileHandle.standardError.write(Data("\r\u{1B}[K".utf8))
+        Terminal.show("\r\u{1B}[K")
     }
 }

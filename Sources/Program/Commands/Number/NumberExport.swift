@@ -66,7 +66,7 @@ struct NumberExport: AsyncParsableCommand {
                 count += records.count
                 sealedCount += records.count { NumberTable.hasPlaceholder($0, columns: columns) }
                 if !quiet, Terminal.isInteractive, file != nil {
-                    FileHandle.standardError.write(Data("\r\(ProgressText.grouped(count)) numbers".utf8))
+                    Terminal.show("\r\(ProgressText.grouped(count)) numbers")
                 }
             }
             try NumberExport.write(writer?.finish() ?? [], to: handle)
@@ -76,7 +76,7 @@ struct NumberExport: AsyncParsableCommand {
                 guard rename(file + ".partial", file) == 0 else { throw UsageProblem("\(file) can't be written") }
             }
             if !quiet {
-                if Terminal.isInteractive { FileHandle.standardError.write(Data("\r".utf8)) }
+                if Terminal.isInteractive { Terminal.show("\r") }
                 Terminal.say("\(ProgressText.grouped(count)) numbers exported.")
             }
             guard sealedCount > 0 else { return }

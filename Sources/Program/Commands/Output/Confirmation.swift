@@ -20,7 +20,7 @@ package struct Confirmation: ParsableArguments {
             Terminal.complain("\(question) Standard input is not a terminal, so pass --yes to confirm.")
             throw ExitStatus.usage.code
         }
-        FileHandle.standardError.write(Data("\(question) [y/N] ".utf8))
+        Terminal.show("\(question) [y/N] ")
         guard let answer = readLine()?.lowercased(), answer == "y" || answer == "yes" else {
             Terminal.say("Canceled. Nothing was changed.")
             throw ExitStatus.refused.code

@@ -32,7 +32,7 @@ package struct ProgressBar: Sendable {
             elapsed: now - start
         )
         if Terminal.isInteractive {
-            FileHandle.standardError.write(Data("\r\u{1B}[K\(text.bar(width: ProgressBar.width))".utf8))
+            Terminal.show("\r\u{1B}[K\(text.bar(width: ProgressBar.width))")
         } else {
             Terminal.say("\(Int(fraction * 100)) %  \(text.plain)")
         }
@@ -41,7 +41,7 @@ package struct ProgressBar: Sendable {
     /// Erases the bar.
     package func end() {
         guard !isQuiet, last != nil, Terminal.isInteractive else { return }
-        FileHandle.standardError.write(Data("\r\u{1B}[K".utf8))
+        Terminal.show("\r\u{1B}[K")
     }
 
     private static var width: Int { Terminal.columns(of: STDERR_FILENO) }

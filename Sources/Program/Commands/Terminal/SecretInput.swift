@@ -35,7 +35,7 @@ enum SecretInput {
 
     private static func readLine(prompt: String) -> String? {
         guard isatty(STDIN_FILENO) == 1 else { return readLine() }
-        FileHandle.standardError.write(Data("\(prompt): ".utf8))
+        Terminal.show("\(prompt): ")
         var before = termios()
         tcgetattr(STDIN_FILENO, &before)
         var silent = before

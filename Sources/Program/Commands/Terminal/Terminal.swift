@@ -22,8 +22,11 @@ package enum Terminal {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map {
             TextTable.printable(String($0))
         }
-        FileHandle.standardError.write(Data((lines.joined(separator: "\n") + "\n").utf8))
+        show(lines.joined(separator: "\n") + "\n")
     }
+
+    /// Writes to standard error as it is. A reader that has left, such as `head`, must not crash the command.
+    package static func show(_ text: String) { try? FileHandle.standardError.write(contentsOf: Data(text.utf8)) }
 
     package static func complain(_ text: String) {
         say("e164: \(text)")
