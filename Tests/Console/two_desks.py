@@ -79,6 +79,7 @@ class Desks:
         self.look(self.gaining.open(path), kind + "-requested-gaining")
         self.look(self.losing.open(path), kind + "-requested-losing")
         self.losing.fill(text=QUESTION).press("Add remark").shows("Your remark was added")
+        self.look(self.gaining.open("/ports").shows("Has a remark for you"), kind + "-remark-queue")
         assert remarks(self.gaining.open(path)) == [QUESTION]
         self.gaining.fill(text=ANSWER).press("Add remark").shows("Your remark was added")
         assert remarks(self.losing.open(path)) == [QUESTION, ANSWER]
@@ -128,7 +129,7 @@ class Desks:
         self.losing.open(path).shows("can choose Port now at any moment")
         assert not self.losing.all("form[action$='/now']")
         self.look(self.losing, kind + "-ready-losing")
-        self.look(self.gaining.open("/ports?view=scheduled").shows("You can port now"), kind + "-ready-queue")
+        self.look(self.gaining.open("/ports").shows("You can port now"), kind + "-ready-queue")
         check_page(self.gaining, path, in_dark=False)
         assert_first_screen(self.gaining, "Port now")
         self.look(self.gaining, kind + "-ready-gaining")

@@ -21,6 +21,8 @@ struct PortAdviser {
     private let zone: CivilZone
     private let path: String
     private var mismatches: Int = 0
+    /// Whether some numbers of an order still need an answer, without which *Port now* is refused.
+    private var isUnfinished: Bool = false
     private var earlyStart: PortAdvice.EarlyStart?
 
     /// Returns `nil` unless the notice is about a port.
@@ -42,8 +44,8 @@ struct PortAdviser {
         case .portOrderDateProposed:
             stage = .dateProposed(until: port?.proposalLapsesAt ?? .latest, agreed: port?.dueAt ?? .latest)
         case .portRemark: stage = .remarked
-        case .portRejected:
-            stage = port?.state == .conflict ? .disputed(until: port?.conflictUntil ?? .latest) : .failed
+        case .portRejected: stage = .failed
+        case .portDisputed: stage = .disputed(until: port?.conflictUntil ?? .latest)
         case .portStopped: stage = .canceled
         case .portCompleted: stage = .completed
         default: return nil
@@ -77,6 +79,7 @@ struct PortAdviser {
                 )
             )
         }
+        isUnfinished = order.state == .requested
         announce(portNowFrom: order.portNowFrom, at: order.updatedAt)
     }
 
@@ -89,7 +92,7 @@ struct PortAdviser {
 
     func advice(to reader: Addressee.Reader) -> PortAdvice? {
         var advice = task(of: reader)
-        advice?.earlyStart = earlyStart
+        if !isUnfinished || advice?.step != .prepare { advice?.earlyStart = earlyStart }
         return advice
     }
 

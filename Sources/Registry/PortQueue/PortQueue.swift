@@ -53,7 +53,9 @@ public final class PortQueue: Sendable {
         for var entry in entries where seen.insert(entry.subject).inserted && query.admits(entry, of: ocn) {
             // Remove what the caller may not see before searching, so that a search cannot reveal it either.
             let stake = Stake(of: caller, between: entry.gaining, and: entry.losing)
-            if !NumberPort.detailsAccess.admits(caller, with: stake) { (entry.reference, entry.details) = (nil, .none) }
+            if !NumberPort.detailsAccess.admits(caller, with: stake) {
+                (entry.reference, entry.details, entry.lastRemarkBy) = (nil, .none, nil)
+            }
             if let id = entry.customer, caller.isCarrier(id.ocn) {
                 entry.customerName = names[id] ?? customers.known(id, caller: caller)?.name
                 names[id] = entry.customerName

@@ -39,7 +39,7 @@ struct SMTPTests {
         #expect(parts.headers["From"] == "=?utf-8?B?UsOpZ2lzdHJ5?= <registry@example.net>")
         #expect(
             Parts.decoded(parts.headers["Subject"] ?? "")
-                == "Port of +12125550123 to Télécom <Ñ> & Søn was rejected or disputed"
+                == "Port of +12125550123 to Télécom <Ñ> & Søn was rejected"
         )
         guard case .mail(_, let text, let html) = message.content else {
             Issue.record("the message is not an email")

@@ -143,10 +143,30 @@ struct PortAmendmentTests: MergerFixture {
         #expect(try await api.must(.get, path, as: owned.telnyx)["otherDesk"] == nil)
     }
 
+    @Test("The carriers can talk about a rejection until it is too old to resubmit", arguments: Kind.allCases)
+    func afterRejection(kind: Kind) async throws {
+        let path = try await request(kind)
+        try await api.must(.post, path + "/reject", as: owned.verizon, #"{"cause": "account-number-mismatch"}"#)
+        clock.advance(seconds: 1)
+        #expect(try await remark(path, "Which account?", as: owned.telnyx).status < 300)
+        #expect(await owned.notified(of: "port-remark") == [try desk("verizon")])
+        #expect(await api.noticeNames(since: clock.now) == ["port-remark"])
+        #expect(await events().map { $0["type"] } == ["port.remark"])
+        #expect(try await api.must(.get, path, as: owned.verizon).text.contains("Which account?"))
+        #expect(try await member("state", of: path) == "rejected")
+        #expect(try await correct(path, "acme")["code"] == "port-state")
+        clock.advance(days: 30)
+        #expect(try await remark(path, "Too late", as: owned.verizon)["code"] == "port-state")
+        try await api.must(.post, (kind == .order ? path : OwnedNumber.path) + "/erase", as: root)
+        #expect(try await !api.must(.get, path, as: owned.telnyx).text.contains("Which account?"))
+    }
+
     @Test("Remarks are erased with the port's details", arguments: Kind.allCases)
     func erasure(kind: Kind) async throws {
         let path = try await approved(kind)
         try await remark(path, "Whose bill?", as: owned.verizon)
+        let queue = try await api.must(.get, "/v1/port-queue", as: owned.telnyx)
+        #expect(queue["items"]?.elements?.first?["lastRemarkBy"] == "losing")
         await api.passDueDate()
         #expect(try await api.must(.get, path, as: owned.telnyx).text.contains("Whose bill?"))
         #expect(await api.core.registry.nodes.featuresInUse().names == ["remarks on ports"])
@@ -342,7 +362,8 @@ struct PortAmendmentTests: MergerFixture {
     func numberOfOrder() async throws {
         let path = try await approved(.order)
         advance(to: try await time("portNowFrom", of: path))
-        #expect(try await portNow(OwnedNumber.path + "/port")["code"] == "port-ordered")
+        let refused = try await portNow(OwnedNumber.path + "/port")
+        #expect(refused["code"] == "port-ordered" && refused.text.contains("Use the order's ID"))
     }
 
     // MARK: - Reversals

@@ -75,7 +75,7 @@ struct PortOrderTests {
         #expect(try await picking()["through\(numbers[112].digits)"] == "\(numbers[0])")
         let rejection = try await picking().merging(["cause": "not-authorised", "csv": "\(numbers[10])"]) { $1 }
         #expect(try await web.post(path + "/reject", as: .carrier, rejection).status == 303)
-        #expect(try await web.ask(.get, path, as: .carrier).text.matches(of: /class="number-cell/).count == 3)
+        #expect(try await web.ask(.get, path, as: .carrier).text.matches(of: /class="number-cell"/).count == 3)
 
         let none = try await web.post(path + "/approve", as: .carrier, try await picking())
         #expect(none.status == 422 && none.text.contains(#"id="pick-numbers" open"#))

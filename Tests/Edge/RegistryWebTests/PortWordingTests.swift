@@ -56,7 +56,7 @@ struct PortWordingTests {
         let twice = try await web.post("/area-codes", as: .systemAdministrator, ["code": "212"]).text
         #expect(twice.contains("This area code is already in the registry."))
         let moved = try await web.post(try await order() + "/move", as: .carrier, ["due": "2026-06-01T22:00"]).text
-        #expect(moved.contains(/<strong>Due date must be \w{3}, Feb \d+, \d+:\d\d [AP]M ET to/))
+        #expect(moved.contains(/<strong>Due date must be the agreed \w{3}, Feb \d+, \d+:\d\d [AP]M ET; ask/))
     }
 
     @Test("A subscriber confirms a PIN port, lands on the number's page, and the history says Ported")

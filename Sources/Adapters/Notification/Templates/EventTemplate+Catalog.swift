@@ -20,7 +20,8 @@ extension EventTemplate {
         case .portRequested: portRequested
         case .portPending: portPending
         case .portCompleted: portCompleted
-        case .portRejected: portRejected
+        case .portRejected: portOpposed("rejected")
+        case .portDisputed: portOpposed("disputed")
         case .portStopped: portStopped
         case .portOrderRequested: portOrderRequested
         case .portOrderApproved: portOrderApproved
@@ -236,12 +237,14 @@ extension EventTemplate {
         voice: ["This is {service}. A port to {gaining} was completed for the number", "{number}"]
     )
 
-    private static let portRejected = EventTemplate(
-        subject: "Port of {number} to {gaining} was rejected or disputed",
-        mail: ["The request to port {number} to {gaining} was rejected or disputed.", "Reason: {reason}"],
-        sms: "{service}: the port of {number} to {gaining} was rejected or disputed. {reason}",
-        voice: ["This is {service}. A port to {gaining} was rejected or disputed for the number", "{number}"]
-    )
+    private static func portOpposed(_ verb: String) -> EventTemplate {
+        EventTemplate(
+            subject: "Port of {number} to {gaining} was \(verb)",
+            mail: ["The request to port {number} to {gaining} was \(verb).", "Reason: {reason}"],
+            sms: "{service}: the port of {number} to {gaining} was \(verb). {reason}",
+            voice: ["This is {service}. A port to {gaining} was \(verb) for the number", "{number}"]
+        )
+    }
 
     private static let portStopped = EventTemplate(
         subject: "Port of {number} to {gaining} was canceled",

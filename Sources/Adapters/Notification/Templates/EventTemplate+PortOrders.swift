@@ -5,9 +5,9 @@ extension EventTemplate {
     static let portOrderRequested = EventTemplate(
         subject: "Request to port {number}{others} to {gaining}",
         mail: [
-            "{gaining} placed an order to port {number}{others} on {due}."
+            "{gaining} placed an order to port {number}{others}. It is due on {due}."
         ],
-        sms: "{service}: {gaining} placed an order to port {number}{others} on {due}.",
+        sms: "{service}: {gaining} placed an order to port {number}{others}, due on {due}.",
         voice: [
             "This is {service}. {gaining} placed an order to port the number",
             "{number}{others}",
@@ -77,7 +77,7 @@ extension EventTemplate {
         subject: "{number}{others} will not be ported to {gaining}",
         mail: [
             "{number}{others} will not be ported to {gaining}. {reason}",
-            "If more numbers are removed from this order within the same hour, you may not get another notice.",
+            "If the same happens to more numbers of this order within the same hour, you may not get another notice.",
         ],
         sms: "{service}: {number}{others} will not be ported to {gaining}. {reason}",
         voice: ["This is {service}. A port to {gaining} was stopped for the number", "{number}{others}"]

@@ -147,7 +147,7 @@ public struct MessageWriter: Sendable {
             }
         case .portCompleted(let number, let gaining, let losing):
             values.merge(["number": number.description, "gaining": gaining, "losing": losing]) { $1 }
-        case .portRejected(let number, let gaining, let reason):
+        case .portRejected(let number, let gaining, let reason), .portDisputed(let number, let gaining, let reason):
             values.merge(["number": number.description, "gaining": gaining, "reason": reason]) { $1 }
         case .portOrderRequested(let numbers, let gaining, let due),
             .portOrderApproved(let numbers, let gaining, let due),

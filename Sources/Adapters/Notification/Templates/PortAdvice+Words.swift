@@ -8,7 +8,7 @@ extension PortAdvice {
         return switch step {
         case .prepare:
             step.paragraphs + [
-                "If no number still awaits an answer, you can choose Port now on the port's page, \(when)."
+                "When you are ready, you can choose Port now on the port's page, \(when)."
             ]
         default: ["The port can take place \(when)."] + step.paragraphs
         }

@@ -35,6 +35,8 @@ public enum NotificationEvent: Hashable, Sendable {
     case portCompleted(number: TelephoneNumber, gaining: String, losing: String)
     /// A port was rejected. `reason` explains why in a complete sentence.
     case portRejected(number: TelephoneNumber, gaining: String, reason: String)
+    /// The losing carrier put a port in conflict. The event has a rejection's name, as it had in earlier releases.
+    case portDisputed(number: TelephoneNumber, gaining: String, reason: String)
     case portStopped(number: TelephoneNumber, gaining: String)
     /// A carrier placed a port order. `due` is the due date in the numbers' local time.
     case portOrderRequested(OrderedNumbers, gaining: String, due: String)
@@ -87,7 +89,7 @@ public enum NotificationEvent: Hashable, Sendable {
         case .portRequested: "port-requested"
         case .portPending: "port-pending"
         case .portCompleted: "port-completed"
-        case .portRejected: "port-rejected"
+        case .portRejected, .portDisputed: "port-rejected"
         case .portStopped: "port-stopped"
         case .portOrderRequested: "port-order-requested"
         case .portOrderApproved: "port-order-approved"

@@ -88,8 +88,8 @@ extension NumberRecord {
             return notice(.portPending(number: number, gaining: gaining, completes: port.dueAt), Self.portAudience)
         case (.rejected, .rejectPort), (.conflict, .disputePort):
             let reason = (port.cause ?? .general).sentence
-            let event = NotificationEvent.portRejected(number: number, gaining: gaining, reason: reason)
-            return notice(event, [.subscriber, .customer, .gainingCarrier])
+            let event = port.state == .conflict ? NotificationEvent.portDisputed : NotificationEvent.portRejected
+            return notice(event(number, gaining, reason), [.subscriber, .customer, .gainingCarrier])
         case (.cancelled, .cancelPort), (.cancelled, .lockNumber):
             // If an earlier version canceled the port, adding a lock must not report the cancellation again.
             guard port.changedAt == provenance.time else { return nil }

@@ -95,7 +95,8 @@ extension PortOrderRecord {
         }
         switch amendment(after: former) {
         case .remark(let party):
-            add(.remark(by: party), numbers, others(party), " \(details.conversation.count) \(updatedAt)")
+            let subject = numbers.isEmpty ? allNumbers : numbers
+            add(.remark(by: party), subject, others(party), " \(details.conversation.count) \(updatedAt)")
         case .corrected: add(.corrected, numbers, [losing], schedule)
         default: break
         }

@@ -244,8 +244,9 @@ public struct ChangePortOrder: Sendable {
         }
         let last = calendar.end(ofBusinessDays: policy.otherDays, after: order.placedAt)
         if party == .losing, dueAt != order.proposedDueAt, dueAt < order.dueAt || dueAt > max(last, order.dueAt) {
-            let rule =
-                "must be \(order.dueAt) to \(max(last, order.dueAt)); ask the other carrier for a different due date"
+            let proposal = order.proposedDueAt.map { "the requested \($0), or " } ?? ""
+            let range = last > order.dueAt ? "\(order.dueAt) to \(last)" : "the agreed \(order.dueAt)"
+            let rule = "must be \(proposal)\(range); ask the other carrier for a different due date"
             throw .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
         }
         if party == .gaining, dueAt < order.dueAt, !order.agreed.isEmpty {

@@ -35,7 +35,9 @@ package struct AmendPort: Sendable {
         do throws(Refusal) {
             var record = try context.portable(current, for: right)
             let party = try party(gaining: gaining, losing: losing)
-            guard let former = record.port, former.isOpen else { throw .portState(record.portState) }
+            guard let former = record.port,
+                former.isOpen || record.ocn == former.losing && discusses(former.state, since: former.changedAt)
+            else { throw .portState(record.portState) }
             if let order = former.order { throw .portOrdered(order) }
             try context.refuseMismatch(with: version, of: record)
             // Only its time tells this version from the request, even if this node's clock is behind.
@@ -87,7 +89,7 @@ package struct AmendPort: Sendable {
             guard var order = current?.settled(at: context.now) else { throw .notFound }
             let party = try party(gaining: order.gaining, losing: order.losing)
             if let refusal = context.mismatch(with: version, of: order.provenance) { throw refusal }
-            try order.refuseIfClosed()
+            if !discusses(order.state.portState, since: order.changedAt) { try order.refuseIfClosed() }
             let former = order
             try apply(to: &order, at: max(context.now, order.updatedAt), by: party)
             guard order != former else { return .repeated(order) }
@@ -133,6 +135,12 @@ package struct AmendPort: Sendable {
         case .portNow: digest.combine("now")
         }
         return digest
+    }
+
+    /// Whether the step is a remark on a rejection, which the carriers can clear up for as long as it can be resubmitted.
+    private func discusses(_ state: PortState, since end: Timestamp) -> Bool {
+        guard case .remark = step else { return false }
+        return state == .rejected && context.now < end.adding(days: policy.resubmissionDays)
     }
 
     /// The permission that the caller needs for its side of the port.

@@ -16,10 +16,10 @@ extension PortDetails {
 }
 
 extension NumberRecord {
-    /// Whether an `AmendPort` wrote this version, and left the port pending.
+    /// Whether an `AmendPort` wrote this version, and did not complete the port.
     package var amendsPort: Bool {
         guard provenance.operation == .requestPort, !provenance.isResealed, let port else { return false }
-        return port.order == nil && port.isOpen && port.requestedAt < provenance.time
+        return port.order == nil && (port.isOpen || port.state == .rejected) && port.requestedAt < provenance.time
     }
 
     /// Returns `nil` unless this version has amended the single port of the previous one.

@@ -66,6 +66,9 @@ extension API {
         public let reference = Member("reference", nullable: .text)
         public let details = ServiceRecord()
         public let cause = Member("cause", nullableChoice: PortCause.self)
+        public let lastRemarkBy = Member(
+            "lastRemarkBy", nullableChoice: PortParty.self, "Who wrote the latest remark on a pending or rejected port."
+        )
         public let verdict = Member.verdict
         public let verdictDetail = Member.verdictDetail
         public let requestedAt = Member("requestedAt", .time)

@@ -58,6 +58,7 @@ extension Model<API.PortQueueEntry> {
             $0.reference = entry.reference
             $0.details = Model<API.ServiceRecord>(entry.details)
             $0.cause = entry.cause
+            $0.lastRemarkBy = entry.lastRemarkBy
             $0.verdict = entry.verdict?.result
             $0.verdictDetail = entry.verdict?.summary
             $0.requestedAt = entry.requestedAt

@@ -108,17 +108,17 @@ extension Problem {
         case .portState(let state):
             self.init(
                 .portState,
-                "The port's state is \(state.rawValue).",
+                "The port's state is \(state.rawValue)." + Self.nextStep(in: state),
                 [.init("portState", .string(state.rawValue))]
             )
         case .portTooEarly(let until):
-            self.init(.portTooEarly, nil, [Self.time("until", until)])
+            self.init(.portTooEarly, "It is not possible before \(until).", [Self.time("until", until)])
         case .portTooLate(let since):
             self.init(.portTooLate, nil, [Self.time("since", since)])
         case .portOrdered(let id):
             self.init(
                 .portOrdered,
-                "Remove the number from port order \(id.uuid) first.",
+                "Its port belongs to the order \(id.uuid). Use the order's ID for this step.",
                 [.init("portOrder", .string(id.uuid))]
             )
         case .portOrderUnread(let id):
@@ -271,6 +271,14 @@ extension Problem {
 
     private static func holder(_ ocn: OCN) -> JSONValue.Member {
         .init("holder", .object([.init("ocn", .string(ocn.description))]))
+    }
+
+    private static func nextStep(in state: PortState) -> String {
+        switch state {
+        case .requested: " It awaits the losing carrier's answer."
+        case .rejected, .expired: " The gaining carrier can resubmit it."
+        default: ""
+        }
     }
 
     private static func lockDetail(_ locks: NumberLocks) -> String {

@@ -99,7 +99,12 @@ struct NumberPortPages: Sendable {
         guard let cause = request.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
             throw Explanation.field("cause", "must be selected from the list")
         }
-        guard fits(cause) else { throw Explanation.field("cause", "belongs to the other button. Choose \(verb) port") }
+        guard fits(cause) else {
+            throw Explanation.field(
+                "cause",
+                "is one to \(verb.lowercased()) the port. Choose \(verb) port, or another reason"
+            )
+        }
         return cause
     }
 

@@ -85,7 +85,8 @@ struct PortPages: Sendable {
                 let isSorted = sort == query.sort
                 let turn = isSorted && !query.isDescending ? "&order=descending" : ""
                 return [
-                    "name": name, "href": path(without: ["sort", "order"], "sort=\(sort)" + turn),
+                    "name": name + ([.deadline, .due].contains(sort) ? PortQueueModel.zoneNote(request.site) : ""),
+                    "href": path(without: ["sort", "order"], "sort=\(sort)" + turn),
                     "sorted": !isSorted ? "" : query.isDescending ? "descending" : "ascending",
                 ]
             },

@@ -60,10 +60,12 @@ struct PortQueueModel {
             "customerName": entry.customerName ?? entry.details.name ?? "",
             "stateText": PortWords.state(entry.state), "tag": PortWords.tag(entry.state), "task": task(of: entry),
             "needsAnswer": entry.task == .respond,
-            "due": entry.state.isOpen || entry.state == .completed ? site.clock(shown(entry.dueAt), zone) : "",
+            "due": entry.state.isOpen || entry.state == .completed ? clock(shown(entry.dueAt), zone) : "",
             "updated": site.timeModel(entry.changedAt),
         ]
         row["canPortNow"] = ocn == entry.gaining && entry.portNowFrom ?? .latest <= request.now
+        row["hasRemark"] =
+            ocn != nil && entry.lastRemarkBy.map { $0 != (ocn == entry.gaining ? .gaining : .losing) } ?? false
         row["verdict"] = entry.verdict.map(PortVerdictModel.brief) ?? ""
         row["verdictTag"] = entry.verdict.map { PortVerdictModel.tag($0.result) } ?? ""
         if let name = entry.verdict?.groups.first?.customer?.name { row["customerName"] = name }
@@ -75,11 +77,21 @@ struct PortQueueModel {
         if let deadline = entry.deadline {
             row["deadline"] =
                 [
-                    "what": deadlineName(of: entry), "clock": site.clock(shown(deadline), zone),
+                    "what": deadlineName(of: entry), "clock": clock(shown(deadline), zone),
                     "isNear": entry.task != nil && deadline < request.now.adding(days: 1),
                 ] as Model
         }
         return row
+    }
+
+    /// What follows the headings of the columns with times. A zone without an abbreviation is too long for every cell.
+    static func zoneNote(_ site: Site) -> String {
+        let zone = site.pageZone
+        return site.clock(site.records.now, zone).hasSuffix(zone.longName) ? " (\(zone.longName))" : ""
+    }
+
+    private func clock(_ time: Timestamp, _ zone: CivilZone) -> String {
+        site.clock(time, zone).replacing(" " + site.pageZone.longName, with: "")
     }
 
     func direction(of entry: PortEntry) -> String {

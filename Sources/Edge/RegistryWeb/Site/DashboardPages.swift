@@ -44,7 +44,7 @@ struct DashboardPages: Sendable {
             "tiles": PortQueueModel.tiles(urgent.counts) { "/ports?view=\($0)" },
             "urgent": section(urgent), "coming": section(coming), "isForAll": caller.role.isForAllCarriers,
             "canRequest": PageRoute.admits(caller, .operation(.requestPort)), "alerts": await alerts(caller, request),
-            "totals": await totals(caller, request),
+            "totals": await totals(caller, request), "zoneNote": PortQueueModel.zoneNote(request.site),
         ]
         if let carrier = request.site.carrierModel(caller.ocn) { model["carrier"] = carrier }
         if let requests = await openBlockRequests(caller, request) { model["blockRequests"] = requests }

@@ -6,7 +6,7 @@ import RegistryContract
 struct PortRemarkCommand: AsyncParsableCommand {
     static let configuration: CommandConfiguration = CommandConfiguration(
         commandName: "remark",
-        abstract: "Ask or tell the other carrier something about a pending port.",
+        abstract: "Ask or tell the other carrier something about a pending or rejected port.",
         discussion: """
             'e164 port show' prints the remarks, and how to reach the other carrier's port desk.
 

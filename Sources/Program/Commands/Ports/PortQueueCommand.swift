@@ -9,8 +9,8 @@ struct PortQueueCommand: AsyncParsableCommand {
         abstract: "List your port-ins and port-outs, single or in orders, with what needs you first.",
         discussion: """
             The column task says what you have to do by the deadline, and verdict says how a port-out compares with your \
-            customers. Pass the id of a port to commands such as 'e164 port approve', that of an order to 'e164 port order \
-            approve', and that of a reversal to 'e164 port reversal approve'.
+            customers. Pass the id of a port or an order to commands such as 'e164 port show' and 'e164 port approve', and \
+            that of a reversal to 'e164 port reversal approve'.
 
             The list is read from a single node, so it may be slightly out of date.
 
@@ -21,7 +21,7 @@ struct PortQueueCommand: AsyncParsableCommand {
     )
 
     private static let columns = [
-        "id", "kind", "count", "gaining", "losing", "state", "task", "deadlineLocal", "verdict",
+        "id", "kind", "count", "gaining", "losing", "state", "task", "deadlineLocal", "verdict", "lastRemarkBy",
     ]
 
     @Option(

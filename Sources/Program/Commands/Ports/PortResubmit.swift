@@ -20,6 +20,13 @@ struct PortResubmit: AsyncParsableCommand {
     @OptionGroup(title: "Corrected customer service record (CSR) details") var details: PortDetailsOptions
     @OptionGroup(title: PortRoutingOptions.title) var routing: PortRoutingOptions
 
+    func validate() throws {
+        guard PortOrOrderOptions.isOrder(port.number) else { return }
+        throw ValidationError(
+            "To request an order's rejected numbers again, use 'e164 port order place --corrects ID'."
+        )
+    }
+
     func run() async throws {
         let routing = try routing.model()
         try await port.run(\.resubmit) {

@@ -9,7 +9,8 @@ extension World {
 
     private func amendPort() async throws {
         let porting = numbers.filter { oracle.numbers[$0]?.facts.hasOpenPort == true }
-        let number = porting.isEmpty || chance(10) ? number() : pick(porting)
+        let rejected = numbers.filter { oracle.numbers[$0]?.facts.port?.state == .rejected }
+        let number = (porting + rejected).isEmpty || chance(10) ? number() : pick(porting + rejected)
         let port = oracle.numbers[number]?.port
         let verb = pick(["remark", "remark", "correct", "move", "now"])
         var body: Fields = [:]
