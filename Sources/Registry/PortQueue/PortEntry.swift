@@ -58,7 +58,7 @@ public struct PortEntry: Sendable {
     private var proposalLapsesAt: Timestamp?
     /// When the gaining carrier can choose *Port now*, or `nil` while an approval is missing.
     package private(set) var portNowFrom: Timestamp?
-    /// The party that wrote the latest remark on a pending or rejected port.
+    /// The party that wrote the latest remark while the port takes more.
     package internal(set) var lastRemarkBy: PortParty?
     /// The carrier that must answer a request to reverse a port.
     private var respondent: OCN?
@@ -95,7 +95,8 @@ public struct PortEntry: Sendable {
         nextEventAt = port.nextEventAt
         proposalLapsesAt = port.proposal(at: now) == nil ? nil : port.proposalLapsesAt
         portNowFrom = state == .requested ? nil : port.portNowFrom
-        lastRemarkBy = state.isOpen || state == .rejected ? port.details.conversation.last?.party : nil
+        lastRemarkBy =
+            policy.takesRemarks(in: state, since: changedAt, at: now) ? port.details.conversation.last?.party : nil
         isReversed = port.isReversed
         let until = port.changedAt.adding(days: policy.resubmissionDays)
         // A merger may have given the number to the gaining carrier since.
@@ -122,7 +123,8 @@ public struct PortEntry: Sendable {
         rejections = order.removals.filter { $0.state == .rejected }
         self.customer = customer
         proposalLapsesAt = order.proposalLapsesAt
-        lastRemarkBy = state.isOpen || state == .rejected ? order.details.conversation.last?.party : nil
+        lastRemarkBy =
+            policy.takesRemarks(in: state, since: changedAt, at: now) ? order.details.conversation.last?.party : nil
         portNowFrom = state == .requested ? nil : order.portNowFrom
         nextEventAt = state == .requested ? order.answerDeadline : state.isOpen ? order.dueAt : nil
         failure = order.lastFailure.flatMap { last in

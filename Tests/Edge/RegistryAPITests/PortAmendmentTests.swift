@@ -152,11 +152,17 @@ struct PortAmendmentTests: MergerFixture {
         #expect(await owned.notified(of: "port-remark") == [try desk("verizon")])
         #expect(await api.noticeNames(since: clock.now) == ["port-remark"])
         #expect(await events().map { $0["type"] } == ["port.remark"])
+        func mark() async throws -> String? {
+            let queue = try await api.must(.get, "/v1/port-queue?view=closed", as: owned.verizon)
+            return queue["items"]?.elements?.first?["lastRemarkBy"]?.string
+        }
+        #expect(try await mark() == "gaining")
         #expect(try await api.must(.get, path, as: owned.verizon).text.contains("Which account?"))
         #expect(try await member("state", of: path) == "rejected")
         #expect(try await correct(path, "acme")["code"] == "port-state")
         clock.advance(days: 30)
         #expect(try await remark(path, "Too late", as: owned.verizon)["code"] == "port-state")
+        #expect(try await mark() == nil)
         try await api.must(.post, (kind == .order ? path : OwnedNumber.path) + "/erase", as: root)
         #expect(try await !api.must(.get, path, as: owned.telnyx).text.contains("Which account?"))
     }

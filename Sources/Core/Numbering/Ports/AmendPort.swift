@@ -137,10 +137,10 @@ package struct AmendPort: Sendable {
         return digest
     }
 
-    /// Whether the step is a remark on a rejection, which the carriers can clear up for as long as it can be resubmitted.
+    /// Whether the step is a remark on a recent rejection.
     private func discusses(_ state: PortState, since end: Timestamp) -> Bool {
         guard case .remark = step else { return false }
-        return state == .rejected && context.now < end.adding(days: policy.resubmissionDays)
+        return !state.isOpen && policy.takesRemarks(in: state, since: end, at: context.now)
     }
 
     /// The permission that the caller needs for its side of the port.

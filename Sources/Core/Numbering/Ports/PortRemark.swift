@@ -20,3 +20,10 @@ package struct PortRemark: Hashable, Sendable {
         (self.party, self.time, self.text) = (party, time, text)
     }
 }
+
+extension PortingPolicy {
+    /// The carriers can clear up a rejection for as long as the port can be resubmitted.
+    package func takesRemarks(in state: PortState, since change: Timestamp, at time: Timestamp) -> Bool {
+        state.isOpen || state == .rejected && time < change.adding(days: resubmissionDays)
+    }
+}

@@ -276,7 +276,7 @@ extension Problem {
     private static func nextStep(in state: PortState) -> String {
         switch state {
         case .requested: " It awaits the losing carrier's answer."
-        case .rejected, .expired: " The gaining carrier can resubmit it."
+        case .rejected, .expired: " The gaining carrier can request the port again."
         default: ""
         }
     }

@@ -101,7 +101,7 @@ extension ProblemCode {
         case .portTooEarly: "This step of the port is not available yet. Try again later."
         case .portTooLate: "The deadline for this step of the port has passed. Check the port's current status."
         case .portOrdered:
-            "The number's port is managed through its port order. Act on the order, or remove the number from it first."
+            "The number's port is managed through its port order. Act on the order instead."
         case .otherCarrier:
             "All numbers in a port order must have the same losing carrier. Place a separate order for each carrier."
         case .revoked:

@@ -84,7 +84,8 @@ extension Explanation {
                 "This number has a pending port, requested \(TimeWords.ago(since, now: now)).",
                 "Wait for that port to end, or cancel it."
             )
-        case .portOrdered: say("The number is part of a pending port order.", "Stop or cancel the number's port first.")
+        case .portOrdered:
+            say("The number is part of a pending port order.", "Its port is handled on the order's page.")
         case .otherCarrier(let ocn):
             say("The number is with \(site.carrier(ocn)).", "Place a separate order for each losing carrier.")
         case .portState(let state):

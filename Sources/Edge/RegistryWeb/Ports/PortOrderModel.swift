@@ -146,16 +146,18 @@ struct PortOrderModel {
                     .compactMapValues(\.self)
             }
         ]
-        // Numbers that failed for different reasons need different corrections, so the latest reason comes first.
-        let open =
-            order.removals.filter(\.isFailure).sorted { $0.at > $1.at }.lazy
-            .map { latest in
-                order.removals.filter { $0.isFailure && $0.state == latest.state && $0.cause == latest.cause }
-                    .flatMap(\.numbers).filter(corrections.uncorrected.isSortedAndContains).sorted()
-            }.first { !$0.isEmpty } ?? []
+        // Numbers that failed for different reasons need different corrections, so the most common reason comes first.
+        let failures = order.removals.filter(\.isFailure)
+        let groups = failures.map { reason in
+            failures.filter { $0.state == reason.state && $0.cause == reason.cause }
+                .flatMap(\.numbers).filter(corrections.uncorrected.isSortedAndContains)
+        }
+        let open = groups.max { $0.count < $1.count }?.sorted() ?? []
         guard !open.isEmpty, request.may(.requestPort, .init(ocn: order.gaining)) else { return model }
         var form = PortInForm.model(correcting: order, open, zone, request)
         form["size"] = Self.count(open.count)
+        form["failedCount"] =
+            open.count < corrections.uncorrected.count ? Self.count(corrections.uncorrected.count) : ""
         form["canDismiss"] = order.needsCorrection
         form["wasStopped"] = order.removals.contains { removal in
             removal.by == .subscriber && removal.numbers.contains(where: open.isSortedAndContains)
