@@ -18,7 +18,10 @@ extension Ports {
         await records.deciding(about: number) {
             let amend = amendment(try step.validated(), calendar(of: number), request)
             let command = Command(key: RegisterKeys.key(number), decide: amend.decide(number:version:))
-            return await records.run(guarded(command, step, limit: Self.remarkedNumberLimit))
+            let answer = await records.run(guarded(command, step, limit: Self.remarkedNumberLimit))
+            guard records.isDryRun, step == .portNow else { return answer }
+            // Trying it out must not show the gaining carrier the data of a subscriber who can still stop the port.
+            return answer.map { Versioned($0.record.publicFacts, version: $0.version) }
         }
     }
 

@@ -299,6 +299,20 @@ struct PortAmendmentTests: MergerFixture {
         )
     }
 
+    @Test(
+        "A dry run of Port now shows nothing about the subscriber",
+        arguments: ["dryRun=true", "dryRun=true&preview=true"]
+    )
+    func triedOut(query: String) async throws {
+        try await api.must(.patch, OwnedNumber.path, as: owned.verizon, #"{"location": "Back office"}"#)
+        let path = try await approved(.single)
+        advance(to: try await time("portNowFrom", of: path))
+        let tried = try await api.ask(.post, path + "/now?" + query, as: owned.telnyx, "{}")
+        #expect(tried.status < 300 && !tried.text.contains("Back office"), "\(tried.text)")
+        #expect(try await holder() == "9104")
+        #expect(try await portNow(path).text.contains("Back office"))
+    }
+
     @Test("After an earlier date, the owner still has a day to stop the port", arguments: Kind.allCases)
     func afterEarlierDate(kind: Kind) async throws {
         let path = try await approved(kind)

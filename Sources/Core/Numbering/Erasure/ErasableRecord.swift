@@ -67,7 +67,7 @@ extension NumberRecord: ErasableRecord {
 
     /// A copy of the record without personal data. Only the fields to keep are copied, so that any field added to the
     /// type later is erased by default.
-    var publicFacts: NumberRecord {
+    package var publicFacts: NumberRecord {
         var record = emptied(id: id, gusi: gusi, state: state, ocn: ocn, at: createdAt)
         record.stateUntil = stateUntil
         record.locks = locks
