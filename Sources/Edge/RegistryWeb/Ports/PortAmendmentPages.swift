@@ -31,17 +31,8 @@ struct PortAmendmentPages: Sendable {
                 let zone = ports.calendar(of: number).zone
                 let answer = await ports.amend(portOf: number, step, try request.command())
                 let port = try answer.value(site, reader: request.caller, zone: zone).record.port
-                let notice = port.map { port in
-                    guard case .move = step else { return PortWords.result(of: port, number, site) }
-                    if port.proposedDueAt != nil, let losing = port.losing {
-                        return PortWords.dateProposed(to: losing, site)
-                    }
-                    return "The port is due on \(site.deadline(port.dueAt, zone))."
-                }
-                return request.redirect(
-                    afterPortChange: SinglePortPages.path(number),
-                    notice: Self.notice(step) ?? notice ?? ""
-                )
+                let notice = Self.notice(step) ?? port.map { Self.result(of: step, on: $0, number, zone, site) }
+                return request.redirect(afterPortChange: SinglePortPages.path(number), notice: notice ?? "")
             }
         }
     }
@@ -58,6 +49,19 @@ struct PortAmendmentPages: Sendable {
                 return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
             }
         }
+    }
+
+    /// What a new date or *Port now* has done to a single port.
+    private static func result(
+        of step: AmendPort.Step,
+        on port: NumberPort,
+        _ number: TelephoneNumber,
+        _ zone: CivilZone,
+        _ site: Site
+    ) -> String {
+        guard case .move = step else { return PortWords.result(of: port, number, site) }
+        if port.proposedDueAt != nil, let losing = port.losing { return PortWords.dateProposed(to: losing, site) }
+        return "The port is due on \(site.deadline(port.dueAt, zone))."
     }
 
     private static func notice(_ step: AmendPort.Step) -> String? {

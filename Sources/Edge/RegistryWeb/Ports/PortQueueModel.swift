@@ -7,6 +7,8 @@ struct PortQueueModel {
     /// The carrier whose queue is shown, or `nil` for all carriers.
     let ocn: OCN?
     var zones: PortZones
+    /// The end of a time in the zone that the headings name.
+    private let zoneSuffix: String
 
     private var site: Site { request.site }
 
@@ -14,6 +16,7 @@ struct PortQueueModel {
         self.request = request
         self.ocn = ocn
         zones = PortZones(request.records)
+        zoneSuffix = " " + request.site.pageZone.longName
     }
 
     // MARK: - Tiles
@@ -91,7 +94,7 @@ struct PortQueueModel {
     }
 
     private func clock(_ time: Timestamp, _ zone: CivilZone) -> String {
-        site.clock(time, zone).replacing(" " + site.pageZone.longName, with: "")
+        site.clock(time, zone).replacing(zoneSuffix, with: "")
     }
 
     func direction(of entry: PortEntry) -> String {

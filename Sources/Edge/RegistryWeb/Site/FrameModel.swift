@@ -73,18 +73,13 @@ enum FrameModel {
             texts.append("Changes are unavailable: \(problem).")
         }
         if request.caller?.role == .systemAdministrator {
-            texts += request.site.configuration.api.certificates().compactMap {
-                $0.banner(now: request.now, request.site.pageZone)
-            }
+            texts += request.site.configuration.api.certificates().compactMap { $0.banner(request) }
             texts += request.records.status.clocks.sorted { $0.key < $1.key }.filter(\.value.isOff).map { node, clock in
                 "Node \(node.rawValue) can't process expirations. Fix its clock: \(TimeWords.offset(of: clock))."
             }
         }
         if let ocn = request.caller?.ocn, request.may(.manageCertificates, .init(ocn: ocn)),
-            let warning = CertificateTerm(callsOf: ocn, request.records.tables)?.banner(
-                now: request.now,
-                request.site.pageZone
-            )
+            let warning = CertificateTerm(callsOf: ocn, request.records.tables)?.banner(request)
         {
             texts.append(warning)
         }
@@ -114,7 +109,8 @@ enum FrameModel {
 extension CertificateTerm {
     /// The console's expiration warning. Unlike `warning(now:)`, this text does not mention shell commands or
     /// configuration keys.
-    fileprivate func banner(now: Timestamp, _ zone: CivilZone) -> String? {
+    fileprivate func banner(_ request: PageRequest) -> String? {
+        let now = request.now
         guard !isPrevious, warning(now: now) != nil else { return nil }
         let subject =
             switch use {
@@ -125,7 +121,8 @@ extension CertificateTerm {
             }
         let remedy =
             use == .carrier ? "Add a new certificate on your carrier page." : "Ask the node's operator to renew it."
-        return "\(subject) \(end < now ? "expired" : "expires") on \(TimeWords.date(end, zone)). \(remedy)"
+        return
+            "\(subject) \(end < now ? "expired" : "expires") on \(TimeWords.date(end, request.site.pageZone)). \(remedy)"
     }
 }
 
