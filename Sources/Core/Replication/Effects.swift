@@ -50,6 +50,9 @@ public struct Effects: Sendable {
     public var endings: [Ending] = []
     /// Ranges of the local replication log to read. Reply with `PeerMessage.feed`, using the range's end as `head`.
     public var feedRequests: [FeedRequest] = []
+    /// Ranges whose stored registers to list. Reply with `ReplicaInput.scanned`, which must reflect every write that was
+    /// reported durable before this step.
+    package var rangeScans: [RegisterRange] = []
     public var events: [ReplicaEvent] = []
     /// If set, the node must stop without sending or writing anything from this step or any later one.
     public var violation: SafetyViolation?

@@ -26,8 +26,9 @@ extension Replica {
 
     /// Updates the range's bitmap of registers that have stored rows when a register's row is about to be written.
     mutating func noteRow(of key: RegisterKey) {
-        guard !rangePromises.isEmpty, let place = key.place else { return }
+        guard !rangePromises.isEmpty || !rangeScans.isEmpty, let place = key.place else { return }
         rangePromises.with(place.range.prefix) { $0.rows.insert(place.index) }
+        if !rangeScans.isEmpty { rangeScans[place.range.prefix]?.rows.insert(place.index) }
     }
 
     mutating func prepareRange(_ range: RegisterRange, _ ballot: Ballot, from node: NodeID) {
@@ -38,18 +39,52 @@ extension Replica {
         cover(ballot.round)
         // R2: the promise excludes registers that have an acceptance or a higher promise. Rows that are not durable yet
         // are found in `live`.
-        var rows = reader.touched(in: range)
-        var promisedFurther = RangeMap()
+        var (rows, touched) = (RangeMap(), RangeMap())
         live.forEach(in: range) { place, register in
             if register.acceptor.accepted != nil { rows.insert(place) }
-            if register.acceptor.promised > ballot { promisedFurther.insert(place) }
+            if register.acceptor.promised > ballot { touched.insert(place) }
         }
-        var touched = rows
-        touched.formUnion(promisedFurther)
+        guard let stored = knownRows(of: range) else { return wait(forScanOf: range, having: rows, ballot, from: node) }
+        rows.formUnion(stored)
+        touched.formUnion(rows)
         let isNew = !rangePromises.contains(range.prefix)
         rangePromises[range.prefix] = RangePromise(ballot: ballot, rows: rows)
         if isNew { remember(promiseOf: range) }
         send(.promiseRange(range, ballot, touched: touched), to: node, after: commitCovering(ballot.round))
+    }
+
+    private mutating func knownRows(of range: RegisterRange) -> RangeMap? {
+        if let rows = rangePromises.with(range.prefix, { $0.rows }) { return rows }
+        guard let scan = rangeScans[range.prefix] else { return reader.touched(in: range) }
+        return scan.isDone ? scan.rows : nil
+    }
+
+    /// Promises nothing until the scan is done, so the request has the effect of one that arrives later.
+    private mutating func wait(
+        forScanOf range: RegisterRange,
+        having rows: RangeMap,
+        _ ballot: Ballot,
+        from node: NodeID
+    ) {
+        if rangeScans[range.prefix] == nil {
+            guard rangeScans.count < RangeScan.limit else { return }
+            rangeScans[range.prefix] = RangeScan(rows: rows)
+            effects.rangeScans.append(range)
+        }
+        guard rangeScans[range.prefix]?.requests.contains(where: { $0.node == node && $0.ballot >= ballot }) == false
+        else { return }
+        rangeScans[range.prefix]?.requests.removeAll { $0.node == node }
+        rangeScans[range.prefix]?.requests.append((ballot, node))
+    }
+
+    mutating func scanned(_ range: RegisterRange, _ stored: RangeMap) {
+        rangeScans[range.prefix]?.rows.formUnion(stored)
+        rangeScans[range.prefix]?.isDone = true
+        // The epoch, the disk and the promises may have changed meanwhile, so each request passes every check again.
+        for (ballot, node) in rangeScans[range.prefix]?.requests ?? [] {
+            receive(.prepareRange(range, ballot), from: node)
+        }
+        rangeScans[range.prefix] = nil
     }
 
     /// Limits the number of range promises in memory. Evicting a range promise raises the node's minimum promise (the

@@ -32,6 +32,8 @@ public struct Replica: ~Copyable {
     /// oldest can be evicted.
     var rangePromises: RegisterTable<RangePromise>
     var rangeOrder = FIFO<RegisterRange>()
+    /// The ranges whose rows the driver is listing, keyed by prefix.
+    var rangeScans: [RegisterKey: RangeScan] = [:]
     /// Acceptances whose registers can be evicted from `live` once their commit is durable.
     var awaitingDurability = FIFO<(commit: UInt64, key: RegisterKey)>()
 
@@ -237,6 +239,8 @@ public struct Replica: ~Copyable {
             }
         case .durable(let through):
             becameDurable(through)
+        case .scanned(let range, let stored):
+            scanned(range, stored)
         case .linkUp(let node):
             linked.insert(node)
             peers[node]?.isLinked = true

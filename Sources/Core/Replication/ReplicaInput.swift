@@ -26,6 +26,8 @@ public enum ReplicaInput: Sendable {
     case received(PeerMessage, from: NodeID)
     /// Every write up to this commit sequence is durable.
     case durable(through: UInt64)
+    /// The registers that have a row in one of `Effects.rangeScans`.
+    case scanned(RegisterRange, RangeMap)
     /// The outgoing connection to the given peer is up.
     case linkUp(NodeID)
     case linkDown(NodeID)

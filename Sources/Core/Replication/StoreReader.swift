@@ -7,8 +7,9 @@ public protocol StoreReader {
     func register(_ key: RegisterKey) -> StoredRegister?
     /// Returns the rows for `keys` in the same order, using a single batched lookup if the store supports it.
     func registers(_ keys: [RegisterKey]) -> [StoredRegister?]
-    /// Returns the registers in `range` that have a row. The result must reflect every write that was reported durable.
-    func touched(in range: RegisterRange) -> RangeMap
+    /// Returns the registers in `range` that have a row, or `nil` if there are too many to list within a step. The
+    /// result must reflect every write that was reported durable.
+    func touched(in range: RegisterRange) -> RangeMap?
 }
 
 extension StoreReader {

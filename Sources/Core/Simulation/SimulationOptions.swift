@@ -68,6 +68,9 @@ public struct SimulationOptions: Hashable, Sendable {
     // The disk
     /// The mean time of a sync, in microseconds.
     public var syncTime: UInt64 = 1_000
+    /// The mean time that listing a range's registers takes, in microseconds. With 0, the replica lists them itself.
+    var scanTime: UInt64 = 0
+    var scansSlowly: Bool { scanTime > 0 && plantedBug == nil && !checksProgress }
 
     // The main fault schedule
     /// The mean time between faults, in microseconds. A value of 0 disables the main fault schedule.
@@ -232,6 +235,7 @@ public struct SimulationOptions: Hashable, Sendable {
         var random = SplitMix64(seed: seed ^ 0x5E771)
         if random.chance(0.3) { limits.unwrittenSettled = random.pick([1, 3]) }
         letsMessagesWait = random.chance(0.3)
+        scanTime = random.pick([0, 0, 300, 30_000])
     }
 
     /// Picks the options for the second fault schedule from a separate random stream.

@@ -32,7 +32,7 @@ struct DeactivationModel {
 
         func register(_ key: RegisterKey) -> StoredRegister? { visible.rows[key] }
 
-        func touched(in range: RegisterRange) -> RangeMap { RangeMap(of: visible.rows.keys, in: range) }
+        func touched(in range: RegisterRange) -> RangeMap? { RangeMap(of: visible.rows.keys, in: range) }
 
         /// Applies the queued writes. If any of them requires a sync, all writes so far are synced.
         func flush() -> [StoreWrite] {

@@ -71,6 +71,6 @@ struct MembershipOwnerTests {
 
     private struct NoRegisters: StoreReader {
         func register(_ key: RegisterKey) -> StoredRegister? { nil }
-        func touched(in range: RegisterRange) -> RangeMap { RangeMap() }
+        func touched(in range: RegisterRange) -> RangeMap? { RangeMap() }
     }
 }

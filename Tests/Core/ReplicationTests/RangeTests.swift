@@ -143,6 +143,31 @@ struct RangeTests {
         #expect(test.sends.last?.message == .refusedRange(range, low, seen: high))
     }
 
+    @Test("A promise that waits for a scan lists the rows that were written before, during and beside it")
+    func slowScan() throws {
+        var test = TestReplica(voters: 3)
+        let range = try #require(RangeTests.range)
+        let accepted = TestReplica.accepted(by: NodeID(2), round: 5)
+        let (high, higher) = (Ballot(epoch: 1, round: 9, node: NodeID(3)), Ballot(epoch: 1, round: 10, node: NodeID(2)))
+        test.rows.scansSlowly = true
+        test.holdsWrites = true
+        test.receive(.accept(RangeTests.key(1000), accepted), from: NodeID(2))
+        test.receive(.prepareRange(range, high), from: NodeID(3))
+        test.receive(.accept(RangeTests.key(1001), accepted), from: NodeID(2))
+        // Both registers leave memory, and nothing is promised yet.
+        test.holdsWrites = false
+        test.sync()
+        for line in [1000, 1001] { test.receive(.chosen(RangeTests.key(line), accepted.ballot), from: NodeID(2)) }
+        #expect(test.sends.contains { $0.message == .accepted(RangeTests.key(1001), accepted.ballot) })
+        test.forgetOutput()
+        test.step(.scanned(range, RangeMap(places: [7])))
+        let touched = RangeMap(places: [7, 1000, 1001])
+        #expect(test.sends.map(\.message) == [.promiseRange(range, high, touched: touched)])
+        test.receive(.prepareRange(range, higher), from: NodeID(2))
+        #expect(test.sends.last?.message == .promiseRange(range, higher, touched: touched))
+        #expect(test.rangeScans == [range])
+    }
+
     @Test("A node that loses its range runs waiting requests individually, and pauses before asking again")
     func lost() throws {
         var test = TestReplica(voters: 3)

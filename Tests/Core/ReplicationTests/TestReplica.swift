@@ -14,6 +14,7 @@ struct TestReplica {
         var sealed: Membership?
         var past = StorePast()
         var marks: [StoreID: StoreMark] = [:]
+        var scansSlowly = false
         private(set) var lookUps = 0
 
         func register(_ key: RegisterKey) -> StoredRegister? {
@@ -21,7 +22,7 @@ struct TestReplica {
             return rows[key]
         }
 
-        func touched(in range: RegisterRange) -> RangeMap { RangeMap(of: rows.keys, in: range) }
+        func touched(in range: RegisterRange) -> RangeMap? { scansSlowly ? nil : RangeMap(of: rows.keys, in: range) }
 
         var recovered: RecoveredState {
             let open = rows.filter { unsettled.contains($0.key) }.map { key, row in
@@ -65,6 +66,7 @@ struct TestReplica {
     private(set) var writes: [StoreWrite] = []
     private(set) var endings: [Effects.Ending] = []
     private(set) var events: [ReplicaEvent] = []
+    private(set) var rangeScans: [RegisterRange] = []
     /// Whether writes are held until `sync()` is called.
     var holdsWrites = false
     private var unsynced: [StoreWrite] = []
@@ -181,6 +183,7 @@ struct TestReplica {
     private mutating func collect() {
         let effects = replica.core.takeEffects()
         sends += effects.sends
+        rangeScans += effects.rangeScans
         writes += effects.writes
         endings += effects.endings
         events += effects.events

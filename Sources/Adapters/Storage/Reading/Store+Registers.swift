@@ -8,12 +8,18 @@ extension Store {
         }
     }
 
-    public func touched(in range: RegisterRange) -> RangeMap {
-        var touched = RangeMap()
+    /// Reads only a few rows, which takes about as long as finding the first.
+    public func touched(in range: RegisterRange) -> RangeMap? { touched(in: range, reading: 32) }
+
+    /// Returns the registers in `range` that have a row, or `nil` if that takes more than `limit` rows.
+    package func touched(in range: RegisterRange, reading limit: Int) -> RangeMap? {
         reading { database in
+            var (touched, left) = (RangeMap(), limit)
             let keys = KeyRange(prefix: range.prefix.text)
             let rows = RowIterator(database, .register, from: keys.first, to: keys.end)
             while rows.isValid {
+                guard left > 0 else { return nil }
+                left -= 1
                 // Numbers of a different length can begin with the same digits.
                 if let key = RegisterKey(checking: rows.key), let place = key.place,
                     place.range == range
@@ -23,8 +29,8 @@ extension Store {
                 rows.next()
             }
             try rows.check()
+            return touched
         }
-        return touched
     }
 
     /// Returns this node's view of a register, or `nil` if this store has no row for the register. See `ChosenVersion`

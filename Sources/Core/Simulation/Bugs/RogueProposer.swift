@@ -78,7 +78,8 @@ struct RogueProposer {
             receive(message, from: sender, now)
         case .tick:
             tick(now)
-        case .read, .batch, .fence, .learned, .strayed, .durable, .linkUp, .linkDown, .clock, .readLogs, .stop, .resume:
+        case .read, .batch, .fence, .learned, .strayed, .durable, .linkUp, .linkDown, .clock, .readLogs, .scanned,
+            .stop, .resume:
             break
         }
         return false

@@ -27,6 +27,7 @@ final class SimulatedDisk: StoreReader {
     private let acknowledgesBeforeSync: Bool
     /// Planted bug: the disk reports that no register in a range has a row.
     private let forgetsTouched: Bool
+    private let scansSlowly: Bool
     /// The progress counters that the store had before it was replaced by an older copy.
     private(set) var forgotten = StoreWitness.none
     /// A register whose row is unreadable. The node must not use the result of a read of the unreadable row.
@@ -36,7 +37,8 @@ final class SimulatedDisk: StoreReader {
     /// A description of the first inconsistent write, for the report.
     private(set) var damage: String?
 
-    init(keys: KeyTable, bug: PlantedBug?) {
+    init(keys: KeyTable, bug: PlantedBug?, scansSlowly: Bool) {
+        self.scansSlowly = scansSlowly
         self.keys = keys
         acknowledgesBeforeSync = bug == .writeNotSynced
         forgetsTouched = bug == .rangeExceptionsForgotten
@@ -53,7 +55,9 @@ final class SimulatedDisk: StoreReader {
         return visible.registers[index]
     }
 
-    func touched(in range: RegisterRange) -> RangeMap {
+    func touched(in range: RegisterRange) -> RangeMap? { scansSlowly ? nil : scan(range) }
+
+    func scan(_ range: RegisterRange) -> RangeMap {
         guard !forgetsTouched else { return RangeMap() }
         let rows = visible.registers.indices.filter { visible.registers[$0] != nil }
         return RangeMap(of: rows.map { keys[$0] }, in: range)
@@ -61,7 +65,7 @@ final class SimulatedDisk: StoreReader {
 
     /// Returns the registers in a range that have a row or a pending write.
     func written(in range: RegisterRange) -> RangeMap {
-        var map = touched(in: range)
+        var map = scan(range)
         for case .accept(let key, _, _, _) in pendingWrites { map.formUnion(RangeMap(of: [key], in: range)) }
         return map
     }

@@ -32,7 +32,7 @@ extension World {
         else { return }
         faults.note(.diskClone)
         record(.noted("is cloned", nodes[node].id))
-        let disk = SimulatedDisk(keys: keys, bug: options.plantedBug)
+        let disk = SimulatedDisk(keys: keys, bug: options.plantedBug, scansSlowly: options.scansSlowly)
         disk.restore(image)
         var machine = SimulatedNode(id: nodes[node].id, store: nodes[node].store, disk: disk, clock: nodes[node].clock)
         machine.isAmnesiac = true

@@ -209,6 +209,11 @@ extension World {
             let incarnation = nodes[node].incarnation
             plan(.readFeed(node: node, incarnation: incarnation, request), after: random.draw(20...2_000))
         }
+        for range in effects.rangeScans {
+            let listing = WorldEvent.Listing(range, nodes[node].disk.scan(range))
+            let time = random.wait(mean: options.scanTime)
+            plan(.scanned(node: node, incarnation: nodes[node].incarnation, listing), after: time)
+        }
     }
 
     /// Removes the part of a heartbeat that reports the progress that the sender has seen from other stores. Used only

@@ -94,7 +94,7 @@ struct World {
         chains = Array(repeating: ChainChecker(), count: keys.total)
         votes = Array(repeating: Array(repeating: VoteChecker(), count: keys.total), count: ids.count)
         for id in ids {
-            let disk = SimulatedDisk(keys: keys, bug: options.plantedBug)
+            let disk = SimulatedDisk(keys: keys, bug: options.plantedBug, scansSlowly: options.scansSlowly)
             let clock = SimulatedClock(offset: random.draw(0...options.clockSkew))
             var node = SimulatedNode(id: id, store: StoreID(random.next()), disk: disk, clock: clock)
             if options.hasRogues {
@@ -155,6 +155,8 @@ struct World {
             arrive(from: from, to: to, connection: connection, messages)
         case .synced(let node, let incarnation): synced(node, incarnation)
         case .readFeed(let node, let incarnation, let request): readFeed(node, incarnation, request)
+        case .scanned(let node, let incarnation, let listing):
+            if nodes[node].incarnation == incarnation, nodes[node].isUp { post(listing.input, to: node) }
         case .noticeLink(let from, let to): noticeLink(from: from, to: to)
         case .think(let client): think(client)
         case .ask(let attempt): ask(attempt)

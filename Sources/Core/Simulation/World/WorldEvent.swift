@@ -11,6 +11,7 @@ enum WorldEvent {
     case arrive(from: Int, to: Int, connection: UInt64?, [ReplicaInput])
     case synced(node: Int, incarnation: UInt64)
     case readFeed(node: Int, incarnation: UInt64, Effects.FeedRequest)
+    case scanned(node: Int, incarnation: UInt64, Listing)
     /// A node learns whether it can reach a peer.
     case noticeLink(from: Int, to: Int)
 
@@ -53,6 +54,15 @@ enum WorldEvent {
     case inquire(node: Int)
     /// Checks whether the cluster has become idle in the healing phase.
     case inspect
+
+    /// The registers that a range had when its scan began. This type is a class so that events stay small.
+    final class Listing {
+        let input: ReplicaInput
+
+        init(_ range: RegisterRange, _ rows: RangeMap) {
+            input = .scanned(range, rows)
+        }
+    }
 
     /// An earlier snapshot of a disk.
     final class Copy {

@@ -50,8 +50,8 @@ package enum StoreBound {
         let end = ContinuousClock.now + duration
         while ContinuousClock.now < end {
             for _ in 0..<batch {
-                guard let (key, version) = records.nextNumber() else { break }
-                filler.add(key, [version])
+                guard let (key, versions) = records.nextNumber() else { break }
+                filler.add(key, [versions[0]])
                 count += 1
             }
             guard filler.count > 0 else { break }

@@ -69,7 +69,7 @@ package final class TransportBound: Sendable {
         let sample = SampleStore(records: 1_000)
         var records = SampleRecords(sample: sample, node: NodeID(1), now: WallClock.now, seed: seed)
         var acceptances: [(RegisterKey, Version)] = []
-        while let acceptance = records.nextNumber() { acceptances.append(acceptance) }
+        while let (key, versions) = records.nextNumber() { acceptances.append((key, versions[0])) }
         return acceptances
     }
 

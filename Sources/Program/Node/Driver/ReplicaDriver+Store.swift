@@ -13,27 +13,6 @@ extension ReplicaDriver {
         store.chosenVersion(key)?.accepted
     }
 
-    func scanStore(prefix: String, after: RegisterKey?, limit: Int) async -> [(key: RegisterKey, accepted: Accepted)] {
-        await onReaderQueue { $0.scanChosen(prefix: prefix, after: after, limit: limit) }
-    }
-
-    func scanStoreIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
-        await onReaderQueue { $0.indexScan(prefix: prefix, after: after, limit: limit) }
-    }
-
-    func searchStoreIndex(
-        prefix: [UInt8],
-        after: [UInt8]?,
-        limit: Int,
-        containing text: [UInt8]
-    ) async -> (rows: [[UInt8]], examined: Int, last: [UInt8]?) {
-        await onReaderQueue { $0.indexSearch(prefix: prefix, after: after, limit: limit, containing: text) }
-    }
-
-    func storeKeys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
-        await onReaderQueue { $0.keys(withContent: isWanted) }
-    }
-
     func addStoreIndex(_ rows: [[UInt8]]) async {
         await onReaderQueue { $0.addIndex(rows) }
     }

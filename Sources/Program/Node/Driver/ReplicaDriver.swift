@@ -61,6 +61,8 @@ package final class ReplicaDriver: Sendable {
     private let eventLoop: any EventLoop
     /// The queue for slow reads, such as feed pages, scans and history.
     let readerQueue = DispatchQueue(label: "space.e164.reader", attributes: .concurrent)
+    /// Lists ranges for the replica, one at a time and never behind a search.
+    private let rangeQueue = DispatchQueue(label: "space.e164.ranges")
     private let ticker = Mutex<RepeatedTask?>(nil)
     private let inbox: Inbox<Item>
     private let historyRepair: HistoryRepair
@@ -217,6 +219,8 @@ package final class ReplicaDriver: Sendable {
         await withCheckedContinuation { inbox.append(.drainStopped($0)) }
         ticker.withLock { $0.take() }?.cancel()
         await erasureSweeper.stop()
+        // The store closes next.
+        await withCheckedContinuation { continuation in rangeQueue.async { continuation.resume() } }
     }
 
     // MARK: - The replica's event loop
@@ -363,6 +367,7 @@ package final class ReplicaDriver: Sendable {
         }
         waiters.end(after: effects, stored: store.lastFeedPosition, now: now)
         for request in effects.feedRequests { pages.send(request) }
+        for range in effects.rangeScans { scan(range) }
         // Refresh the status before logging, so that the status is never older than the log messages.
         if !effects.events.isEmpty { refreshStatus() }
         for event in effects.events {
@@ -372,6 +377,12 @@ package final class ReplicaDriver: Sendable {
             }
         }
         finishStopping()
+    }
+
+    private func scan(_ range: RegisterRange) {
+        rangeQueue.async { [store, inbox] in
+            if let rows = store.touched(in: range, reading: .max) { inbox.append(.input(.scanned(range, rows))) }
+        }
     }
 
     private func tellObservers(_ writes: [StoreWrite]) {
