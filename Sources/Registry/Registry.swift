@@ -7,8 +7,8 @@ import Wire
 /// The registry, which authorizes, decides and proposes changes. The console, API and CLI are front ends to it.
 ///
 /// This type builds and starts the components and makes no decisions itself. Each component depends only on those
-/// declared above it. The only state that the components keep is a copy of the small tables (`ReferenceData`). All
-/// other state is in the replicated records, so any node can serve any request.
+/// declared above it. The only state that the components keep is a copy of the small tables (`ReferenceData`) and
+/// `KeptCounts`. All other state is in the replicated records, so any node can serve any request.
 public final class Registry: Sendable {
     public let records: Records
     public let orderBook: OrderBook
@@ -123,6 +123,8 @@ public final class Registry: Sendable {
         self.certificates = Certificates(records: records, ended: ended, checker: certificates, signer: revocation)
         // A dry run sees the state of the registry that it stands in for.
         let quota = original?.numbers.quota ?? PoolQuota(records: records)
+        let counts = original?.numbers.counts ?? KeptCounts(records: records)
+        let backfill = original?.numbers.backfill ?? IndexBackfill(records: records)
         orderBook = OrderBook(records: records)
         customers = Customers(records: records, messenger: messenger)
         routes = Routes(records: records, orderBook: orderBook)
@@ -131,6 +133,8 @@ public final class Registry: Sendable {
             customers: customers,
             routes: routes,
             quota: quota,
+            counts: counts,
+            backfill: backfill,
             places: places,
             certificates: certificates,
             endedCertificates: ended
@@ -144,10 +148,10 @@ public final class Registry: Sendable {
         erasures = Erasures(
             records: records,
             customers: customers,
-            holds: original?.erasures.holds ?? LegalHolds(records: records),
+            holds: original?.erasures.holds ?? LegalHolds(records: records, backfill: backfill),
             noticeSources: noticeSources
         )
-        mergers = Mergers(records: records, erasures: erasures, scheduler: scheduler)
+        mergers = Mergers(records: records, erasures: erasures, counts: counts, scheduler: scheduler)
         deactivations = Deactivations(records: records, mergers: mergers, scheduler: scheduler)
         ocns = OCNs(records: records, deactivations: deactivations)
         countries = Countries(records: records)
@@ -178,6 +182,8 @@ public final class Registry: Sendable {
                 customers: customers,
                 routes: routes,
                 quota: quota,
+                counts: counts,
+                backfill: backfill,
                 places: places,
                 certificates: certificates,
                 endedCertificates: ended
@@ -185,7 +191,7 @@ public final class Registry: Sendable {
             secrets: secrets,
             messenger: messenger
         )
-        reports = Reports(records: records, blocks: blocks)
+        reports = Reports(records: records, blocks: blocks, counts: counts)
         changes = Changes(records: records, numbers: numbers)
         messages = Messages(records: records, messenger: messenger, noticeSources: noticeSources)
         hooks = Hooks(records: records, orderBook: orderBook)
@@ -213,7 +219,7 @@ public final class Registry: Sendable {
                 forks: forks
             )
         )
-        administration = AdministrationLog(records: records, cluster: cluster)
+        administration = AdministrationLog(records: records, cluster: cluster, backfill: backfill)
     }
 
     /// Returns a registry for dry runs, which evaluates commands without writing records or sending notifications.
@@ -259,6 +265,8 @@ public final class Registry: Sendable {
         await forks.start()
         await records.indexWithNewKeys(logger: scheduler.logger)
         await loadTables()
+        await numbers.backfill.start()
+        await numbers.counts.load()
         if let firstKey { await establish(firstKey, firstAccount) }
         tables.markLoaded()
         for key in await deactivations.deactivating() where !RegisterKeys.isMerger(key) { deactivations.note(key) }
@@ -267,7 +275,7 @@ public final class Registry: Sendable {
     private func loadTables() async {
         for prefix in ReferenceData.kinds.sorted().map(String.init) + BlockDirectory.rangePrefixes {
             let start = prefix == RegisterKeys.prefix(.session) ? oldestSession : nil
-            for await page in records.registers.pages(prefix: prefix, after: start) {
+            for await page in records.registers.scan(records: prefix, after: start).whole {
                 for entry in page {
                     records.tables.note(entry.key, entry.accepted.version)
                     records.newerData.check(entry.key, entry.accepted.version)
@@ -305,7 +313,8 @@ public final class Registry: Sendable {
                 )
             }
             // These begin at each start and have no items that become due, so they are not background tasks.
-            group.addTask { [administration] in await administration.backfill.run() }
+            group.addTask { [numbers] in await numbers.backfill.run() }
+            group.addTask { [numbers] in await numbers.counts.run() }
             group.addTask { [records] in await records.tables.blocks.coCodes.loadAll(from: records.registers) }
             group.addTask { [portOrders, records] in
                 while (try? await Task.sleep(for: .milliseconds(500))) != nil {

@@ -438,6 +438,9 @@ static const cconsole_file files[] = {
     {"templates/report-tabs.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/report-tabs.mustache"
     , 0}},
+    {"templates/reports-counting.mustache", (const unsigned char[]){
+#embed "../RegistryWeb/Files/templates/reports-counting.mustache"
+    , 0}},
     {"templates/reports.mustache", (const unsigned char[]){
 #embed "../RegistryWeb/Files/templates/reports.mustache"
     , 0}},

@@ -161,7 +161,7 @@ extension Accounts {
         // Sign-ups on several nodes at once can each pass this check. Each needs its own verification code, and counts
         // against the registrar's quota if the number is in the open pool.
         let start = RegistryIndex.numbers(byContact: mail)
-        let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: 100)
+        let rows = await records.registers.scan(index: start).first(100)
         return rows.contains { row in
             guard let number = TelephoneNumber(utf8: row[start.count...]), number != wanted,
                 let record = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record

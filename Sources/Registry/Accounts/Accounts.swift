@@ -171,13 +171,6 @@ public final class Accounts: Sendable {
         return await manage(mail, orPropose: .removeIdentity(mail), request, forget.decide)
     }
 
-    /// Lists the accounts that the caller manages, sorted by email address.
-    public func list(visibleTo caller: Caller) -> Answer<[Versioned<AccountRecord>]> {
-        if let denial = denial(of: caller) { return .rejected(denial) }
-        let visible = records.tables.accounts.filter { records.administers($0.record, caller) }
-        return .done(visible, isReplay: false)
-    }
-
     /// Returns an account. An account that the caller does not manage is reported as not found.
     public func show(_ mail: MailAddress, visibleTo caller: Caller) -> Answer<Versioned<AccountRecord>> {
         if let denial = denial(of: caller) { return .rejected(denial) }

@@ -22,7 +22,6 @@ struct ActSearch {
     private var folded: [String: AdministrativeAct] = [:]
     /// A version has two rows if it was indexed both before and after its author was erased.
     private var seen: Set<String> = []
-    private var accountsByAlias: [RegisterKey: [RegisterKey]] = [:]
     /// How many rows and records of the current series have been read.
     private var spent: Int = 0
     /// The end of the latest hour with a group that was cut short before it showed any act.
@@ -68,7 +67,7 @@ struct ActSearch {
     }
 
     private func row(in part: [UInt8], after place: [UInt8]?) async -> ActRow? {
-        await registers.scanIndex(prefix: part, after: place, limit: 1).first.flatMap { ActRow($0) }
+        await registers.scan(index: part, after: place).first(1).first.flatMap { ActRow($0) }
     }
 
     private mutating func readGroup(from first: ActRow, until limit: Int) async {
@@ -117,23 +116,17 @@ struct ActSearch {
         guard let carriers, first.isListedBlock else { return nil }
         var codes: [BlockPrefix] = []
         for ocn in carriers {
-            for await rows in registers.indexPages(prefix: RegistryIndex.blocks(of: ocn, prefix: "1")) {
+            for await rows in registers.scan(index: RegistryIndex.blocks(of: ocn, prefix: "1")).whole {
                 codes += rows.compactMap { RegistryIndex.prefix(of: $0) }.filter { $0.thousandsDigit == nil }
             }
         }
         return codes.sorted().map { first.head + RegisterKeys.key($0).text.utf8 }[...]
     }
 
-    private mutating func keys(of row: ActRow) -> [RegisterKey] {
+    private func keys(of row: ActRow) -> [RegisterKey] {
         guard row.kind == .account else { return row.keys }
-        if accountsByAlias.isEmpty {
-            for account in describer.records.tables.accounts {
-                accountsByAlias[ActRow.alias(of: account.record), default: []].append(
-                    RegisterKeys.key(account.record.mail)
-                )
-            }
-        }
-        return row.keys.flatMap { accountsByAlias[$0] ?? [] }
+        return row.keys.compactMap(ActRow.creation).flatMap { describer.records.tables.accounts.all(in: .created($0)) }
+            .map { RegisterKeys.key($0.record.mail) }
     }
 
     /// Returns a thousands-block as its CO code had it, if the block's first version changed its holder or LRN.

@@ -24,14 +24,14 @@ package struct AdministrationLog: Sendable {
     /// How far back the log goes.
     package static let longestDays: Int = 365
 
-    package let backfill: ActBackfill
+    package let backfill: IndexBackfill
     private let records: Records
     private let cluster: Cluster
 
-    init(records: Records, cluster: Cluster) {
+    init(records: Records, cluster: Cluster, backfill: IndexBackfill) {
         self.records = records
         self.cluster = cluster
-        backfill = ActBackfill(records: records)
+        self.backfill = backfill
     }
 
     /// Returns the acts that a caller may see, in the hours that a period touches.

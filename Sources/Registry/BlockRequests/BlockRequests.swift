@@ -80,10 +80,8 @@ public final class BlockRequests: Sendable {
     }
 
     private func open(of ocn: OCN) async -> [Versioned<BlockRequestRecord>] {
-        let rows = await records.registers.scanIndex(
-            prefix: RegistryIndex.blockRequests(of: ocn),
-            after: nil,
-            limit: records.limits.pageSize
+        let rows = await records.registers.scan(index: RegistryIndex.blockRequests(of: ocn)).first(
+            records.limits.pageSize
         )
         return entries(rows).filter { $0.record.state == .open }
     }
@@ -190,7 +188,7 @@ public final class BlockRequests: Sendable {
         let after = before.flatMap { record in
             RegistryIndex.blockRequestRows(record).first { $0.starts(with: prefix) }
         }
-        let rows = await records.registers.scanIndex(prefix: prefix, after: after, limit: limit) { row in
+        let rows = await records.registers.scan(index: prefix, after: after).first(limit) { row in
             caller.enforcedBoundary == nil || entries([row]).contains { $0.record.isReadable(by: caller) }
         }
         let items = entries(rows).filter { !isOpen || $0.record.state == .open }
@@ -217,7 +215,7 @@ public final class BlockRequests: Sendable {
             areaCode: record.area.written,
             purpose: record.purpose
         )
-        for account in records.tables.accounts.map(\.record)
+        for account in records.tables.accounts.staff(of: nil)
         where !account.isDisabled && records.bounded(account.caller).administers(record.ocn) {
             messenger.send(event, to: account.recipient)
         }

@@ -85,7 +85,7 @@ extension Blocks {
     private func hasNumbers(near rows: [BlockImportRow]) async -> Bool {
         guard !RouteGuard(records).isRouteRequired, await records.catchUp(forWithdrawal: true) else { return true }
         for code in Set(rows.lazy.map(\.prefix.areaCode)) {
-            if await !records.registers.scan(prefix: RegisterKeys.numberPrefix("1\(code)"), after: nil, limit: 1)
+            if await !records.registers.scan(records: RegisterKeys.numberPrefix("1\(code)")).first(1)
                 .isEmpty
             {
                 return true

@@ -35,9 +35,9 @@ extension Blocks {
         in range: ClosedRange<TelephoneNumber>,
         where isWanted: (TelephoneNumber) -> Bool = { _ in true }
     ) async -> TelephoneNumber? {
-        for await rows in records.registers.indexPages(
-            prefix: RegistryIndex.holdings(of: carrier, digits: range.commonDigits)
-        ) {
+        for await rows in records.registers.scan(index: RegistryIndex.holdings(of: carrier, digits: range.commonDigits))
+            .whole
+        {
             let numbers = rows.compactMap { RegistryIndex.read($0)?.number }.filter { range.contains($0) }
             if let number = numbers.first(where: { routes.route(of: $0).ocn == carrier && isWanted($0) }) {
                 return number

@@ -267,18 +267,13 @@ public final class Blocks: Sendable {
     ) async -> (numbers: [TelephoneNumber], isTruncated: Bool) {
         let now = records.now
         var numbers: [TelephoneNumber] = []
-        for await page in records.registers.pages(
-            prefix: RegisterKeys.numberPrefix(prefix.numbers.commonDigits),
-            after: prefix.keyBeforeNumbers
-        ) {
-            guard !prefix.ends(before: page.first?.key) else { break }
-            for entry in page {
-                guard let record = NumberRecord(content: entry.accepted.version.content),
-                    prefix.contains(record.number), !record.isAvailable(at: now), record.ocn != holder || holder == nil
-                else { continue }
-                guard numbers.count < limit else { return (numbers, true) }
-                numbers.append(record.number)
-            }
+        let scan = records.registers.scan(numbersIn: prefix).reading { page, _ in
+            page.compactMap { NumberRecord(content: $0.accepted.version.content) }
+                .filter { !$0.isAvailable(at: now) && ($0.ocn != holder || holder == nil) }.map(\.number)
+        }
+        for await found in scan.whole {
+            numbers += found
+            guard numbers.count <= limit else { return (Array(numbers.prefix(limit)), true) }
         }
         return (numbers, false)
     }
@@ -300,11 +295,10 @@ public final class Blocks: Sendable {
         var page = Page<Versioned<BlockRecord>, BlockPrefix>(items: [], next: nil, asOf: records.now)
         let prefixes: [BlockPrefix]
         if let ocn = query.ocn {
-            let rows = await records.registers.scanIndex(
-                prefix: RegistryIndex.blocks(of: ocn, prefix: digits),
-                after: query.after.map { RegistryIndex.blocks(of: ocn, prefix: $0.description) },
-                limit: limit
-            )
+            let rows = await records.registers.scan(
+                index: RegistryIndex.blocks(of: ocn, prefix: digits),
+                after: query.after.map { RegistryIndex.blocks(of: ocn, prefix: $0.description) }
+            ).first(limit)
             prefixes = rows.compactMap(RegistryIndex.prefix)
         } else {
             prefixes = await recorded(startingWith: digits, after: query.after, limit: limit)
@@ -321,7 +315,9 @@ public final class Blocks: Sendable {
     func recorded(startingWith digits: String, after: BlockPrefix?, limit: Int) async -> [BlockPrefix] {
         var blocks: [BlockPrefix] = []
         let start = after.map { RegisterKeys.key($0) }
-        for await page in records.registers.pages(prefix: RegisterKeys.blockPrefix(digits), after: start, size: limit) {
+        for await page in records.registers.scan(records: RegisterKeys.blockPrefix(digits), after: start).inSteps(
+            of: limit
+        ).whole {
             blocks += page.compactMap { BlockPrefix($0.key.text.dropFirst()) }.filter {
                 !records.tables.blocks.isReplaced($0)
             }

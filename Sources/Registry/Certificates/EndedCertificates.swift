@@ -30,20 +30,14 @@ final class EndedCertificates: Sendable {
     func list(at time: Timestamp) async -> [RevokedCertificate]? {
         var list: [RevokedCertificate] = []
         var found: [[UInt8]: RevokedCertificate] = [:]
-        var last: [UInt8]? = RegistryIndex.pastCertificates(endingSince: RevocationList.earliestEnd(at: time))
-        while let after = last {
-            let rows = await records.registers.scanIndex(
-                prefix: RegistryIndex.pastCertificates,
-                after: after,
-                limit: Self.rowsAtOnce
-            )
+        let start = RegistryIndex.pastCertificates(endingSince: RevocationList.earliestEnd(at: time))
+        for await rows in records.registers.scan(index: RegistryIndex.pastCertificates, after: start).whole {
             for row in rows {
                 guard let ended = await ended(row) else { continue }
                 list.append(ended.certificate)
                 if ended.isCertain { found[row] = ended.certificate }
             }
             guard list.count <= Self.greatestCount else { return nil }
-            last = rows.count == Self.rowsAtOnce ? rows.last : nil
         }
         // Drop entries that have expired.
         known.withLock { $0 = found }
@@ -56,7 +50,7 @@ final class EndedCertificates: Sendable {
         // A lagging node can accept a certificate that was only just taken off a number. The certificate must still be
         // valid for the number, and the caller must be allowed to update the number.
         guard let prefix = RegistryIndex.pastCertificates(like: certificate) else { return nil }
-        for row in await records.registers.scanIndex(prefix: prefix, after: nil, limit: Self.rowsAtOnce) {
+        for row in await records.registers.scan(index: prefix).first(Self.rowsAtOnce) {
             guard await ended(row) != nil, let number = RegistryIndex.readPastCertificate(row)?.number else { continue }
             let rule = "must be new; this one was removed from \(number) and is on the revocation list"
             return .field(FieldError(field: NumberField.certificate.name, value: "", rule: rule))

@@ -13,8 +13,6 @@ public struct NumberActivity: Sendable {
 }
 
 extension Changes {
-    /// The most log positions that one page examines, so that a quiet carrier's page is fast in a busy registry.
-    private static var examinedPositions: UInt64 { 8_000 }
     private static var positionsAtOnce: UInt64 { 250 }
 
     /// Lists the latest change of each number that a carrier holds or has ported out, newest first.
@@ -37,10 +35,11 @@ extension Changes {
         let limit = max(1, min(limit, records.limits.pageSize))
         let now = records.now
         var end = min(end ?? .max, await records.registers.changes(after: 0, limit: 1).head)
-        let oldest = end - min(end, Self.examinedPositions)
+        // The budget keeps a quiet carrier's page fast in a busy registry.
+        let oldest = end - min(end, UInt64(records.limits.examinedRows))
         var found: [NumberRecord] = []
         while end > oldest {
-            let start = end - min(end, Self.positionsAtOnce)
+            let start = max(oldest, end - min(end, Self.positionsAtOnce))
             for entry in await entries(after: start, through: end).reversed() {
                 guard RegisterKeys.kind(of: entry.register.key) == .number,
                     let record = NumberRecord(content: entry.register.accepted.version.content),

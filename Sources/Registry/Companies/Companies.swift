@@ -154,7 +154,7 @@ package struct Companies: Sendable {
             isOwn(key.caller)
                 && tables.knownAPIKey(key.id).flatMap { try? tables.caller(of: $0, at: records.now) } != nil
         }
-        return (keys, tables.accounts.map(\.record).filter { !$0.isDisabled && isOwn($0.caller) })
+        return (keys, tables.accounts.staff(of: nil).filter { !$0.isDisabled && isOwn($0.caller) })
     }
 
     private func overview(of company: MemberCompany, _ charter: Charter, for caller: Caller) -> CompanyOverview {

@@ -84,9 +84,7 @@ extension Records {
             ocn.map(company.carriers.contains) == true && self.knownCharter?.company(of: ocn) == nil
         }
         let keys = tables.apiKeys.map(\.record).filter { isNew($0.ocn) && $0.revokedAt == nil }.map(\.id)
-        let accounts = tables.accounts.count {
-            isNew($0.record.ocn) && !$0.record.isDisabled && !$0.record.role.isServed
-        }
+        let accounts = tables.accounts.staff(of: nil).count { isNew($0.ocn) && !$0.isDisabled }
         guard keys.count + accounts > 0 else { return [] }
         return [
             .init(

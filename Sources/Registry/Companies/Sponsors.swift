@@ -42,7 +42,7 @@ package struct Sponsors: Sendable {
         let providers = tables.identityProviders.map(\.record).filter { charter.company(of: $0.ocn) == company }
         return (
             tables.apiKeys.map(\.record).filter { isOwn($0.caller) && isUnconfirmed($0) }.map(\.id),
-            tables.accounts.map(\.record).filter { isUnconfirmed($0) && isOwn($0.caller) }.map(\.mail.text),
+            tables.accounts.staff(of: nil).filter { isUnconfirmed($0) && isOwn($0.caller) }.map(\.mail.text),
             providers.filter(isUnconfirmed).map(\.ocn.description)
         )
     }

@@ -7,13 +7,8 @@ extension Customers {
         guard let ocn = caller.carrier,
             records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn)) == nil
         else { return ListTotal(count: 0) }
-        let found = await records.registers.searchIndex(
-            prefix: RegistryIndex.customers(of: ocn),
-            after: nil,
-            limit: ListTotal.limit + 1,
-            containing: Array((text ?? "").uppercased().utf8)
-        )
-        return ListTotal(count: found.rows.count, isExact: found.last == nil)
+        let matches = names(of: ocn, containing: text, after: nil).inSteps(of: 2_000).reading { part, _ in part.0 }
+        return ListTotal(await matches.within(rows: records.limits.examinedRows + 1).collected())
     }
 
     /// Counts each customer's numbers, up to `limit` per customer. Other carriers' customers count as having none.

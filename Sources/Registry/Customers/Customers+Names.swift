@@ -133,11 +133,7 @@ extension Customers {
     /// Returns the IDs of a carrier's customers that have this reference. Several customers match only if the reference
     /// was assigned to them concurrently.
     func ids(by reference: String, _ ocn: OCN) async -> [CustomerID] {
-        let rows = await records.registers.scanIndex(
-            prefix: RegistryIndex.customers(of: ocn, by: reference),
-            after: nil,
-            limit: 16
-        )
+        let rows = await records.registers.scan(index: RegistryIndex.customers(of: ocn, by: reference)).first(16)
         return rows.compactMap(RegistryIndex.customer).filter { id in
             local(id).map { !$0.record.isRemoved && $0.record.reference == reference } ?? false
         }
@@ -146,7 +142,7 @@ extension Customers {
     /// Returns the IDs of a carrier's customers that have this name, ignoring case.
     func ids(named name: String, _ ocn: OCN) async -> [CustomerID] {
         let prefix = RegistryIndex.customers(of: ocn) + (name.uppercased() + "\n").utf8
-        return await records.registers.scanIndex(prefix: prefix, after: nil, limit: 16).compactMap { row in
+        return await records.registers.scan(index: prefix).first(16).compactMap { row in
             // A customer can have two index rows while a change is pending.
             guard let id = RegistryIndex.customer(row), let record = local(id)?.record else { return nil }
             return !record.isRemoved && RegistryIndex.customerByName(record) == row ? id : nil

@@ -12,7 +12,7 @@ extension Customers {
     /// Whether the local replica has a pending port-in for the customer that satisfies `isWanted`.
     func hasPortIn(_ id: CustomerID, where isWanted: (PortIn) -> Bool = { _ in true }) async -> Bool {
         let prefix = RegistryIndex.routedPorts(for: id)
-        for await rows in records.registers.indexPages(prefix: prefix) {
+        for await rows in records.registers.scan(index: prefix).whole {
             if rows.contains(where: { portIn(of: id, $0.dropFirst(prefix.count)).map(isWanted) ?? false }) {
                 return true
             }

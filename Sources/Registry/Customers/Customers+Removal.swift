@@ -60,16 +60,12 @@ extension Customers {
         let start = RegistryIndex.removedCustomers(since: records.now.adding(days: -7))
         let recent = RegistryIndex.removedCustomers(since: records.now.adding(milliseconds: -Self.watchPeriod))
         var keys: [RegisterKey] = []
-        for await rows in records.registers.indexPages(prefix: IndexPrefix.removedCustomer.bytes, after: start) {
-            let users = Dictionary(
-                grouping: records.tables.accounts.map(\.record).filter { !$0.isDisabled },
-                by: \.customer
-            )
+        for await rows in records.registers.scan(index: IndexPrefix.removedCustomer.bytes, after: start).whole {
             for row in rows {
                 guard let id = CustomerID(String(decoding: row.dropFirst(start.count), as: UTF8.self)) else { continue }
                 // An account that has changed since the removal may have been enabled on purpose.
-                var isDoubtful = users[id, default: []].contains {
-                    $0.updatedAt < local(id)?.record.updatedAt ?? .epoch
+                var isDoubtful = records.tables.accounts.users(of: id).contains {
+                    !$0.isDisabled && $0.customer == id && $0.updatedAt < local(id)?.record.updatedAt ?? .epoch
                 }
                 if !isDoubtful, recent.lexicographicallyPrecedes(row) {
                     isDoubtful = (try? await obstacle(toRemoving: id)) != nil
@@ -85,7 +81,7 @@ extension Customers {
         let refusal = try await obstacle(toRemoving: removed.id)
         // This ID marks the accounts that the removal has disabled.
         let mark = RequestID("removal-\(removed.updatedAt.millisecondsSinceEpoch)") ?? removed.provenance.requestID
-        let users = records.tables.accounts.map(\.record).filter { $0.customer == removed.id }
+        let users = records.tables.accounts.users(of: removed.id).filter { $0.customer == removed.id }
         if refusal == nil {
             try await change(
                 users.filter { !$0.isDisabled },
@@ -106,7 +102,7 @@ extension Customers {
     }
 
     private func obstacle(toRemoving id: CustomerID) async throws(RequestFailure) -> Refusal? {
-        for await rows in records.registers.indexPages(prefix: RegistryIndex.numbers(of: id, digits: "")) {
+        for await rows in records.registers.scan(index: RegistryIndex.numbers(of: id, digits: "")).whole {
             // A row appears when this node votes for a change, which is before the local replica shows it.
             let keys = rows.compactMap(RegistryIndex.read).map { RegisterKeys.key($0.number) }
             // The first number nearly always decides.

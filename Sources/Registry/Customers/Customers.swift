@@ -90,34 +90,29 @@ public final class Customers: Sendable {
         }
         let limit = max(1, min(limit, records.limits.pageSize))
         var page = Page<Versioned<CustomerRecord>, CustomerID>(items: [], next: nil, asOf: records.now)
-        var row = last.flatMap(local).map { RegistryIndex.customerByName($0.record) }
-        var budget = records.limits.examinedRows
-        while true {
-            let found = await records.registers.searchIndex(
-                prefix: RegistryIndex.customers(of: ocn),
-                after: row,
-                limit: min(budget, 1_000),
-                containing: Array((text ?? "").uppercased().utf8)
-            )
-            for candidate in found.rows {
-                // A customer can have two index rows while a change is pending.
-                guard let id = RegistryIndex.customer(candidate), let entry = local(id), !entry.record.isRemoved,
-                    RegistryIndex.customerByName(entry.record) == candidate
-                else { continue }
-                guard page.items.count < limit else {
-                    page.next = page.items.last?.record.id
-                    return .done(page, isReplay: false)
+        let after = last.flatMap(local).map { RegistryIndex.customerByName($0.record) }
+        var reached: CustomerID?
+        do {
+            for try await (rows, end) in names(of: ocn, containing: text, after: after).within(
+                rows: records.limits.examinedRows
+            ) {
+                for row in rows {
+                    // A customer can have two index rows while a change is pending.
+                    guard let id = RegistryIndex.customer(row), let entry = local(id), !entry.record.isRemoved,
+                        RegistryIndex.customerByName(entry.record) == row
+                    else { continue }
+                    guard page.items.count < limit else {
+                        page.next = page.items.last?.record.id
+                        return .done(page, isReplay: false)
+                    }
+                    page.items.append(entry)
                 }
-                page.items.append(entry)
+                reached = end
             }
-            guard let end = found.last else { return .done(page, isReplay: false) }
-            row = end
-            budget -= found.examined
-            guard budget > 0 else {
-                page.next = RegistryIndex.customer(end)
-                return .done(page, isReplay: false)
-            }
+        } catch {
+            page.next = reached
         }
+        return .done(page, isReplay: false)
     }
 
     /// Returns a customer's name and reference from the local replica, or `nil` unless the caller is the customer's

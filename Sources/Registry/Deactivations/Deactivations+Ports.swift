@@ -17,7 +17,7 @@ extension Deactivations {
     func stopPorts(to ocn: OCN) async -> Bool {
         let prefix = RegistryIndex.ports(.gaining, isEnded: false, of: ocn)
         var isDone = await stopPortOrders(to: ocn)
-        for await rows in records.registers.indexPages(prefix: prefix) {
+        for await rows in records.registers.scan(index: prefix).whole {
             var stops: [Command<NumberRecord>] = []
             for row in rows {
                 guard let number = RegistryIndex.portNumber(of: row) else { continue }
@@ -40,7 +40,7 @@ extension Deactivations {
     private func stopPortOrders(to ocn: OCN) async -> Bool {
         let prefix = RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn)
         var stops: [Command<PortOrderRecord>] = []
-        for row in await records.registers.scanIndex(prefix: prefix, after: nil, limit: .max) {
+        for row in await records.registers.scan(index: prefix).whole.collected() {
             guard let id = RegistryIndex.portOrder(of: row) else { continue }
             let stop = AdvancePortOrder(context: records.context(records.ownRequest), step: .stop)
             stops.append(Command(key: RegisterKeys.key(portOrder: id), decide: stop.decide))

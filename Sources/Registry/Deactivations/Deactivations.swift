@@ -56,7 +56,7 @@ public final class Deactivations: Sendable {
 
     /// Returns the records that are being deactivated.
     func deactivating() async -> [RegisterKey] {
-        let rows = await records.registers.scanIndex(prefix: RegistryIndex.changingBlocks, after: nil, limit: .max)
+        let rows = await records.registers.scan(index: RegistryIndex.changingBlocks).whole.collected()
         let ocns = records.tables.ocns.filter { $0.record.deactivation != nil }
         let areaCodes = records.tables.areaCodes.filter { $0.record.deactivation != nil }
         var keys = ocns.map { RegisterKeys.key($0.record.ocn) }

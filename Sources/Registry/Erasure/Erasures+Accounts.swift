@@ -33,8 +33,12 @@ extension Erasures {
         let search = AddressSearch(addresses)
         // The search misses records that have not reached this node yet, so `docs/guides/ERASURE.md` tells users to
         // send the request to a node that has caught up.
-        let keys = await records.registers.keys(withContent: { search.isFound(in: $0) })
+        let scan = records.stored.scan(keysWithContent: { search.isFound(in: $0) })
+        // An erasure goes on without its client, which can't wait as long as the search of a large store takes.
+        let found: Scanned<[RegisterKey]> =
+            records.isDryRun ? await scan.within(rows: .max).collected() : .complete(await scan.whole.collected())
         isSearching.store(false, ordering: .releasing)
+        guard case .complete(let keys) = found.map({ Set($0).sorted() }) else { return .unavailable(.stopping) }
         var total = ErasureReport()
         let own = Set(addresses.map { RegisterKeys.key($0) })
         let others = keys.filter { !own.contains($0) }

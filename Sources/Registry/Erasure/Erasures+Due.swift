@@ -87,9 +87,10 @@ extension Erasures {
         func isDue(_ account: AccountRecord) -> Bool {
             account.isDisabled && !account.isErased && account.updatedAt <= cutoff
         }
-        guard records.tables.accounts.contains(where: { isDue($0.record) }) else { return true }
+        let closed = records.tables.accounts.all(in: .disabled(nil)).map(\.record).filter(isDue)
+        guard !closed.isEmpty else { return true }
         guard let held = try? await HeldPeople(holds) else { return false }
-        let due = records.tables.accounts.map(\.record).filter { isDue($0) && !held.names.contains($0.mail.text) }
+        let due = closed.filter { !held.names.contains($0.mail.text) }
         // This node may not have heard yet that an account was enabled again.
         guard let latest = try? await records.read(due.map { RegisterKeys.key($0.mail) }, as: AccountRecord.self) else {
             return false

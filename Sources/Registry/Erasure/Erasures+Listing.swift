@@ -5,34 +5,33 @@ import Wire
 
 /// Finds the records that a caller can erase, in the local replica.
 extension Erasures {
-    /// Returns the caller's removed customers that are not erased yet, most recently removed first.
-    ///
-    /// Removed customers are not indexed, so this reads the carrier's customer records, but no more than `budget`.
-    /// `isComplete` says whether those were all.
-    public func removedCustomers(
+    /// Returns up to `limit` of the caller's removed customers that are not erased yet, most recently removed first. It
+    /// examines no more than `budget` of them.
+    package func removedCustomers(
         for caller: Caller,
-        reading budget: Int = .max,
-        stopsAtFirst: Bool = false,
-        where isWanted: (CustomerRecord) -> Bool = { _ in true }
-    ) async -> (customers: [CustomerRecord], isComplete: Bool) {
-        guard denial(of: caller, for: caller.carrier) == nil else { return ([], true) }
-        let prefix = RegisterKeys.prefix(.customer) + (caller.carrier.map { "\($0)-" } ?? "")
-        var found: [CustomerRecord] = []
-        var count = 0
-        for await page in records.registers.pages(prefix: prefix) {
-            count += page.count
-            guard count <= budget else { break }
-            found += page.compactMap { CustomerRecord(content: $0.accepted.version.content)?.readable }
-                .filter { $0.isRemoved && !$0.isErased && !caller.isBarred(from: $0.id.ocn) && isWanted($0) }
-            if stopsAtFirst, let first = found.first { return ([first], false) }
-        }
-        return (found.sorted { $0.updatedAt > $1.updatedAt }, count <= budget)
+        limit: Int,
+        budget: Int,
+        where isWanted: @escaping @Sendable (CustomerRecord) -> Bool = { _ in true }
+    ) async -> Scanned<[CustomerRecord]> {
+        guard denial(of: caller, for: caller.carrier) == nil else { return .complete([]) }
+        guard (try? await holds.backfill.finish()) != nil else { return .partial([]) }
+        let prefix = RegistryIndex.erasableCustomers(of: caller.carrier)
+        return await records.registers.scan(index: prefix).inSteps(of: 100).reading { rows, view in
+            rows.compactMap { row -> CustomerRecord? in
+                let id = String(decoding: row.dropFirst(prefix.count + RegistryIndex.timeLength), as: UTF8.self)
+                guard let id = CustomerID(id), !caller.isBarred(from: id.ocn),
+                    let record: CustomerRecord = view.record(RegisterKeys.key(id)),
+                    RegistryIndex.erasableRows(of: record).contains(row)
+                else { return nil }
+                return record.readable
+            }.filter(isWanted)
+        }.within(rows: budget).collected(upTo: limit)
     }
 
     /// Returns the disabled accounts that the caller can erase, most recently changed first.
     public func disabledAccounts(for caller: Caller) -> [AccountRecord] {
-        records.tables.accounts.filter {
-            !$0.record.isErased && (try? scope(of: $0.record, $0.version, caller).get()) != nil
+        records.tables.accounts.all(in: .disabled(caller.ocn)).filter {
+            (try? scope(of: $0.record, $0.version, caller).get()) != nil
         }
         .map(\.record).sorted { $0.updatedAt > $1.updatedAt }
     }

@@ -132,7 +132,7 @@ public final class Erasures: Sendable {
             let caller = request.caller
             if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
             if let refusal = records.refusal(ofFinding: name, at: caller.carrier) { return .rejected(refusal) }
-            guard let id = await find(name, caller: caller), denial(of: caller, for: id.ocn) == nil else {
+            guard let id = try await find(name, caller: caller), denial(of: caller, for: id.ocn) == nil else {
                 return .rejected(.notFound)
             }
             let key = RegisterKeys.key(id)
@@ -198,7 +198,9 @@ public final class Erasures: Sendable {
 
     private func closedAccounts(of customers: Set<CustomerID>) async throws(RequestFailure) -> [AccountRecord] {
         func isUser(_ account: AccountRecord) -> Bool { account.customer.map(customers.contains) ?? false }
-        let keys = records.tables.accounts.map(\.record).filter(isUser).map { RegisterKeys.key($0.mail) }
+        let keys = customers.flatMap(records.tables.accounts.users).filter(isUser).map(\.mail).sorted().map {
+            RegisterKeys.key($0)
+        }
         // This node may not have heard yet that an account was disabled, enabled or moved.
         return try await records.read(keys, as: AccountRecord.self).compactMap(\.self).filter {
             isUser($0) && $0.isDisabled
@@ -206,10 +208,11 @@ public final class Erasures: Sendable {
     }
 
     /// Finds a customer by ID or by the caller's reference. A removed customer comes before one that reuses its reference.
-    private func find(_ name: CustomerName, caller: Caller) async -> CustomerID? {
+    private func find(_ name: CustomerName, caller: Caller) async throws(RequestFailure) -> CustomerID? {
         if case .reference(let reference) = name, caller.carrier != nil {
-            let removed = await removedCustomers(for: caller, stopsAtFirst: true) { $0.reference == reference }
-            if let found = removed.customers.first { return found.id }
+            let search = await removedCustomers(for: caller, limit: 1, budget: .max) { $0.reference == reference }
+            guard case .complete(let removed) = search else { throw .unavailable(.overloaded) }
+            if let found = removed.first { return found.id }
         }
         return await customers.find(name, caller: caller)
     }

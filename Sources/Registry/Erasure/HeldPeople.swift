@@ -14,22 +14,22 @@ final class HeldPeople {
 
     init(_ holds: LegalHolds) async throws(RequestFailure) {
         self.holds = holds
-        guard await addNewHolds(isFirst: true) else { throw .unavailable(.overloaded) }
+        guard await addNewHolds() else { throw .unavailable(.overloaded) }
     }
 
     /// Returns the check for records that belong to `people`.
     func check(_ people: @escaping (RegisterKey) -> [String]) -> Erasures.HoldCheck {
         { [self] keys in
-            guard await addNewHolds(isFirst: false) else { return keys.map { _ in .unavailable(.overloaded) } }
+            guard await addNewHolds() else { return keys.map { _ in .unavailable(.overloaded) } }
             return keys.map { names.isDisjoint(with: people($0)) ? nil : .rejected(.locked(.holds)) }
         }
     }
 
     /// Returns `false` if the node is too far behind to tell.
-    private func addNewHolds(isFirst: Bool) async -> Bool {
+    private func addNewHolds() async -> Bool {
         let records = holds.records
-        guard await catchUp() else { return false }
-        for key in await holds.keys(isForNewErasure: isFirst, besides: known) {
+        guard await catchUp(), let keys = try? await holds.keys(besides: known) else { return false }
+        for key in keys {
             guard let current = records.registers.local(key)?.version else { continue }
             known.insert(key)
             await records.forEachVersion(of: key, current, through: current.number) { (record: NumberRecord, _) in

@@ -1,18 +1,16 @@
 import Numbering
 import Paxos
 import Replication
-import Synchronization
 import Wire
 
 /// Finds the numbers under a legal hold in the local replica.
 package final class LegalHolds: Sendable {
     let records: Records
-    /// Earlier releases write no index row for a hold, so the first look reads the whole store. While such holds can still
-    /// arrive, each erasure repeats that.
-    private let inherited = Mutex<(search: Task<[RegisterKey], Never>, isFinal: Bool)?>(nil)
+    let backfill: IndexBackfill
 
-    init(records: Records) {
+    init(records: Records, backfill: IndexBackfill) {
         self.records = records
+        self.backfill = backfill
     }
 
     /// Lists the held numbers in the order of their digits. Only system administrators and auditors can.
@@ -20,21 +18,18 @@ package final class LegalHolds: Sendable {
         if let denial = records.denial(of: .listHoldings, caller: caller, resource: .common) {
             return .rejected(denial)
         }
-        let held: [NumberRecord] = await keys().compactMap { records.local($0)?.record }
-        return .done(held.filter { caller.oversees($0.ocn) }, isReplay: false)
+        return await .of {
+            let held: [NumberRecord] = try await keys().compactMap { records.local($0)?.record }
+            return .done(held.filter { caller.oversees($0.ocn) }, isReplay: false)
+        }
     }
 
-    func keys(isForNewErasure: Bool = false, besides skipped: Set<RegisterKey> = []) async -> [RegisterKey] {
-        let isFinal = records.status.isCaughtUp && !records.hasMembers(below: .fifth)
-        let search = inherited.withLock { [registers = records.registers] known in
-            if let known, known.isFinal || !isFinal && !isForNewErasure { return known.search }
-            let task = Task { await registers.keys(withContent: { (try? RecordCodec.showsHold($0)) == true }) }
-            known = (task, isFinal)
-            return task
-        }
-        var numbers = Set(await search.value.compactMap(RegisterKeys.number))
-        for prefix in [IndexPrefix.legalHold.bytes, IndexPrefix.updateLock.bytes] {
-            for await rows in records.registers.indexPages(prefix: prefix) {
+    func keys(besides skipped: Set<RegisterKey> = []) async throws(RequestFailure) -> [RegisterKey] {
+        try await backfill.finish()
+        var numbers: Set<TelephoneNumber> = []
+        // An earlier release drops the lock when a number changes hands, but the hold stays in force.
+        for prefix in [IndexPrefix.legalHold, .updateLock, .pastHold].map(\.bytes) {
+            for await rows in records.registers.scan(index: prefix).whole {
                 numbers.formUnion(rows.compactMap { TelephoneNumber(utf8: $0.dropFirst(prefix.count)) })
             }
         }

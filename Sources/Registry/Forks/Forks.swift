@@ -24,7 +24,7 @@ package final class Forks: Sendable {
     func start() async {
         let table = records.forks
         records.registers.observe(kinds: Set(RegisterKeys.displacedPrefix)) { table.note($0, $1.version) }
-        for await page in records.registers.pages(prefix: RegisterKeys.displacedPrefix) {
+        for await page in records.registers.scan(records: RegisterKeys.displacedPrefix).whole {
             for entry in page { table.note(entry.key, entry.accepted.version) }
         }
     }

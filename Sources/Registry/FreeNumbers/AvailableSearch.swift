@@ -187,21 +187,21 @@ struct AvailableSearch {
         TelephoneNumber
     > {
         var taken: Set<TelephoneNumber> = []
-        var after = first.advanced(by: -1).map { RegisterKeys.key($0) }
-        let prefix = RegisterKeys.numberPrefix((first...last).commonDigits)
-        let pageSize = Int(min(500, last.value - first.value + 1))
-        while true {
-            let page = await records.stored.scan(prefix: prefix, after: after, limit: pageSize)
+        let scan = records.stored.scan(
+            records: RegisterKeys.numberPrefix((first...last).commonDigits),
+            after: first.advanced(by: -1).map { RegisterKeys.key($0) }
+        )
+        // The search's own budget has allowed for these.
+        for await page in scan.inSteps(of: Int(min(500, last.value - first.value + 1))).whole {
             costLeft -= page.count * Self.costPerScannedRecord
             for entry in page {
-                guard let number = TelephoneNumber(utf8: entry.key.text.utf8.dropFirst()),
-                    number.digitCount == last.digitCount
-                else { continue }
+                guard let number = RegisterKeys.number(entry.key), number.digitCount == last.digitCount else {
+                    continue
+                }
                 guard number <= last else { return taken }
                 if !NumberStanding(entry.accepted.version.content).isAvailable(at: now) { taken.insert(number) }
             }
-            guard page.count == pageSize, let end = page.last?.key else { return taken }
-            after = end
         }
+        return taken
     }
 }

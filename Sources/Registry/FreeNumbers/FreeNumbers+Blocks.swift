@@ -25,11 +25,7 @@ extension FreeNumbers {
 
     /// Returns the CO codes that have a block in a rate center, in ascending order.
     func rateCenterCodes(_ center: RateCenter) async -> [BlockPrefix] {
-        let rows = await records.registers.scanIndex(
-            prefix: RegistryIndex.rateCenters(center),
-            after: nil,
-            limit: Self.rateCenterRows
-        )
+        let rows = await records.registers.scan(index: RegistryIndex.rateCenters(center)).first(Self.rateCenterRows)
         let found = rows.compactMap(RegistryIndex.rateCenter).filter { $0.center.isMeant(by: center) }
         return Set(found.map(\.block.wholeCode)).sorted()
     }

@@ -1,4 +1,5 @@
 import Numbering
+import Paxos
 import Wire
 
 /// Where a number belongs.
@@ -34,22 +35,41 @@ extension FreeNumbers {
         return (town.areaCodes + overlays.compactMap { UInt16($0) }).filter { seen.insert($0).inserted }
     }
 
-    public func origin(of number: TelephoneNumber) -> NumberOrigin {
+    /// Returns where each of some numbers belongs. It reads the blocks of each CO code once.
+    package func origins(of numbers: [TelephoneNumber]) async -> [TelephoneNumber: NumberOrigin] {
+        await records.stored.reading { [self] view in
+            var centers: [BlockPrefix?: RateCenter?] = [nil: nil]
+            var origins: [TelephoneNumber: NumberOrigin] = [:]
+            for number in numbers {
+                let code = records.tables.block(of: number)?.wholeCode
+                if let code, centers[code] == nil { centers[code] = Self.rateCenter(of: code, in: view) }
+                origins[number] = NumberOrigin(place: place(of: number), rateCenter: centers[code] ?? nil)
+            }
+            return origins
+        }
+    }
+
+    /// All blocks of a CO code are in the same rate center, so any of them can tell.
+    private static func rateCenter(of code: BlockPrefix, in view: any LocalView) -> RateCenter?? {
+        for blocks in [[code], code.parts] {
+            for case let accepted? in view.registers(blocks.map { RegisterKeys.key($0) }) {
+                if let center = (try? RecordCodec.decodeBlockListing(accepted.version.content))?.rateCenter {
+                    return center
+                }
+            }
+        }
+        return .some(nil)
+    }
+
+    /// Returns the town of a number's CO code or, if that is unknown, the region of its area code.
+    package func place(of number: TelephoneNumber) -> String? {
         let area = records.tables.areaCode(of: number)
         let region = area?.place.map { Region($0)?.name ?? $0 }
-        // All blocks of a CO code are in the same rate center, so any of them can tell.
-        let blocks = records.tables.block(of: number).map { [$0.wholeCode] + $0.wholeCode.parts } ?? []
-        let center = blocks.lazy.compactMap {
-            self.records.local(RegisterKeys.key($0), as: BlockRecord.self)?.record.rateCenter
-        }
         let plan = policy.plan(of: number)
         let isGeographic =
             area.map { $0.kind == .geographic }
             ?? (!plan.has(.listedAreaCodes) && plan?.kind(of: number) == .geographic)
-        return NumberOrigin(
-            place: isGeographic ? places.placeName(of: number) ?? region : region,
-            rateCenter: center.first
-        )
+        return isGeographic ? places.placeName(of: number) ?? region : region
     }
 
     /// Returns the rate centers whose names start with the text, in order, each with one of its blocks.
@@ -59,11 +79,7 @@ extension FreeNumbers {
         while found.count < limit {
             // "~" sorts after all of a rate center's blocks.
             let after = found.last.map { RegistryIndex.blocks(in: $0.center) + "~".utf8 }
-            let rows = await records.registers.scanIndex(
-                prefix: RegistryIndex.rateCenters(name),
-                after: after,
-                limit: 1
-            )
+            let rows = await records.registers.scan(index: RegistryIndex.rateCenters(name), after: after).first(1)
             guard let next = rows.first.flatMap(RegistryIndex.rateCenter) else { break }
             found.append(next)
         }

@@ -62,7 +62,7 @@ struct ImportedCustomers {
         guard let ocn = intake.missing.keys.first?.ocn, records.mayHaveSealedValues else { return }
         // A new customer may be one that is yet to be handed over. IDs are random, so the first ones are a fair sample.
         let prefix = RegisterKeys.prefix(.customer) + "\(ocn)-"
-        let sample = await records.stored.scan(prefix: prefix, after: nil, limit: 1_000)
+        let sample = await records.stored.scan(records: prefix).first(1_000)
             .filter(\.accepted.version.mayHaveSealedValues)
             .compactMap { CustomerRecord(content: $0.accepted.version.content) }.filter { !$0.isRemoved }
         guard let refusal = sample.compactMap({ customers.records.refusal(ofReading: $0.name) }).first else { return }

@@ -112,6 +112,10 @@ struct ActRow {
         RegisterKey("u\(account.createdAt.millisecondsSinceEpoch)")
     }
 
+    static func creation(ofAlias alias: RegisterKey) -> Timestamp? {
+        UInt64(alias.text.dropFirst()).map { Timestamp(millisecondsSinceEpoch: $0) }
+    }
+
     /// The records that the row may stand for, or an account's alias.
     var keys: [RegisterKey] {
         let text = String(decoding: bytes[Self.versionPlace.upperBound...], as: UTF8.self)

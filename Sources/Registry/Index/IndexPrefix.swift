@@ -16,7 +16,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case numberByState = "r"
     /// `OCN digits`: a number and a carrier that once was responsible for it. The row is never removed.
     case pastHolding = "p"
-    /// `OCN word "." digits`: a number by a word of its caller name, location or tags, uppercased.
+    /// `OCN word "." digits`: a number by a word of its caller name, location or tags, uppercased. See `WordIndex` for
+    /// the word `*`.
     case numberByWord = "w"
     /// `OCN reference "\n" digits`: a number by its carrier's own ID.
     case numberByReference = "i"
@@ -58,6 +59,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case customerByReference = "er"
     /// `time id`: a customer that its carrier has removed.
     case removedCustomer = "eX"
+    /// `OCN time id`: a removed customer that is not erased, newest first. A second row has `----` as its OCN.
+    case erasableCustomer = "eY"
 
     // MARK: Ports
 
@@ -86,6 +89,8 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case legalHold = "eH"
     /// `digits`: a number that is held by the registry's update lock alone.
     case updateLock = "eU"
+    /// `digits`: a number with an earlier version that had one of those locks. The row is never removed.
+    case pastHold = "eh"
     /// `digits`: a number from which a former carrier's notes were erased.
     case erasedNotes = "eN"
 
@@ -128,10 +133,17 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
 
     // MARK: The administration log
 
-    /// See `ActRow`: a version that a system administrator wrote. `ActBackfill` removes the row after a year.
+    /// See `ActRow`: a version that a system administrator wrote. `IndexBackfill` removes the row after a year.
     case administrativeAct = "A"
-    /// `position`: how much of this store's replication log is known to have those rows.
-    case indexedActs = "eA"
+
+    // MARK: What a node derives in the background
+
+    /// `position`: how much of this store's replication log has the rows that earlier releases didn't write.
+    case backfilledThrough = "eB"
+    /// See `ThousandCount`: the counts of a thousand numbers.
+    case thousandCount = "eT"
+    /// `position`: how much of this store's replication log those counts cover.
+    case countedThrough = "eC"
 
     // MARK: Sealed values
 

@@ -13,7 +13,7 @@ struct LogMark {
     ///
     /// Callers remember the result, because the scan has to step over all the deleted marks.
     func load(clearing scope: [UInt8]? = nil) async -> UInt64? {
-        let rows = await records.stored.scanIndex(prefix: scope ?? prefix, after: nil, limit: 16)
+        let rows = await records.stored.scan(index: scope ?? prefix).first(16)
         let position = rows.filter { $0.starts(with: prefix) }
             .compactMap { UInt64(String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) }.max()
         let others = rows.filter { $0 != position.map { Self.row(prefix, $0) } }

@@ -12,10 +12,24 @@ extension RegistryIndex {
 
     /// Returns the index rows for a customer.
     static func customerRows(_ record: CustomerRecord) -> [[UInt8]] {
-        if record.isRestorable { return [removedCustomers(since: record.updatedAt) + "\(record.id)".utf8] }
-        guard !record.isRemoved, !record.name.isSealed else { return [] }
+        if record.isRestorable {
+            return [removedCustomers(since: record.updatedAt) + "\(record.id)".utf8] + erasableRows(of: record)
+        }
+        guard !record.isRemoved, !record.name.isSealed else { return erasableRows(of: record) }
         let reference = record.reference.map { customers(of: record.id.ocn, by: $0) + record.id.code.utf8 }
         return [customerByName(record)] + (reference.map { [$0] } ?? [])
+    }
+
+    static func erasableRows(of record: CustomerRecord) -> [[UInt8]] {
+        guard record.isRemoved, !record.isErased else { return [] }
+        return [record.id.ocn, nil].map {
+            erasableCustomers(of: $0) + newestFirst(record.updatedAt) + "\(record.id)".utf8
+        }
+    }
+
+    /// Returns the row prefix for the removed customers of one carrier or of all, that are not erased yet.
+    static func erasableCustomers(of ocn: OCN?) -> [UInt8] {
+        IndexPrefix.erasableCustomer.row(ocn?.description ?? "----")
     }
 
     /// Returns the lower bound for the rows of customers that were removed at or after the given time.
@@ -32,9 +46,14 @@ extension RegistryIndex {
     /// Returns the row prefix for a carrier's customers by name.
     static func customers(of ocn: OCN) -> [UInt8] { IndexPrefix.customerByName.row("\(ocn)") }
 
+    /// Returns the row prefix for a carrier's customers whose reference starts with some text.
+    static func customers(of ocn: OCN, byReferenceStarting text: String) -> [UInt8] {
+        IndexPrefix.customerByReference.row("\(ocn)\(text)")
+    }
+
     /// Returns the row prefix for a carrier's customers that have the given reference.
     static func customers(of ocn: OCN, by reference: String) -> [UInt8] {
-        IndexPrefix.customerByReference.row("\(ocn)\(reference)\n")
+        customers(of: ocn, byReferenceStarting: reference + "\n")
     }
 
     /// Returns the customer ID from a customer's name row or reference row.

@@ -125,6 +125,9 @@ public enum RegistryIndex {
         rows.compactMap { row in
             if isNotice(row) || row.starts(with: ActRow.prefix) || IndexPrefix(of: row) == .unindexedKey { return row }
             if let certificate = pastCertificate(row) { return certificate }
+            if let kind = IndexPrefix(of: row), kind == .legalHold || kind == .updateLock {
+                return IndexPrefix.pastHold.bytes + row.dropFirst(kind.bytes.count)
+            }
             guard IndexPrefix(of: row) == .holding, let end = row.firstIndex(of: stop) else { return nil }
             return IndexPrefix.pastHolding.bytes + row[1..<end]
         }
@@ -253,7 +256,7 @@ public enum RegistryIndex {
             return row.count > 2 ? NumberRow(digits: row[2...], state: row[1]) : nil
         case .numberByWord:
             guard let end = row.lastIndex(of: stop), end > wordStart else { return nil }
-            return NumberRow(digits: row[(end + 1)...], word: row[wordStart..<end])
+            return NumberRow(digits: row[(end + 1)...], word: WordIndex.isMarker(row) ? [] : row[wordStart..<end])
         case .numberByReference:
             return row.lastIndex(of: lineEnd).flatMap { NumberRow(digits: row[($0 + 1)...]) }
         case .numberByCustomer:

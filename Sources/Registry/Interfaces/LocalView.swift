@@ -9,7 +9,7 @@ public protocol LocalView {
     /// Returns, for each key in order, the latest version that this node knows to be chosen.
     func registers(_ keys: [RegisterKey]) -> [Accepted?]
 
-    /// Behaves like `Registers.scan`.
+    /// Returns the chosen registers whose keys begin with `prefix` and follow `after`, in key order.
     func scan(prefix: String, after: RegisterKey?, limit: Int) -> [ScannedRegister]
 
     /// Calls `body` with the version number and content of the registers that `scan` would return, without copying them.
@@ -27,6 +27,16 @@ public protocol LocalView {
 
     /// Returns up to `limit` register keys that begin with `prefix` and sort before `end`, in descending order.
     func registerKeys(prefix: [UInt8], before end: [UInt8], limit: Int) -> [RegisterKey]
+
+    /// Examines `limit` current or earlier versions, and returns the keys of those whose content is wanted. The first
+    /// cursor is empty, and `next` is `nil` at the end.
+    func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
+        -> (keys: [RegisterKey], next: [UInt8]?)
+
+    /// Returns the entries of the replication log after a position, whether or not they are chosen yet. The view shows
+    /// every change through `settledThrough`, also after a crash.
+    func acceptances(after position: UInt64, limit: Int)
+        -> (entries: [(position: UInt64, key: RegisterKey)], settledThrough: UInt64)
 
     /// Whether any record has erasure rules.
     var hasErasures: Bool { get }

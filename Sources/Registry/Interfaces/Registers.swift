@@ -38,18 +38,8 @@ public protocol Registers: Sendable {
     /// microseconds.
     func local(_ key: RegisterKey) -> Accepted?
 
-    /// Returns the chosen registers whose keys begin with `prefix` and follow `after`, in key order. The result may be
-    /// stale.
-    func scan(prefix: String, after: RegisterKey?, limit: Int) async -> [ScannedRegister]
-
-    /// Returns the index rows that begin with `prefix` and follow `after`, in order. The registry's index rules produce
-    /// the rows. Index rows are hints and may be stale, so check each row against `local`.
-    func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]]
-
-    /// Examines `limit` index rows as `scanIndex` does, and returns those that contain `text`, which may be empty.
-    func searchIndex(prefix: [UInt8], after: [UInt8]?, limit: Int, containing text: [UInt8]) async -> IndexPage
-
-    /// Runs a large search against this node's records and index in one step, on a thread that does not serve requests.
+    /// Reads this node's records and index on a thread that does not serve requests. Keep it short, and make longer work
+    /// a `Scan`.
     func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result
 
     /// Whether the local store is intact there. Work that can wait asks first, because reading damage stops the node.
@@ -68,10 +58,6 @@ public protocol Registers: Sendable {
     ///
     /// Limit `numbers` to a few thousand, because all results are held in memory.
     func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory
-
-    /// Returns the keys of the registers for which this node stores a version whose content satisfies `isWanted`. This
-    /// method reads the whole store.
-    func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]
 
     /// Returns a page of this node's replication log, which lists each register once, at the position of its latest
     /// acceptance. The page contains only chosen versions. The page ends before any version that is not yet known to be

@@ -200,12 +200,8 @@ struct CarrierMergers {
     /// Returns the latest mergers in the local replica, newest first. They are large, so only those whose index rows are
     /// wanted are decoded.
     func known(limit: Int? = nil, whereRow isWanted: ([UInt8]) -> Bool = { _ in true }) async -> [MergerRecord] {
-        await records.registers.scanIndex(
-            prefix: RegistryIndex.mergers,
-            after: nil,
-            limit: limit ?? records.limits.pageSize
-        )
-        .filter(isWanted).compactMap(RegistryIndex.trailingID).compactMap { local($0)?.record }
+        await records.registers.scan(index: RegistryIndex.mergers).first(limit ?? records.limits.pageSize)
+            .filter(isWanted).compactMap(RegistryIndex.trailingID).compactMap { local($0)?.record }
     }
 
     private func claims(on carriers: [OCN]) async throws -> [[Identifier]] {
@@ -217,7 +213,7 @@ struct CarrierMergers {
     private func all(of carriers: OCN...) async throws -> [Versioned<MergerRecord>] {
         let claimed = try await claims(on: carriers).joined().withoutRepeats
         let limit = records.limits.pageSize
-        let listed = await records.registers.scanIndex(prefix: RegistryIndex.mergers, after: nil, limit: limit)
+        let listed = await records.registers.scan(index: RegistryIndex.mergers).first(limit)
             .compactMap(RegistryIndex.trailingID).filter { id in
                 guard !claimed.contains(id), let scope = local(id)?.record.scope else { return false }
                 return carriers.contains(scope.source) || carriers.contains(scope.target)

@@ -11,17 +11,19 @@ extension MergerInventory {
     /// Returns all of the old carrier's customers, including removed ones.
     func customers() async throws -> [CustomerRecord] {
         var customers: [CustomerRecord] = []
-        for await page in records.registers.pages(prefix: RegisterKeys.prefix(.customer) + "\(scope.source)-") {
-            try Task.checkCancellation()
-            customers += page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
+        let scan = records.registers.scan(records: RegisterKeys.prefix(.customer) + "\(scope.source)-").reading {
+            page,
+            _ in
+            page.compactMap { CustomerRecord(content: $0.accepted.version.content) }
         }
+        for try await page in scan.within(rows: .max) { customers += page }
         return customers
     }
 
     /// Whether a customer has a number that satisfies `isWanted`.
     func hasNumber(_ customer: CustomerID, where isWanted: (NumberRecord) -> Bool) async throws -> Bool {
-        for await rows in records.registers.indexPages(prefix: RegistryIndex.numbers(of: customer, digits: "")) {
-            try Task.checkCancellation()
+        let scan = records.registers.scan(index: RegistryIndex.numbers(of: customer, digits: ""))
+        for try await rows in scan.within(rows: .max) {
             let found = await numbers(rows.compactMap { RegistryIndex.read($0)?.number })
             if found.contains(where: { $0.customer == customer && isWanted($0) }) { return true }
         }
@@ -43,21 +45,16 @@ extension MergerInventory {
         records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record
     }
 
-    /// The accounts of the old carrier's customers.
-    var users: [CustomerID?: [AccountRecord]] {
-        Dictionary(grouping: records.tables.accounts.map(\.record).filter { $0.ocn == scope.source }, by: \.customer)
+    /// The accounts of one of the old carrier's customers, without those that are only linked to it.
+    func users(of id: CustomerID) -> [AccountRecord] {
+        records.tables.accounts.users(of: id).filter { $0.customer == id }
     }
 
-    /// The old carrier's customers with an enabled user who is not linked to the receiving carrier.
-    var customersWithUnlinkedUsers: Set<CustomerID> {
-        let users = records.tables.accounts.map(\.record).filter { !$0.isDisabled }
-        return Set(
-            users.flatMap { user in
-                user.customers.filter {
-                    $0.ocn == scope.source && !user.customers.contains(scope.successor(of: $0))
-                }
-            }
-        )
+    /// Whether one of the old carrier's customers has an enabled user who is not linked to the receiving carrier.
+    func hasUnlinkedUser(_ id: CustomerID) -> Bool {
+        records.tables.accounts.users(of: id).contains {
+            !$0.isDisabled && !$0.customers.contains(scope.successor(of: id))
+        }
     }
 
     /// Copies the latest version of each customer to the receiving carrier, and links its users to the copy.
@@ -98,8 +95,8 @@ extension MergerInventory {
             )
         }
         // The users come first, so that they get the notices of any number that the copy is given.
-
-        let links = records.tables.accounts.map(\.record).compactMap { user -> Command<AccountRecord>? in
+        let users = copied.keys.flatMap(records.tables.accounts.users).sorted { $0.mail < $1.mail }
+        let links = users.compactMap { user -> Command<AccountRecord>? in
             guard let id = user.customers.first(where: { copied[$0] != nil }), case .write = step.link(user, of: id)
             else { return nil }
             return Command(key: RegisterKeys.key(user.mail)) { current, _ in step.link(current, of: id) }

@@ -107,7 +107,7 @@ struct MergerInventory {
         }
     }
 
-    private func forPorts(
+    func forPorts(
         under prefix: [UInt8],
         before end: [UInt8] = [0xFF],
         _ body: ([NumberRecord]) async throws -> Void
@@ -244,7 +244,7 @@ struct MergerInventory {
     }
 
     func forRows(_ prefix: [UInt8], _ body: ([[UInt8]]) async throws -> Void) async throws {
-        for await rows in records.registers.indexPages(prefix: prefix, size: Records.batchSize) {
+        for try await rows in records.registers.scan(index: prefix).inSteps(of: Records.batchSize).within(rows: .max) {
             try Task.checkCancellation()
             try await body(rows)
         }

@@ -14,7 +14,6 @@ extension MergerRun {
     /// The old record is also erased. Otherwise, erasing the customer at its new carrier would leave a copy behind.
     func finish(_ customers: [CustomerID]) async throws {
         await awaitOwnWrites()
-        let users = inventory.users
         for part in customers.parts(of: Records.batchSize) {
             try await copy(Set(part))
             var leaving: [CustomerID] = []
@@ -23,7 +22,7 @@ extension MergerRun {
             }
             let step = inventory.step
             let moves = leaving.flatMap { id in
-                users[id, default: []].map { user in
+                inventory.users(of: id).map { user in
                     Command<AccountRecord>(key: RegisterKeys.key(user.mail)) { current, _ in step.move(current, of: id)
                     }
                 }

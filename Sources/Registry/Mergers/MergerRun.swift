@@ -70,7 +70,8 @@ final class MergerRun {
         let isResumed = version > 1
         try await save()
         try await records.customFields.copy(for: scope)
-        merger.remaining = try await move(survey(recounting: isResumed), recounting: isResumed).counts
+        merger.remaining = try await move(survey(recounting: isResumed, isQuick: !isResumed), recounting: isResumed)
+            .counts
         if scope.isWhole { try await moveListedNames() }
         merger.endedAt = try await CarrierMergers(records: records).earliestEnd(of: scope)
         merger.state = .completed
@@ -118,9 +119,9 @@ final class MergerRun {
     }
 
     /// An interrupted run loses the count of its last writes, so `recounting` derives it from what is left.
-    private func survey(recounting: Bool) async throws -> MergerSurvey {
+    private func survey(recounting: Bool, isQuick: Bool = false) async throws -> MergerSurvey {
         await awaitOwnWrites()
-        let survey = try await inventory.survey(heartbeat: heartbeat)
+        let survey = try await inventory.survey(isQuick: isQuick, heartbeat: heartbeat)
         for kind in MergerCounts.Kind.allCases where recounting {
             merger.moved[kind] = max(merger.moved[kind], merger.planned[kind] - survey.counts[kind])
         }

@@ -10,6 +10,10 @@ struct MergerSurvey {
     var orphans: Set<CustomerID> = []
     /// The numbers that lose their last route, which happens if their thousands-block leaves its CO code.
     var stranded: [TelephoneNumber] = []
+    /// How many more records may be read only to find conflicts.
+    fileprivate var budget: Int = .max
+    /// Whether the budget ended the walk through the numbers, so that `counts` has too few of them.
+    fileprivate(set) var lacksNumbers = false
     private var found: [MergerConflict.Kind: MergerConflict] = [:]
 
     /// The conflicts, with the blocking ones first.
@@ -18,6 +22,13 @@ struct MergerSurvey {
     /// Whether anything is left to move or to cancel.
     var hasWork: Bool { !counts.isZero || !customers.isEmpty || !orphans.isEmpty || found[.portBetweenCarriers] != nil }
 
+    /// Returns whether the budget allows more reading, and notes if it doesn't.
+    fileprivate mutating func spend(_ count: Int, checking carrier: OCN) -> Bool {
+        defer { budget -= count }
+        if budget <= 0, found[.partlyChecked] == nil { note(.partlyChecked, "\(carrier)") }
+        return budget > 0
+    }
+
     mutating func note(_ kind: MergerConflict.Kind?, _ example: @autoclosure () -> String) {
         if let kind { found[kind, default: MergerConflict(kind: kind)].add(example()) }
     }
@@ -25,8 +36,12 @@ struct MergerSurvey {
 
 extension MergerInventory {
     /// Counts what is left to move. `heartbeat` is called regularly, because a large carrier takes a while.
-    func survey(heartbeat: () async throws -> Void = {}) async throws -> MergerSurvey {
+    ///
+    /// If `isQuick`, a whole carrier is only sampled for conflicts. Only a part of a carrier can lose routes or split
+    /// customers, so that hides nothing that could refuse the merger.
+    func survey(isQuick: Bool = false, heartbeat: () async throws -> Void = {}) async throws -> MergerSurvey {
         var survey = MergerSurvey()
+        if isQuick, scope.isWhole { survey.budget = 2 * records.limits.examinedRows }
         let moving = try await surveyOrders(&survey)
         try await forPortIns { page in
             survey.counts[.ports] += page.count { $0.ocn != scope.target }
@@ -38,29 +53,16 @@ extension MergerInventory {
 
         survey.counts[.ports] += try await reversals().count
 
-        var owners: Set<CustomerID> = []
-        try await forSourceNumbers { page in
-            survey.counts[.numbers] += page.count
-            for (record, merge) in commands(for: page, movedOrders: moving) {
-                if let customer = record.customer { owners.insert(customer) }
-                survey.note(merge.conflict(of: record), "\(record.number)")
-                if merge.strands(record) { survey.stranded.append(record.number) }
-                guard record.hasOpenSinglePort else { continue }
-                if record.port?.gaining == scope.target {
-                    survey.note(.portBetweenCarriers, "\(record.number)")
-                } else {
-                    survey.counts[.ports] += 1
-                }
-            }
-            try await heartbeat()
-        }
+        let owners = try await surveyNumbers(&survey, movedOrders: moving, heartbeat: heartbeat)
 
         for code in try await codes() {
             let moves = moves(in: code)
             guard !moves.isEmpty else { continue }
             survey.counts[.blocks] += moves.count { $0.seen?.holder != scope.target }
             // The receiving carrier's own numbers in these blocks begin to inherit from them.
+            guard survey.spend(0, checking: scope.source) else { continue }
             try await forNumbers(of: scope.target, in: code) { page in
+                survey.budget -= page.count
                 for (record, merge) in commands(for: page, movedOrders: []) {
                     survey.note(merge.conflict(of: record), "\(record.number)")
                 }
@@ -75,6 +77,46 @@ extension MergerInventory {
         for name in await records.customFields.clashes(in: scope) { survey.note(.fieldType, name) }
         try await surveyCustomers(&survey, owners: owners, heartbeat: heartbeat)
         return survey
+    }
+
+    /// Returns the customers that have a number in the merger's scope.
+    private func surveyNumbers(
+        _ survey: inout MergerSurvey,
+        movedOrders: Set<Identifier>,
+        heartbeat: () async throws -> Void
+    ) async throws -> Set<CustomerID> {
+        struct BudgetSpent: Error {}
+        var (owners, last) = (Set<CustomerID>(), "")
+        func notePortOut(_ record: NumberRecord) {
+            if record.port?.gaining == scope.target {
+                survey.note(.portBetweenCarriers, "\(record.number)")
+            } else {
+                survey.counts[.ports] += 1
+            }
+        }
+        do {
+            try await forSourceNumbers { page in
+                guard survey.spend(page.count, checking: scope.source) else { throw BudgetSpent() }
+                survey.counts[.numbers] += page.count
+                for (record, merge) in commands(for: page, movedOrders: movedOrders) {
+                    if let customer = record.customer { owners.insert(customer) }
+                    survey.note(merge.conflict(of: record), "\(record.number)")
+                    if merge.strands(record) { survey.stranded.append(record.number) }
+                    if record.hasOpenSinglePort { notePortOut(record) }
+                    last = max(last, record.number.digits)
+                }
+                try await heartbeat()
+            }
+        } catch is BudgetSpent {
+            survey.lacksNumbers = true
+            try await forPorts(under: RegistryIndex.ports(.losing, isEnded: false, of: scope.source)) { page in
+                for record in page
+                where record.ocn == scope.source && record.hasOpenSinglePort && record.number.digits > last {
+                    notePortOut(record)
+                }
+            }
+        }
+        return owners
     }
 
     /// Returns the numbers whose pending port to the old carrier would have had a route.
@@ -116,7 +158,6 @@ extension MergerInventory {
         owners: Set<CustomerID>,
         heartbeat: () async throws -> Void
     ) async throws {
-        let (users, withUnlinkedUsers) = (users, customersWithUnlinkedUsers)
         let directory = Customers(records: records)
         for record in try await customers() {
             let id = record.id
@@ -130,15 +171,15 @@ extension MergerInventory {
                     survey.orphans.insert(id)
                 } else if isUnerased
                     || isShared
-                        && (withUnlinkedUsers.contains(id) || users[id, default: []].contains { !$0.isDisabled })
+                        && (hasUnlinkedUser(id) || users(of: id).contains { !$0.isDisabled })
                 {
                     survey.customers.append(id)
                 }
                 continue
             }
             // The node that copied the customer didn't know of one of its users. Later ones get no access at the buyer.
-            if let completedAt, isShared, withUnlinkedUsers.contains(id),
-                !users[id, default: []].contains(where: {
+            if let completedAt, isShared, hasUnlinkedUser(id),
+                !users(of: id).contains(where: {
                     $0.provenance.time > completedAt && !$0.customers.contains(scope.successor(of: id))
                 })
             {
@@ -153,11 +194,11 @@ extension MergerInventory {
                 guard owners.contains(id) else { continue }
                 survey.note(.splitCustomer, "\(id)")
             } else {
-                survey.counts[.users] += users[id]?.count ?? 0
+                survey.counts[.users] += users(of: id).count
             }
             survey.customers.append(id)
             survey.counts[.customers] += 1
-            if let reference = record.reference,
+            if let reference = record.reference, survey.spend(1, checking: scope.source),
                 await directory.ids(by: reference, scope.target).contains(where: { $0 != successor })
             {
                 survey.note(.duplicateReference, "\(id)")

@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 import Replication
 import Synchronization
@@ -7,13 +8,15 @@ import Wire
 public final class Mergers: Sendable {
     let records: Records
     let erasures: Erasures
+    private let counts: KeptCounts
     package let scheduler: Scheduler
     /// The mergers that were unfinished at the first look. An earlier release wrote no index row for an incomplete fence.
     private let inherited = Mutex<[RegisterKey]?>(nil)
 
-    init(records: Records, erasures: Erasures, scheduler: Scheduler) {
+    init(records: Records, erasures: Erasures, counts: KeptCounts, scheduler: Scheduler) {
         self.records = records
         self.erasures = erasures
+        self.counts = counts
         self.scheduler = scheduler
     }
 
@@ -22,7 +25,10 @@ public final class Mergers: Sendable {
     /// If the same merger is already running, the result is that merger. If it has completed, a new one moves whatever
     /// the old carrier has gained since.
     public func start(_ scope: MergerScope, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
-        await begin(scope, request).map { $0.shown(to: request.caller) }
+        // A client may not wait as long as the survey of many blocks takes, and only a dry run is then in vain.
+        let answer =
+            records.isDryRun ? await begin(scope, request) : await Reading.withoutClient { await begin(scope, request) }
+        return answer.map { $0.shown(to: request.caller) }
     }
 
     private func begin(_ scope: MergerScope, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
@@ -75,7 +81,7 @@ public final class Mergers: Sendable {
                 let isCurrent = await records.catchUp(forWithdrawal: !scope.isWhole)
                 guard isCurrent || !routeGuard.isRouteRequired else { return .unavailable(.overloaded) }
                 if !isCurrent { routeGuard.reportUnchecked() }
-                guard var survey = try? await inventory.survey() else { return .unavailable(.stopping) }
+                guard var survey = try? await firstSurvey(of: inventory) else { return .unavailable(.stopping) }
                 if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
                     return .rejected(refusal)
                 }
@@ -109,6 +115,15 @@ public final class Mergers: Sendable {
                 return started
             }
         }
+    }
+
+    /// Surveys a merger that is yet to start. A large carrier's numbers are not all read, so they come from the kept counts.
+    private func firstSurvey(of inventory: MergerInventory) async throws -> MergerSurvey {
+        var survey = try await inventory.survey(isQuick: true)
+        guard survey.lacksNumbers else { return survey }
+        let source = inventory.scope.source
+        survey.counts[.numbers] = try await counts.total(in: [Census.everything], budget: .max) { $0.ocn == source }
+        return survey
     }
 
     /// Stops a running merger. Its node finishes the records that it is writing, and moves no others.
@@ -146,7 +161,7 @@ public final class Mergers: Sendable {
         if let denial = denial(of: caller) { return .rejected(denial) }
         let limit = max(1, min(limit, records.limits.pageSize))
         let after = last.flatMap(local).map { RegistryIndex.mergerRows(of: $0.record)[0] }
-        let rows = await records.registers.scanIndex(prefix: RegistryIndex.mergers, after: after, limit: limit + 1)
+        let rows = await records.registers.scan(index: RegistryIndex.mergers, after: after).first(limit + 1)
         let items = rows.prefix(limit).compactMap(RegistryIndex.trailingID).compactMap(local).map {
             $0.shown(to: caller)
         }
@@ -165,7 +180,7 @@ public final class Mergers: Sendable {
     /// Returns the mergers that are running, or whose fence is not complete.
     func unfinished() async -> [RegisterKey] {
         func keys(under prefix: [UInt8]) async -> [RegisterKey] {
-            await records.registers.scanIndex(prefix: prefix, after: nil, limit: .max)
+            await records.registers.scan(index: prefix).whole.collected()
                 .compactMap(RegistryIndex.trailingID).map { RegisterKeys.key(merger: $0) }
         }
         if inherited.withLock({ $0 == nil }) {

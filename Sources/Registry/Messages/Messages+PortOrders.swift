@@ -30,7 +30,7 @@ extension Messages {
     ) async -> [PortOrderCause] {
         var causes: [PortOrderCause] = []
         let start = RegistryIndex.orderNotices(since: time)
-        for await rows in records.registers.indexPages(prefix: RegistryIndex.orderNotices, after: start) {
+        for await rows in records.registers.scan(index: RegistryIndex.orderNotices, after: start).whole {
             for row in rows where !seen.contains(row) {
                 // Skip a port order's first version, which is written before the losing carrier is asked.
                 guard let (id, number) = RegistryIndex.orderNoticeCause(row), number > 1 else { continue }

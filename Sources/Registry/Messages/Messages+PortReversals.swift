@@ -6,7 +6,7 @@ extension Messages {
     func reversalNotices(since time: Timestamp, seen: Set<[UInt8]>, isPatient: Bool) async -> [NoticeBatch] {
         var batches: [NoticeBatch] = []
         let start = RegistryIndex.reversalNotices(since: time)
-        for await rows in records.registers.indexPages(prefix: RegistryIndex.reversalNotices, after: start) {
+        for await rows in records.registers.scan(index: RegistryIndex.reversalNotices, after: start).whole {
             for row in rows where !seen.contains(row) {
                 guard let (id, number) = RegistryIndex.reversalNoticeCause(row),
                     let reversal: PortReversalRecord =

@@ -38,7 +38,7 @@ public final class Messages: Sendable {
     ) async -> [NoticeCause] {
         var causes: [NoticeCause] = []
         let start = RegistryIndex.notices(since: time)
-        for await rows in records.registers.indexPages(prefix: RegistryIndex.notices, after: start) {
+        for await rows in records.registers.scan(index: RegistryIndex.notices, after: start).whole {
             for row in rows where !seen.contains(row) {
                 guard let (number, version) = RegistryIndex.noticeCause(row),
                     let record = await self.version(version, of: number, isPatient: isPatient),
@@ -64,13 +64,11 @@ public final class Messages: Sendable {
 
     private func forgetRows(of prefix: [UInt8], before end: [UInt8]) async -> Int {
         var count = 0
-        while true {
-            let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: 256)
-            let old = Array(rows.prefix { $0.lexicographicallyPrecedes(end) })
-            await records.registers.forgetIndex(old)
-            count += old.count
-            guard old.count == 256 else { return count }
+        for await rows in records.registers.scan(index: prefix, before: end).whole {
+            await records.registers.forgetIndex(rows)
+            count += rows.count
         }
+        return count
     }
 
     func version(_ version: UInt64, of number: TelephoneNumber, isPatient: Bool) async -> NumberRecord? {
@@ -173,6 +171,12 @@ public final class Messages: Sendable {
 
     /// The peers that can send their own messages. One that can't write can't mark them as being sent.
     public var workingNodes: [UInt16] { records.registers.status.workingPeers.map(\.rawValue) }
+
+    /// A number that grows whenever this node accepts or settles a change.
+    package var position: UInt64 {
+        let status = records.status
+        return status.feedPosition + status.settledThrough
+    }
 
     /// This node's ID.
     public var node: UInt16 { records.registers.node.rawValue }

@@ -45,10 +45,8 @@ public struct Recipients {
             MailAddress(contact.mail).map { (mail: $0, name: contact.name) }
         }
         guard contacts.isEmpty else { return contacts }
-        return records.tables.accounts.map(\.record).filter {
-            $0.role == .ocnManager && $0.ocn == ocn && !$0.isDisabled
-        }
-        .map { (mail: $0.mail, name: $0.name) }
+        return records.tables.accounts.staff(of: ocn).filter { $0.role == .ocnManager && !$0.isDisabled }
+            .map { (mail: $0.mail, name: $0.name) }
     }
 
     /// Returns the recipients of customer-wide notifications: the customer's account holders and the contacts that its
@@ -79,7 +77,7 @@ public struct Recipients {
     }
 
     private func users(of id: CustomerID) -> [(mail: MailAddress, name: String)] {
-        records.tables.accounts.map(\.record).filter { $0.customers.contains(id) && !$0.isDisabled }.map {
+        records.tables.accounts.users(of: id).filter { !$0.isDisabled }.map {
             (mail: $0.mail, name: $0.name)
         }
     }

@@ -30,6 +30,10 @@ struct HoldingsFilters {
         for word in words {
             if let rows = NumberRows(words: word, of: ocn, in: view, cost: &cost) { lists.append(rows) }
         }
+        for word in query.tagWords {
+            let prefixes = [word, WordIndex.marker].map { RegistryIndex.words(of: ocn, $0, digits: "") }
+            lists.append(NumberRows(prefixes, in: view, cost: &cost))
+        }
     }
 
     /// Returns the first digits at or after `digits` that may belong to a matching number, or `nil` if there are no

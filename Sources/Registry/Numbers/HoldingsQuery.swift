@@ -30,6 +30,8 @@ public struct HoldingsQuery: Hashable, Sendable {
     public var asOf: Timestamp?
     /// Whether the search also matches tags, which are private to the carrier.
     var findsTags = true
+    /// Whether the index is known to have the rows of `WordIndex.marker`, which an earlier release didn't write.
+    var hasMarkers = false
     /// Whether to sort by number even in a word search. Sorting a word search by number is slower.
     var isByNumber = false
     /// Whether to list the highest number first. Lists of the past are always ascending.
@@ -57,10 +59,18 @@ public struct HoldingsQuery: Hashable, Sendable {
     /// Whether a filter asks for what no index row tells.
     var readsEveryRecord: Bool { tag != nil || custom != nil || release != nil }
 
+    /// The words that a number with the wanted tag has in the index, unless it has the marker.
+    var tagWords: [[UInt8]] { hasMarkers ? SearchWords.words(in: tag ?? "").filter(WordIndex.covers) : [] }
+
+    /// Whether the word index can find the matches among all carriers' numbers.
+    var usesWords: Bool {
+        hasMarkers && asOf == nil && !isDescending && !(tagWords + (text?.indexedWords ?? [])).isEmpty
+    }
+
     /// How many present records one page or count may read in vain.
     ///
-    /// The word index can omit a tag of a number with many words, so a tag filter must read every candidate's record.
-    /// So must a list of the numbers without a route, but a home page that asks for the first one can't wait that long.
+    /// Some filters must read every candidate's record. So must a list of the numbers without a route, but a home page
+    /// that asks for the first one can't wait that long.
     func examinedRecords(_ limits: RegistryLimits) -> Int {
         limits.examinedRecords * (readsEveryRecord || lacksRoute && limit > 1 ? 20 : 1)
     }

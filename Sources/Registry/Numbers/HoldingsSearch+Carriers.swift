@@ -1,6 +1,7 @@
 import Numbering
 
-/// Searches the numbers of several carriers in their own index rows, so that other companies' numbers cost nothing.
+/// Searches the numbers of several carriers in their own index rows, so that other companies' numbers cost nothing,
+/// and each carrier's words can be looked up.
 extension HoldingsSearch {
     /// With more carriers, finding each one's next number costs more than reading all records.
     static let mostMergedCarriers: Int = 128
@@ -10,7 +11,7 @@ extension HoldingsSearch {
     /// Returns a search for each carrier and for the registry's own numbers, or `nil` if the query doesn't need that
     /// or has more than `limit` carriers.
     func parts(in view: any LocalView, limit: Int) -> [HoldingsSearch]? {
-        guard query.ocn == nil, query.release == nil, query.carriers != nil || !query.hidden.isEmpty,
+        guard query.ocn == nil, query.release == nil, query.carriers != nil || !query.hidden.isEmpty || query.usesWords,
             let digits = query.digits
         else { return nil }
         let kinds: [IndexPrefix] = query.asOf == nil ? [.holding] : [.holding, .pastHolding]
@@ -23,9 +24,12 @@ extension HoldingsSearch {
             (part.ocn, part.isByNumber) = (ocn, true)
             return HoldingsSearch(query: part, source: HoldingsSource(part, digits: digits))
         }
-        let unheld: [NumberState] = query.carriers == nil ? [.administrative, .quarantined] : []
+        guard query.carriers == nil else { return held }
+        if query.usesWords {
+            return held + [HoldingsSearch(query: query, source: .wordsWithoutCarrier(digits: digits))]
+        }
         return held
-            + unheld.filter { query.state == nil || query.state == $0 }.map {
+            + [NumberState.administrative, .quarantined].filter { query.state == nil || query.state == $0 }.map {
                 HoldingsSearch(query: query, source: .state($0, nil, digits: digits))
             }
     }

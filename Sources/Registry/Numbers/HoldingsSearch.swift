@@ -32,7 +32,7 @@ struct HoldingsSearch: Sendable {
     /// Returns up to `limit` candidates after a cursor, with their records. Stops early once the cost reaches `rows`.
     func next(in view: any LocalView, after cursor: HoldingsCursor?, limit: Int, rows: Int) -> Batch {
         var batch: Batch
-        if let parts = parts(in: view, limit: Self.mostMergedCarriers) {
+        if let parts = parts(in: view, limit: query.usesWords ? .max : Self.mostMergedCarriers) {
             batch = merged(parts, in: view, after: cursor, limit: limit, rows: rows)
         } else {
             batch = candidates(in: view, after: cursor, limit: limit, rows: rows)
@@ -57,7 +57,8 @@ struct HoldingsSearch: Sendable {
         case _ where isBackward: backward(view, before: cursor, limit: limit)
         case .registers(let digits): registers(view, digits, after: cursor, limit: limit, rows: rows)
         case .everHeld(let ocn, let digits): everHeld(view, ocn, digits, after: cursor, limit: limit)
-        case .holdings, .state, .words, .reference, .customer: indexed(view, after: cursor, limit: limit, rows: rows)
+        case .holdings, .state, .words, .wordsWithoutCarrier, .reference, .customer:
+            indexed(view, after: cursor, limit: limit, rows: rows)
         }
     }
 

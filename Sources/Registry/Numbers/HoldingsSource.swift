@@ -15,6 +15,8 @@ enum HoldingsSource {
     case reference(OCN, String, digits: String)
     /// The numbers of an OCN's customer.
     case customer(CustomerID, digits: String)
+    /// The numbers that have words but no carrier.
+    case wordsWithoutCarrier(digits: String)
     /// An OCN's present and past numbers.
     case everHeld(OCN, digits: String)
 
@@ -48,6 +50,7 @@ enum HoldingsSource {
         case .state(let state, let ocn?, let digits): RegistryIndex.holdings(of: ocn, in: state, digits: digits)
         case .state(let state, nil, let digits): RegistryIndex.numbers(in: state, digits: digits)
         case .words(let ocn, let word): RegistryIndex.words(of: ocn, beginningWith: word)
+        case .wordsWithoutCarrier(let digits): WordIndex.withoutCarrier + digits.utf8
         case .reference(let ocn, let reference, let digits):
             RegistryIndex.numbers(of: ocn, by: reference, digits: digits)
         case .customer(let customer, let digits): RegistryIndex.numbers(of: customer, digits: digits)
@@ -68,6 +71,7 @@ enum HoldingsSource {
         case .state(let state, let ocn?, _): RegistryIndex.holdings(of: ocn, in: state, digits: digits)
         case .state(let state, nil, _): RegistryIndex.numbers(in: state, digits: digits)
         case .words(let ocn, _): RegistryIndex.words(of: ocn, word, digits: digits)
+        case .wordsWithoutCarrier: WordIndex.withoutCarrier + digits.utf8
         case .reference(let ocn, let reference, _): RegistryIndex.numbers(of: ocn, by: reference, digits: digits)
         case .customer(let customer, _): RegistryIndex.numbers(of: customer, digits: digits)
         }

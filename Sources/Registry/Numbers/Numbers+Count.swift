@@ -6,7 +6,8 @@ import Wire
 extension Numbers {
     /// Counts the numbers that `list` returns for a query about the present, on all pages together.
     ///
-    /// Most numbers are counted from their index rows alone. A record is read only if its row can't tell whether the
+    /// Filters by carrier, digits and state use the kept counts. Otherwise, most numbers are counted from their index
+    /// rows alone. A record is read only if its row can't tell whether the
     /// number matches, such as when its aging period may have ended. The work is bounded as it is for one page.
     public func count(_ query: HoldingsQuery, caller: Caller) async -> Answer<ListTotal> {
         var query = query
@@ -16,6 +17,7 @@ extension Numbers {
             (query.after, query.limit) = (nil, records.limits.pageSize)
             return await list(query, caller: caller).map { ListTotal(count: $0.items.count, isExact: $0.next == nil) }
         }
+        if let total = await keptTotal(query, digits: digits) { return .done(total, isReplay: false) }
         query.isDescending = false
         let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
         let most = query.examinedRecords(records.limits)
@@ -25,30 +27,28 @@ extension Numbers {
         return .done(total, isReplay: false)
     }
 
-    /// Counts up to about 250,000 numbers of one carrier, for a list that is too long for `count`. It is too slow to
-    /// do for every page view. The result is `nil` for a search by words or tags, and for the numbers of all carriers.
-    public func countLongList(_ query: HoldingsQuery, caller: Caller) async -> Answer<ListTotal?> {
-        var query = query
-        if let refusal = await refusalOfSearch(&query, caller: caller) { return .rejected(refusal) }
-        guard let digits = query.digits, query.ocn != nil, query.text == nil, !query.readsEveryRecord, !query.lacksRoute
-        else {
-            return .done(nil, isReplay: false)
+    /// Adds up the kept counts. Returns `nil` if they don't know a filter, or the node has much left to count.
+    private func keptTotal(_ query: HoldingsQuery, digits: String) async -> ListTotal? {
+        guard query.type == nil, query.text == nil, query.reference == nil, query.customer == nil, query.asOf == nil,
+            !query.readsEveryRecord
+        else { return nil }
+        var ranges = Census.ranges(startingWith: digits)
+        for case let bounds? in [query.block?.numbers.values, query.range?.values] {
+            ranges = ranges.filter { $0.overlaps(bounds) }.map { $0.clamped(to: bounds) }
         }
-        query.isDescending = false
-        let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
-        var total = ListTotal(count: 0, isExact: false)
-        var cursor: HoldingsCursor?
-        // Short batches let other requests use the store in between.
-        let rows = 5_000
-        for _ in 0...50 where !total.isExact {
-            let (count, end) = await records.registers.reading { [cursor, now = records.now] view in
-                let batch = search.indexed(view, after: cursor, limit: rows, rows: rows)
-                return (search.total(of: batch, in: view, at: now, reading: rows).count, batch.end)
-            }
-            total = ListTotal(count: total.count + count, isExact: end == nil)
-            cursor = end
+        let (state, ocn, isBounded) = (query.state, query.ocn, query.carriers != nil || !query.hidden.isEmpty)
+        let total = try? await counts.total(in: ranges, budget: 5 * ListTotal.limit) { entry in
+            ocn ?? entry.ocn == entry.ocn && state ?? entry.state == entry.state
+                && (!isBounded || query.covers(entry.ocn))
         }
-        return .done(total, isReplay: false)
+        return total.map { ListTotal(count: $0) }
+    }
+}
+
+extension HoldingsQuery {
+    fileprivate func covers(_ ocn: OCN?) -> Bool {
+        guard let ocn else { return carriers == nil }
+        return !hidden.contains(ocn) && carriers?.contains(ocn) != false
     }
 }
 

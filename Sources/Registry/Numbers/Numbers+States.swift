@@ -11,15 +11,10 @@ extension Numbers {
     public func states(in prefix: BlockPrefix) async -> [Int: (state: NumberState, ocn: OCN?)] {
         let now = records.now
         let first = prefix.numbers.lowerBound.value
-        let found = await records.registers.scan(
-            prefix: RegisterKeys.numberPrefix(prefix.numbers.commonDigits),
-            after: prefix.keyBeforeNumbers,
-            limit: 1_000
-        )
+        let found = await records.registers.scan(numbersIn: prefix).first(1_000)
         var states: [Int: (state: NumberState, ocn: OCN?)] = [:]
         for entry in found {
-            guard let record = NumberRecord(content: entry.accepted.version.content), prefix.contains(record.number)
-            else { continue }
+            guard let record = NumberRecord(content: entry.accepted.version.content) else { continue }
             let state = record.effectiveState(at: now)
             if state != .available { states[Int(record.number.value - first)] = (state, record.ocn) }
         }
@@ -37,12 +32,4 @@ extension Numbers {
         }
         return Set(offsets)
     }
-}
-
-extension BlockPrefix {
-    /// The key after which a scan reaches the block's first number.
-    var keyBeforeNumbers: RegisterKey? { numbers.lowerBound.advanced(by: -1).map { RegisterKeys.key($0) } }
-
-    /// Whether a scan that has reached this key is past the block.
-    func ends(before key: RegisterKey?) -> Bool { key.map { RegisterKeys.key(numbers.upperBound) < $0 } ?? true }
 }

@@ -12,10 +12,8 @@ extension Numbers {
         }
         guard page.items.isEmpty, page.next != nil else { return !page.items.isEmpty }
         // The search ended early, and the latest port-ins are the likeliest.
-        let rows = await records.registers.scanIndex(
-            prefix: RegistryIndex.ports(.gaining, isEnded: true, of: ocn),
-            after: nil,
-            limit: records.limits.pageSize
+        let rows = await records.registers.scan(index: RegistryIndex.ports(.gaining, isEnded: true, of: ocn)).first(
+            records.limits.pageSize
         )
         return rows.compactMap { RegistryIndex.portNumber(of: $0) }.contains { number in
             records.local(RegisterKeys.key(number), as: NumberRecord.self).map {
@@ -34,7 +32,7 @@ extension Numbers {
         while budget > 1 {
             let after = cursor.map { RegistryIndex.holdings(of: ocn, digits: $0.number.digits + "/") }
             guard
-                let next = await records.registers.scanIndex(prefix: prefix, after: after, limit: 1).first.flatMap(
+                let next = await records.registers.scan(index: prefix, after: after).first(1).first.flatMap(
                     RegistryIndex.read
                 )?.number
             else { break }

@@ -13,6 +13,8 @@ public final class Numbers: Sendable {
     let routes: Routes
     var policy: NumberingPolicy { records.tables.policy.numbering }
     let quota: PoolQuota
+    let counts: KeptCounts
+    let backfill: IndexBackfill
     let places: any PlaceDirectory
     let certificates: any NumberCertificateChecking
     private let endedCertificates: EndedCertificates
@@ -23,6 +25,8 @@ public final class Numbers: Sendable {
         customers: Customers,
         routes: Routes,
         quota: PoolQuota,
+        counts: KeptCounts,
+        backfill: IndexBackfill,
         places: any PlaceDirectory,
         certificates: any NumberCertificateChecking,
         endedCertificates: EndedCertificates
@@ -32,6 +36,8 @@ public final class Numbers: Sendable {
         self.customers = customers
         self.routes = routes
         self.quota = quota
+        self.counts = counts
+        self.backfill = backfill
         self.places = places
         self.certificates = certificates
         self.endedCertificates = endedCertificates

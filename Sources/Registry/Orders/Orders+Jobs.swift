@@ -195,11 +195,7 @@ extension Orders {
     /// Returns the unfinished jobs of others that a system administrator can cancel, from the local replica.
     func foreignJobs(for caller: Caller) async -> [(key: RegisterKey, job: OrderJob)] {
         guard caller.role == .systemAdministrator else { return [] }
-        let rows = await records.registers.scanIndex(
-            prefix: RegistryIndex.unfinishedJobs,
-            after: nil,
-            limit: records.limits.pageSize
-        )
+        let rows = await records.registers.scan(index: RegistryIndex.unfinishedJobs).first(records.limits.pageSize)
         return rows.compactMap { RegistryIndex.job(of: $0) }.compactMap { key in
             guard let job = local(key), !job.step.isEnd, job.caller.principal != caller.principal,
                 !isHidden(job, from: caller), Self.denial(of: job, to: caller) == nil

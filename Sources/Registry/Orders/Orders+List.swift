@@ -16,7 +16,7 @@ extension Orders {
         let prefix = RegistryIndex.jobs(of: JobSummary.owner(caller))
         let limit = max(1, min(limit, records.limits.pageSize))
         let after = cursor.map { prefix + $0.utf8 }
-        let rows = await records.registers.scanIndex(prefix: prefix, after: after, limit: limit + 1)
+        let rows = await records.registers.scan(index: prefix, after: after).first(limit + 1)
         let jobs = rows.prefix(limit).compactMap { row -> JobSummary? in
             guard let key = RegistryIndex.listedJob(row), let version = records.registers.local(key)?.version,
                 let job = JobSummary(content: version.content), RegistryIndex.jobRow(job, key) == row,
@@ -32,7 +32,7 @@ extension Orders {
     /// Counts the jobs of the caller's carrier, without previews.
     public func count(caller: Caller) async -> ListTotal {
         let prefix = RegistryIndex.jobs(of: JobSummary.owner(caller))
-        let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: ListTotal.limit + 1)
+        let rows = await records.registers.scan(index: prefix).first(ListTotal.limit + 1)
         let count = await records.registers.reading { view in
             view.registers(rows.compactMap(RegistryIndex.listedJob)).count {
                 $0.flatMap { JobSummary(content: $0.version.content) }?.isEndedPreview == false

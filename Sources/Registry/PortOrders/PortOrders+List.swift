@@ -55,7 +55,7 @@ extension PortOrders {
         let limit = max(1, min(query.limit, Self.pageSize))
         let last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
         let hidden = caller.hiddenCarriers(inListOf: ocn)
-        let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: limit + 1, skipping: hidden)
+        let rows = await records.registers.scan(index: prefix, after: last, skipping: hidden).first(limit + 1)
         var page = Page<Versioned<PortOrderRecord>, PortOrdersCursor>(items: [], next: nil, asOf: records.now)
         for row in rows.prefix(limit) {
             guard let id = RegistryIndex.portOrder(of: row),

@@ -64,7 +64,7 @@ extension PortOrders {
         let limit = PortOrderRecord.maximumCount + 1
         // A lagging node can miss numbers whose PIN was just set, and counts a wrong PIN if it misses all of them. The
         // numbers that it finds are confirmed by a quorum, so none is ported without the PIN.
-        let rows = await records.registers.scanIndex(prefix: start, after: nil, limit: limit)
+        let rows = await records.registers.scan(index: start).first(limit)
         let numbers = rows.compactMap { RegistryIndex.number(ofPINRow: $0, start) }
         let present = try await orderBook.latest(.sortedOnce(numbers))
         let now = records.now

@@ -45,7 +45,7 @@ extension PortOrders {
     package func copyOpenOrders() async -> Bool {
         guard records.isTimeCertain else { return false }
         let prefix = RegistryIndex.portOrders(.gaining, isEnded: false, of: nil)
-        for await rows in records.registers.indexPages(prefix: prefix) {
+        for await rows in records.registers.scan(index: prefix).whole {
             for part in rows.compactMap(RegistryIndex.portOrder).parts(of: Self.ordersAtOnce) {
                 let orders = part.compactMap {
                     records.local(RegisterKeys.key(portOrder: $0), as: PortOrderRecord.self)?.record

@@ -67,13 +67,11 @@ extension PortQueue {
         where carrier.ocn != caller.ocn && carrier.company.lowercased().hasPrefix(name) {
             search.carriers.insert(carrier.ocn)
         }
-        guard
-            case .done(let page, _) = await customers.list(containing: text, limit: Self.customerLimit, caller: caller)
-        else { return search }
-        for customer in page.items {
-            let prefix = RegistryIndex.numbers(of: customer.record.id, digits: "")
+        // The names on the ports themselves are searched too, so a partial list of customers will do.
+        for customer in await customers.search(for: text, limit: Self.customerLimit, caller: caller).outcome.found {
+            let prefix = RegistryIndex.numbers(of: customer.id, digits: "")
             let limit = records.limits.customerNumbersPerRequest
-            let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: limit)
+            let rows = await records.registers.scan(index: prefix).first(limit)
             search.numbers.formUnion(rows.compactMap { RegistryIndex.read($0)?.number })
         }
         return search

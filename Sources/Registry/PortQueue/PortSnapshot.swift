@@ -44,10 +44,11 @@ struct PortSnapshot: Sendable {
     private var subjects: Set<PortEntry.Subject> = []
 
     /// The maximum cost of reading one of the index's lists.
-    static let listLimit = 10_000
+    private let listLimit: Int
 
-    init(_ scope: Scope, _ view: any LocalView, _ policy: PortingPolicy, at now: Timestamp) {
+    init(_ scope: Scope, _ view: any LocalView, _ policy: PortingPolicy, at now: Timestamp, listLimit: Int) {
         asOf = now
+        self.listLimit = listLimit
         // Every port has one gaining carrier, so that side alone lists all carriers' ports.
         for side in scope.ocn == nil && scope.hidden.isEmpty ? [.gaining] : PortsQuery.Side.allCases {
             read(RegistryIndex.ports(side, isEnded: scope.isEnded, of: scope.ocn), areOrders: false)
@@ -67,7 +68,7 @@ struct PortSnapshot: Sendable {
             // Each row has a kind, an OCN and a time before the number or the ID.
             let head = prefix.count + (scope.ocn == nil ? 4 : 0) + RegistryIndex.timeLength
             var rows = view.index(prefix: prefix, from: prefix)
-            let limit = cost + Self.listLimit
+            let limit = cost + listLimit
             while let row = rows.row, end.map(row.lexicographicallyPrecedes) ?? true {
                 if let next = RegistryIndex.end(of: scope.hidden, at: row, under: prefix) {
                     rows = view.index(prefix: prefix, from: next)
@@ -94,7 +95,7 @@ struct PortSnapshot: Sendable {
         let prefix = RegistryIndex.openReversals(of: ocn)
         // The rows of expired requests stay, and sort before the others.
         let rows = view.index(prefix: prefix, from: prefix + RegistryIndex.text(of: asOf.millisecondsSinceEpoch))
-        let limit = cost + Self.listLimit
+        let limit = cost + listLimit
         while let row = rows.row {
             guard cost < limit else { return isComplete = false }
             rows.next()

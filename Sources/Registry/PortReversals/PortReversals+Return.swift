@@ -162,7 +162,7 @@ extension PortReversals {
     func closeObsoleteRequests(about port: CompletedPort) async {
         let prefix = RegistryIndex.openReversals(of: port.losing)
         let unexpired = prefix + RegistryIndex.text(of: records.now.millisecondsSinceEpoch)
-        let rows = await records.registers.scanIndex(prefix: prefix, after: unexpired, limit: records.limits.pageSize)
+        let rows = await records.registers.scan(index: prefix, after: unexpired).first(records.limits.pageSize)
         var endings: [Command<PortReversalRecord>] = []
         requests: for request in entries(rows).map(\.record) where request.port == port {
             for number in request.numbers where await !isBack(number, from: port) { continue requests }

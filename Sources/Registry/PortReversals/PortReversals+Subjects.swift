@@ -14,7 +14,7 @@ extension PortReversals {
     static func reversals(about subject: ReversalSubject, in records: Records) async -> [Versioned<PortReversalRecord>]
     {
         let prefix = RegistryIndex.reversals(about: subject)
-        let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: Self.subjectLimit)
+        let rows = await records.registers.scan(index: prefix).first(Self.subjectLimit)
         return rows.compactMap(RegistryIndex.trailingID).compactMap {
             records.local(RegisterKeys.key(portReversal: $0))
         }

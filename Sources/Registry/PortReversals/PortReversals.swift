@@ -331,7 +331,7 @@ public final class PortReversals: Sendable {
         let after = last.flatMap(local).flatMap { entry in
             RegistryIndex.reversalRows(of: entry.record, version: entry.version).first { $0.starts(with: prefix) }
         }
-        let rows = await records.registers.scanIndex(prefix: prefix, after: after, limit: limit + 1) { row in
+        let rows = await records.registers.scan(index: prefix, after: after).first(limit + 1) { row in
             caller.enforcedBoundary == nil || entries([row]).contains { $0.record.isReadable(by: caller) }
         }
         let items = entries(rows.prefix(limit))

@@ -72,7 +72,7 @@ extension Ports {
         var last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
         var passed = 0
         let hidden = caller.hiddenCarriers(inListOf: ocn)
-        for await rows in records.registers.indexPages(prefix: prefix, after: last, size: 256, skipping: hidden) {
+        for await rows in records.registers.scan(index: prefix, after: last, skipping: hidden).inSteps(of: 256).whole {
             for row in rows {
                 guard page.items.count < limit, passed < records.limits.examinedRecords else {
                     page.next = last.map { PortsCursor(row: $0) }

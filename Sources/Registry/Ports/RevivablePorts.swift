@@ -62,16 +62,13 @@ struct RevivablePorts {
     /// Returns a number that such a port would give to a customer, among its carrier's latest ports.
     func number(returningTo customer: CustomerID) async -> TelephoneNumber? {
         for side in PortsQuery.Side.allCases {
-            let rows = await records.registers.scanIndex(
-                prefix: RegistryIndex.ports(side, isEnded: true, of: customer.ocn),
-                after: nil,
-                limit: 200
-            )
+            let rows = await records.registers.scan(index: RegistryIndex.ports(side, isEnded: true, of: customer.ocn))
+                .first(200)
             for number in rows.compactMap({ RegistryIndex.portNumber(of: $0) })
             where await owner(afterReviving: number) == customer { return number }
         }
         let prefix = RegistryIndex.routedPorts(for: customer)
-        let rows = await records.registers.scanIndex(prefix: prefix, after: nil, limit: 200)
+        let rows = await records.registers.scan(index: prefix).first(200)
         for case let id? in rows.map({ Identifier(base32: String(decoding: $0.dropFirst(prefix.count), as: UTF8.self)) }
         ) {
             guard let order = records.local(RegisterKeys.key(portOrder: id), as: PortOrderRecord.self)?.record,

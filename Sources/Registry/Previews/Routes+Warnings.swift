@@ -52,7 +52,7 @@ extension Routes {
             isDropped($0.numbers.lowerBound)
         }
         var (read, dropped, impact) = (0, 0, RouteImpact())
-        for await page in records.registers.pages(prefix: RegisterKeys.numberPrefix("\(new.code)")) {
+        for await page in records.registers.scan(records: RegisterKeys.numberPrefix("\(new.code)")).whole {
             impact.isExact = read < Self.surveyLimit
             guard impact.isExact else { break }
             read += page.count

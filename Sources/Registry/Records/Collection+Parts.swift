@@ -3,6 +3,16 @@ extension RandomAccessCollection {
     func parts(of size: Int) -> [SubSequence] {
         stride(from: 0, to: count, by: size).map { dropFirst($0).prefix(size) }
     }
+
+    /// Returns the index of the first element that `isReached`, or the end. All later elements must be reached too.
+    func place(where isReached: (Element) -> Bool) -> Index {
+        var (low, high) = (startIndex, endIndex)
+        while low < high {
+            let middle = index(low, offsetBy: distance(from: low, to: high) / 2)
+            if isReached(self[middle]) { high = middle } else { low = index(after: middle) }
+        }
+        return low
+    }
 }
 
 extension Array where Element: Comparable {

@@ -80,28 +80,12 @@ struct DryRunRegisters: Registers {
 
     func local(_ key: RegisterKey) -> Accepted? { registers.local(key) }
 
-    func scan(prefix: String, after: RegisterKey?, limit: Int) async -> [ScannedRegister] {
-        await registers.scan(prefix: prefix, after: after, limit: limit)
-    }
-
-    func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
-        await registers.scanIndex(prefix: prefix, after: after, limit: limit)
-    }
-
-    func searchIndex(prefix: [UInt8], after: [UInt8]?, limit: Int, containing text: [UInt8]) async -> IndexPage {
-        await registers.searchIndex(prefix: prefix, after: after, limit: limit, containing: text)
-    }
-
     func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result {
         await registers.reading(search)
     }
 
     func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory {
         await registers.fetchHistory(key, numbers)
-    }
-
-    func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
-        await registers.keys(withContent: isWanted)
     }
 
     func changes(after position: UInt64, limit: Int) async -> FeedPage {

@@ -1,12 +1,8 @@
-import Numbering
-
 /// The length of a list, as far as it can be counted in the time that one page may take.
 public struct ListTotal: Hashable, Sendable {
     public var count: Int
     /// Whether the whole list was counted. If not, the list has at least `count` entries.
     public var isExact: Bool
-    /// When the list was counted, if the total comes from a cache.
-    public var asOf: Timestamp?
 
     /// Counting stops soon after this many entries.
     public static let limit = 10_000

@@ -4,8 +4,8 @@ import Replication
 import Synchronization
 import Wire
 
-/// The small in-memory tables: a few hundred area codes, and a few thousand OCNs, API keys, accounts, open sessions,
-/// webhooks and identity providers.
+/// The small in-memory tables: a few hundred area codes, and a few thousand OCNs, API keys, open sessions,
+/// webhooks and identity providers. The accounts and the blocks have tables of their own.
 ///
 /// Every command needs these tables, so the tables are not read from the store each time. The tables track what this
 /// node knows to be chosen and can be briefly stale, like any local read.
@@ -20,6 +20,7 @@ public final class ReferenceData: Sendable {
     ]
 
     public let policy: PolicyInForce
+    package let accounts = AccountTable()
     let blocks = BlockDirectory()
     let fields = FieldCatalogs()
     let companies = CompanyTables()
@@ -32,7 +33,6 @@ public final class ReferenceData: Sendable {
         /// Each carrier's certificates, keyed by fingerprint.
         var certificates: [OCN: [[UInt8]: Versioned<CarrierCertificate>]] = [:]
         var apiKeys: [String: KnownAPIKey] = [:]
-        var accounts: [MailAddress: Versioned<AccountRecord>] = [:]
         var hooks: [String: Versioned<HookRecord>] = [:]
         var identityProviders: [OCN: Versioned<IdentityProviderRecord>] = [:]
         var sessions: [Identifier: Versioned<SessionRecord>] = [:]
@@ -185,13 +185,7 @@ public final class ReferenceData: Sendable {
     // MARK: - Accounts and sessions
 
     public func account(_ mail: MailAddress) -> Versioned<AccountRecord>? {
-        tables.withLock { $0.accounts[mail] }
-    }
-
-    /// All accounts, including disabled ones, sorted by email address.
-    public var accounts: [Versioned<AccountRecord>] {
-        let all = tables.withLock { Array($0.accounts.values) }
-        return all.sorted { $0.record.mail < $1.record.mail }
+        accounts[mail]
     }
 
     /// Returns a session, whether or not it has ended. An ended session may already have been pruned.
@@ -199,9 +193,9 @@ public final class ReferenceData: Sendable {
         tables.withLock { $0.sessions[id] }
     }
 
-    /// All sessions, sorted by login time.
-    var sessions: [Versioned<SessionRecord>] {
-        let all = tables.withLock { Array($0.sessions.values) }
+    /// Returns the sessions of some holders, sorted by login time.
+    func sessions(of isWanted: (SessionHolder) -> Bool) -> [Versioned<SessionRecord>] {
+        let all = tables.withLock { $0.sessions }.values.filter { isWanted($0.record.holder) }
         return all.sorted { ($0.record.createdAt, $0.record.id.low) < ($1.record.createdAt, $1.record.id.low) }
     }
 
@@ -266,11 +260,7 @@ public final class ReferenceData: Sendable {
     }
 
     func note(_ record: AccountRecord?, _ version: UInt64) {
-        guard let record else { return }
-        tables.withLock { tables in
-            guard tables.accounts[record.mail].map({ $0.version < version }) ?? true else { return }
-            tables.accounts[record.mail] = Versioned(record, version: version)
-        }
+        if let record { accounts.note(record, version: version) }
     }
 
     func note(_ record: SessionRecord?, _ version: UInt64) {

@@ -45,7 +45,7 @@ public struct RegistryLimits: Hashable, Sendable {
     public var searchSteps = 20_000
     /// The maximum number of records that the filters may reject for one page of holdings or ports.
     public var examinedRecords = 500
-    /// The maximum number of index rows examined for one page of holdings.
+    /// The maximum number of index rows or log entries examined for one page of a list, or for its total.
     public var examinedRows = 10_000
     /// The maximum number of records that the filters may reject for one page of past holdings, where each number needs
     /// a history lookup.

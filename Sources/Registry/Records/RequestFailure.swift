@@ -19,7 +19,7 @@ extension Answer {
         }
     }
 
-    /// Runs the steps of a request until one throws a `RequestFailure`, a `Refusal` or a `FieldError`.
+    /// Runs the steps of a request until one throws a `RequestFailure`, a `Refusal`, a `FieldError` or a `ScanStop`.
     static func of(_ steps: () async throws -> Answer) async -> Answer {
         do {
             return try await steps()
@@ -27,6 +27,8 @@ extension Answer {
             return .rejected(.field(error))
         } catch let refusal as Refusal {
             return .rejected(refusal)
+        } catch is ScanStop {
+            return .unavailable(.overloaded)
         } catch {
             return Answer(error as? RequestFailure ?? .unknown)
         }

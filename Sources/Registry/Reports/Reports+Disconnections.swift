@@ -74,8 +74,8 @@ extension Reports {
         var examined = 0
         for (isPast, prefix) in await remainingPrefixes(query, caller) {
             var last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
-            while true {
-                let rows = await records.registers.scanIndex(prefix: prefix, after: last, limit: 256)
+            let step = min(limit, records.limits.examinedHistories) + 1
+            for await rows in records.registers.scan(index: prefix, after: last).inSteps(of: step).whole {
                 for row in rows {
                     guard page.items.count < limit, examined < records.limits.examinedHistories else {
                         page.next = DisconnectionCursor(isPast: isPast, row: last ?? prefix)
@@ -89,7 +89,6 @@ extension Reports {
                     else { continue }
                     page.items.append(found)
                 }
-                guard rows.count == 256 else { break }
             }
         }
         return .done(page, isReplay: false)

@@ -1,18 +1,25 @@
 import Numbering
+import Replication
 import Wire
 
 /// Produces number utilization and disconnection reports.
 public final class Reports: Sendable {
+    private typealias Report = Page<UtilizationRow, String>
+
+    /// The rows that an impatient request may count, which take a few tenths of a second.
+    private static let impatientBudget: Int = 300_000
+
     let records: Records
     let blocks: Blocks
+    package let counts: KeptCounts
 
-    init(records: Records, blocks: Blocks) {
+    init(records: Records, blocks: Blocks, counts: KeptCounts) {
         self.records = records
         self.blocks = blocks
+        self.counts = counts
     }
 
-    /// Reports utilization by carrier, area code or block. The report examines every relevant number in the local
-    /// replica, so a page of area codes can be slow.
+    /// Reports utilization by carrier, area code or block, exactly as the local replica has it.
     public func utilization(
         _ query: ReportQuery,
         caller: Caller
@@ -24,61 +31,52 @@ public final class Reports: Sendable {
         }
         query.hidden = caller.hiddenCarriers(inListOf: query.ocn)
         query.limit = max(1, min(query.limit, records.limits.reportRows))
-        let page: Page<UtilizationRow, String> =
+        return await .of {
             switch query.grouping {
-            case .ocn: await utilizationByOCN(query)
-            case .areaCode: await utilizationByAreaCode(query)
-            case .block: await utilizationByBlock(query)
+            case .ocn: .done(try await utilizationByOCN(query), isReplay: false)
+            case .areaCode: .done(try await utilizationByAreaCode(query), isReplay: false)
+            case .block: .done(try await utilizationByBlock(query), isReplay: false)
             }
-        return .done(page, isReplay: false)
+        }
     }
 
-    private func utilizationByOCN(_ query: ReportQuery) async -> Page<UtilizationRow, String> {
+    private func utilizationByOCN(_ query: ReportQuery) async throws -> Report {
         let all = query.ocn.map { [$0] } ?? records.tables.ocns.map(\.record.ocn)
-        let rest = all.filter { ocn in query.after.map { $0 < ocn.description } ?? true }
-        var census = Census(records: records)
-        var rows: [UtilizationRow] = []
-        for ocn in rest where !query.hidden.contains(ocn) {
-            guard rows.count < query.limit else { return page(rows, isLast: false, census) }
-            var count = await census.numbers(of: ocn, digits: query.areaCode?.prefix ?? "")
-            let capacity =
-                if let code = query.areaCode { await census.capacity(of: code, ocn: ocn) } else {
-                    await census.blocks.capacity(of: ocn)
-                }
-            count.utilization.close(capacity: capacity)
-            // A country's report leaves out the carriers that have nothing there. One under +1 has always listed them.
-            if let area = query.areaCode, query.ocn == nil,
-                !records.tables.policy.plan(code: area.countryCode).has(.fccRules),
-                count.utilization == Utilization()
-            {
-                continue
+        let rest = all.filter { ocn in query.after.map { $0 < ocn.description } ?? true && !query.hidden.contains(ocn) }
+        // A country's report leaves out the carriers that have nothing there. One under +1 has always listed them.
+        let listsAll =
+            query.ocn != nil
+            || query.areaCode.map { records.tables.policy.plan(code: $0.countryCode).has(.fccRules) } ?? true
+        let ranges = Census.ranges(startingWith: query.areaCode?.prefix ?? "")
+        return try await report(on: ranges, query) { survey in
+            let counts = survey.byCarrier(in: ranges, only: query.ocn)
+            let capacities = survey.holders.capacities(in: query.areaCode)
+            var rows: [UtilizationRow] = []
+            for ocn in rest {
+                guard rows.count < query.limit else { return (rows, rows.last?.key) }
+                let row = UtilizationRow("\(ocn)", ocn, counts[ocn] ?? .init(), capacity: capacities[ocn] ?? 0)
+                if listsAll || row.utilization != Utilization() { rows.append(row) }
             }
-            rows.append(row("\(ocn)", ocn, count))
+            return (rows, nil)
         }
-        return page(rows, isLast: true, census)
     }
 
-    private func utilizationByAreaCode(_ query: ReportQuery) async -> Page<UtilizationRow, String> {
-        let all =
-            query.areaCode.map { [$0] }
-            ?? reportedAreas
-        let rest = all.sorted { $0.written < $1.written }.filter { code in query.after.map { $0 < code.written } ?? true
-        }
-        var census = Census(records: records)
-        var rows: [UtilizationRow] = []
-        for code in rest.prefix(query.limit) {
-            var count: Census.Count
-            if let ocn = query.ocn {
-                count = await census.numbers(of: ocn, digits: code.prefix)
-            } else {
-                count = await census.numbers(in: code, besides: query.hidden)
+    private func utilizationByAreaCode(_ query: ReportQuery) async throws -> Report {
+        let all = (query.areaCode.map { [$0] } ?? reportedAreas).map { (code: $0, key: $0.written) }
+        let rest = all.filter { area in query.after.map { $0 < area.key } ?? true }.sorted { $0.key < $1.key }
+        let areas = rest.prefix(query.limit).map { ($0.code, $0.key, Census.ranges(startingWith: $0.code.prefix)) }
+        return try await report(on: areas.flatMap(\.2), query) { survey in
+            let rows = areas.map { code, key, ranges in
+                let count =
+                    query.ocn.map { survey.byCarrier(in: ranges, only: $0)[$0] ?? .init() }
+                    ?? survey.all(in: ranges, besides: query.hidden)
+                let capacities = survey.holders.capacities(in: code).filter {
+                    $0.key == query.ocn ?? $0.key && !query.hidden.contains($0.key)
+                }
+                return UtilizationRow(key, query.ocn, count, capacity: capacities.values.reduce(0, +))
             }
-            var capacity = await census.capacity(of: code, ocn: query.ocn)
-            for ocn in query.hidden { capacity -= await census.capacity(of: code, ocn: ocn) }
-            count.utilization.close(capacity: capacity)
-            rows.append(row(code.written, query.ocn, count))
+            return (rows, rest.count <= query.limit ? nil : rows.last?.key)
         }
-        return page(rows, isLast: rest.count <= query.limit, census)
     }
 
     /// The recorded area codes of the countries with a plan. Where an area code can have one digit, other held blocks
@@ -99,8 +97,8 @@ public final class Reports: Sendable {
     }
 
     /// Reports on each held block, counting all of its numbers regardless of their current carrier.
-    private func utilizationByBlock(_ query: ReportQuery) async -> Page<UtilizationRow, String> {
-        let blocks = await blocks.list(
+    private func utilizationByBlock(_ query: ReportQuery) async throws -> Report {
+        let page = await blocks.list(
             BlockQuery(
                 ocn: query.ocn,
                 areaCode: query.areaCode,
@@ -109,38 +107,29 @@ public final class Reports: Sendable {
                 limit: query.hidden.isEmpty ? query.limit : records.limits.pageSize
             )
         )
-        var census = Census(records: records)
-        var rows: [UtilizationRow] = []
-        for entry in blocks.items {
-            guard let holder = entry.record.holder, !query.hidden.contains(holder) else { continue }
-            guard rows.count < query.limit else { return self.page(rows, isLast: false, census) }
-            let prefix = entry.record.prefix
-            let others = await census.blocks.separateParts(of: prefix)
-            var count = await census.numbers(digits: prefix.numbers.commonDigits, in: prefix) { number in
-                prefix.contains(number) && !others.contains { $0.contains(number) }
-            }
-            count.utilization.close(capacity: prefix.size - others.count * 1_000)
-            rows.append(row("\(prefix)", holder, count))
+        let held = page.items.compactMap { entry in
+            entry.record.holder.flatMap { query.hidden.contains($0) ? nil : (block: entry.record.prefix, holder: $0) }
         }
-        var page = page(rows, isLast: true, census)
-        page.next = blocks.next?.description
-        return page
+        let listed = held.prefix(query.limit)
+        let next = (held.count > query.limit ? listed.last?.block : page.next)?.description
+        return try await report(on: listed.map(\.block.numbers.values), query) { survey in
+            let rows = listed.map { block, holder in
+                let others = survey.holders.separateParts(of: block)
+                let count = survey.all(in: [block.numbers.values], outside: others)
+                return UtilizationRow("\(block)", holder, count, capacity: block.size - others.count * 1_000)
+            }
+            return (rows, next)
+        }
     }
 
-    private func row(_ key: String, _ ocn: OCN?, _ count: Census.Count) -> UtilizationRow {
-        UtilizationRow(
-            key: key,
-            ocn: ocn,
-            utilization: count.utilization,
-            monthlyGrowth: Census.monthly(count.added)
-        )
-    }
-
-    private func page(
-        _ rows: [UtilizationRow],
-        isLast: Bool,
-        _ census: Census
-    ) -> Page<UtilizationRow, String> {
-        Page(items: rows, next: isLast ? nil : rows.last?.key, asOf: census.now)
+    private func report(
+        on ranges: [ClosedRange<UInt64>],
+        _ query: ReportQuery,
+        rows: @escaping @Sendable (UtilizationSurvey) -> (rows: [UtilizationRow], next: String?)
+    ) async throws -> Report {
+        let census = try await counts.census(of: ranges, budget: query.isImpatient ? Self.impatientBudget : .max)
+        let survey = UtilizationSurvey(census: census, holders: await BlockHolders(records, in: ranges))
+        let (items, next) = await records.stored.reading { _ in rows(survey) }
+        return Page(items: items, next: next, asOf: census.now)
     }
 }

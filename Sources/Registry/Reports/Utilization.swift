@@ -30,18 +30,18 @@ public struct Utilization: Hashable, Sendable {
     /// The count of numbers in any category other than available.
     var used: Int { assigned + intermediate + reserved + aging + administrative }
 
-    /// Counts a number by its current state. A suspended number counts as assigned because its holder still has it. A
+    /// Counts numbers by their current state. A suspended number counts as assigned because its holder still has it. A
     /// quarantined number counts as administrative because the registry withholds it from use.
-    mutating func count(_ state: NumberState, isInBlock: Bool) {
-        if !isInBlock { outsideBlocks += 1 }
+    mutating func add(_ count: Int, in state: NumberState, isInBlock: Bool) {
+        if !isInBlock { outsideBlocks += count }
         switch state {
         case .assigned, .suspended:
-            assigned += 1
-            if isInBlock { assignedInBlocks += 1 }
-        case .intermediate: intermediate += 1
-        case .reserved: reserved += 1
-        case .aging: aging += 1
-        case .administrative, .quarantined: administrative += 1
+            assigned += count
+            if isInBlock { assignedInBlocks += count }
+        case .intermediate: intermediate += count
+        case .reserved: reserved += count
+        case .aging: aging += count
+        case .administrative, .quarantined: administrative += count
         case .available: break
         }
     }
@@ -92,6 +92,8 @@ public struct ReportQuery: Hashable, Sendable {
     /// The `key` of the last row on the previous page.
     public var after: String?
     public var limit: Int
+    /// Whether to give up if the node has much left to count, as after an upgrade. The answer is then `overloaded`.
+    package var isImpatient = false
 
     public init(grouping: ReportGrouping, limit: Int) {
         self.grouping = grouping

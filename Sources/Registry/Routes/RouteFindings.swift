@@ -11,6 +11,8 @@ struct RouteFindings: Sendable {
         var warning: RouteWarning.Kind?
         /// Whether `porting.requireRoute` forbids it.
         var isForbidden = false
+
+        var isNews: Bool { tally != nil || warning != nil || isForbidden }
     }
 
     var effects: [TelephoneNumber: Effect] = [:]

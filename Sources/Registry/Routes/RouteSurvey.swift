@@ -4,7 +4,7 @@ import Replication
 import Wire
 
 /// Compares the routes before and after some writes, in the local replica and, where a last route is at stake, a quorum.
-struct RouteSurvey {
+struct RouteSurvey: Sendable {
     /// A write, and the position of the command that causes it.
     typealias Entry = (cause: Int, write: RouteWrite)
 
@@ -48,9 +48,10 @@ struct RouteSurvey {
                 if isRisky || isCounting { await scan(ocn, isRisky: isRisky, cause) }
             case .plan(let new):
                 if !isAfterward { plan = new.plan }
-                for await page in records.stored.pages(prefix: RegisterKeys.numberPrefix("\(new.plan.code)")) {
-                    guard compare(inheriting: page.compactMap { RegisterKeys.number($0.key) }, cause) else { break }
-                }
+                await compare(
+                    inheriting: records.registers.scan(records: RegisterKeys.numberPrefix("\(new.plan.code)")),
+                    cause
+                )
             }
         }
         if !changedBlocks.isEmpty { await scan(changedBlocks) }
@@ -180,64 +181,97 @@ struct RouteSurvey {
     }
 
     private mutating func scan(_ ocn: OCN, isRisky: Bool, _ cause: Int) async {
-        let registers = records.registers
-        for await rows in registers.indexPages(prefix: RegistryIndex.holdings(of: ocn, digits: "")) {
-            guard compare(inheriting: rows.compactMap { RegistryIndex.read($0)?.number }, isRisky: isRisky, cause)
-            else { return }
-        }
-        guard isRisky else { return }
-        for await rows in registers.indexPages(prefix: RegistryIndex.ports(.gaining, isEnded: false, of: ocn)) {
-            guard compare(inheriting: rows.compactMap { RegistryIndex.portNumber(of: $0) }, cause) else { return }
-        }
-        for await rows in registers.indexPages(prefix: RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn)) {
-            for order in rows.compactMap(RegistryIndex.portOrder).compactMap(routes.orderBook.localPortOrder) {
-                guard compare(inheriting: order.numbers, cause) else { return }
+        let (registers, orders) = (records.registers, routes.orderBook)
+        func numbers(under prefix: [UInt8], _ listed: @escaping @Sendable ([UInt8]) -> [TelephoneNumber]) -> Scan<
+            [ScannedRegister]
+        > {
+            registers.scan(index: prefix).reading { rows, view in
+                let keys = rows.flatMap(listed).map { RegisterKeys.key($0) }
+                return zip(keys, view.registers(keys)).compactMap { key, found in
+                    found.map { ScannedRegister(key: key, accepted: $0) }
+                }
             }
         }
+        let held = numbers(under: RegistryIndex.holdings(of: ocn, digits: "")) {
+            RegistryIndex.read($0).map { [$0.number] } ?? []
+        }
+        await compare(inheriting: held, isRisky: isRisky, cause)
+        guard isRisky else { return }
+        let single = numbers(under: RegistryIndex.ports(.gaining, isEnded: false, of: ocn)) {
+            RegistryIndex.portNumber(of: $0).map { [$0] } ?? []
+        }
+        await compare(inheriting: single, cause)
+        let ordered = numbers(under: RegistryIndex.portOrders(.gaining, isEnded: false, of: ocn)) {
+            RegistryIndex.portOrder(of: $0).flatMap(orders.localPortOrder)?.numbers ?? []
+        }
+        await compare(inheriting: ordered.inSteps(of: 1), cause)
     }
 
     mutating func scan(_ changed: [(cause: Int, block: BlockPrefix)]) async {
         // Most blocks of a long list have no numbers, and one step on a reader thread finds that out for them all.
-        let occupied = await records.stored.reading { view in
-            changed.filter { _, block in
-                let prefix = RegisterKeys.numberPrefix(block.numbers.commonDigits)
-                return !block.ends(
-                    before: view.scan(prefix: prefix, after: block.keyBeforeNumbers, limit: 1).first?.key
-                )
-            }
-        }
+        let occupied = await records.stored.reading { view in changed.filter { view.hasNumbers(in: $0.block) } }
         for (cause, block) in occupied {
-            let prefix = RegisterKeys.numberPrefix(block.numbers.commonDigits)
-            for await page in records.stored.pages(prefix: prefix, after: block.keyBeforeNumbers) {
-                guard !block.ends(before: page.first?.key),
-                    compare(inheriting: page.compactMap { RegisterKeys.number($0.key) }.filter(block.contains), cause)
-                else { break }
+            guard budget >= 0 || isExhaustive else { return findings.mayHideLosses = true }
+            await compare(inheriting: records.registers.scan(numbersIn: block), cause)
+        }
+    }
+
+    /// What a write does to a number whose own record stays the same.
+    private struct Inherited: Sendable {
+        var effect: RouteFindings.Effect
+        /// Whether the number keeps a route only through another record.
+        var isExposed = false
+    }
+
+    /// Compares numbers whose own records stay the same, as far as the budget allows.
+    private mutating func compare(inheriting numbers: Scan<[ScannedRegister]>, isRisky: Bool = true, _ cause: Int) async
+    {
+        var reader = self
+        reader.findings = RouteFindings()
+        let judged = numbers.reading { [reader] page, _ in (page.count, reader.judge(page, isRisky: isRisky, cause)) }
+        for await (count, found) in judged.whole {
+            budget -= count
+            if budget < 0 { findings.isExact = false }
+            guard budget >= 0 || isExhaustive && isRisky else {
+                if isRisky { findings.mayHideLosses = true }
+                return
+            }
+            for (number, inherited) in found where budget >= 0 || inherited.effect.isForbidden {
+                if budget >= 0, inherited.isExposed { findings.exposed[number] = cause }
+                note(inherited.effect, on: number)
             }
         }
     }
 
-    /// Compares numbers whose own records stay the same, and returns whether the budget allowed that.
-    private mutating func compare(inheriting numbers: [TelephoneNumber], isRisky: Bool = true, _ cause: Int) -> Bool {
-        budget -= numbers.count
-        if budget < 0 { findings.isExact = false }
-        guard budget >= 0 || isExhaustive && isRisky else {
-            if isRisky { findings.mayHideLosses = true }
-            return false
-        }
-        for record in numbers.compactMap(local) {
-            var effect = effect(from: record, to: record, cause)
-            let ported = routes.ported(record, in: record.boundOrder.flatMap(routes.orderBook.localPortOrder))
-            if let ported, self.effect(from: ported, to: ported, cause).isForbidden {
-                (effect.warning, effect.isForbidden) = (.noRoute, true)
+    /// Most numbers of a thousands-block have the same few routes, so each of those is judged once.
+    private func judge(_ page: [ScannedRegister], isRisky: Bool, _ cause: Int) -> [(TelephoneNumber, Inherited)] {
+        var known: [BlockPrefix: [RouteProfile.Destination?: Inherited]] = [:]
+        return page.compactMap { register in
+            let content = register.accepted.version.content
+            guard let routing = content.withUnsafeBytes({ try? RecordCodec.decodeRouting($0) }) else { return nil }
+            let block = routing.hasOpenPort ? nil : BlockPrefix.thousandsBlock(of: routing.number)
+            var inherited = block.flatMap { known[$0]?[routing.destination] }
+            if inherited == nil, let record = NumberRecord(content: content) {
+                inherited = judge(routes.settled(record), isRisky: isRisky, cause)
+                if let block { known[block, default: [:]][routing.destination] = inherited }
             }
-            if isRisky, budget >= 0, let after = target(after: record) {
-                if after.isReachable, after.needsRouting { findings.exposed[record.number] = cause }
-                if isAfterward, !after.isReachable { effect.warning = .noRoute }
-            }
-            if isAfterward, isRisky, ported.flatMap(target(after:))?.isReachable == false { effect.warning = .noRoute }
-            if budget >= 0 || effect.isForbidden { note(effect, on: record.number) }
+            return inherited.flatMap { $0.isExposed || $0.effect.isNews ? (routing.number, $0) : nil }
         }
-        return true
+    }
+
+    private func judge(_ record: NumberRecord, isRisky: Bool, _ cause: Int) -> Inherited {
+        var found = Inherited(effect: effect(from: record, to: record, cause))
+        let ported = routes.ported(record, in: record.boundOrder.flatMap(routes.orderBook.localPortOrder))
+        if let ported, effect(from: ported, to: ported, cause).isForbidden {
+            (found.effect.warning, found.effect.isForbidden) = (.noRoute, true)
+        }
+        guard isRisky else { return found }
+        if let after = target(after: record) {
+            found.isExposed = after.isReachable && after.needsRouting
+            if isAfterward, !after.isReachable { found.effect.warning = .noRoute }
+        }
+        if isAfterward, ported.flatMap(target(after:))?.isReachable == false { found.effect.warning = .noRoute }
+        return found
     }
 
     // MARK: - One number
@@ -247,9 +281,7 @@ struct RouteSurvey {
     }
 
     private mutating func note(_ effect: RouteFindings.Effect, on number: TelephoneNumber) {
-        guard effect.tally != nil || effect.warning != nil || effect.isForbidden, findings.effects[number] == nil else {
-            return
-        }
+        guard effect.isNews, findings.effects[number] == nil else { return }
         findings.effects[number] = effect
         if effect.isForbidden { isExhaustive = false }
     }

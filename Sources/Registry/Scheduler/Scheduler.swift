@@ -1,3 +1,4 @@
+import Formats
 import Logging
 import Numbering
 import Paxos
@@ -171,7 +172,8 @@ package final class Scheduler: Sendable {
     private func launch(_ task: BackgroundTask, _ items: [WorkItem], _ state: inout TaskState) {
         state.running.formUnion(items.map(\.key))
         state.steps[items[0].key] = Task {
-            self.record(await task.step(items), of: task, items)
+            // A request can start a step, which must outlast that request's client.
+            self.record(await Reading.withoutClient { await task.step(items) }, of: task, items)
             self.release(task, items)
         }
     }

@@ -34,27 +34,19 @@ package enum WorkList: Sendable {
         let registers = records.registers
         switch self {
         case .index(let prefix, let through, let key):
-            let end = through?(records.now)
-            func dueRows(after last: [UInt8]?, limit: Int) async -> [[UInt8]] {
-                let rows = await registers.scanIndex(prefix: prefix, after: last, limit: limit)
-                return Array(rows.prefix { row in end.map { row.lexicographicallyPrecedes($0) } ?? true })
-            }
-            // Usually nothing is due, and one row is enough to tell.
-            guard await !dueRows(after: nil, limit: 1).isEmpty else { return true }
-            var last: [UInt8]?
-            repeat {
-                let rows = await dueRows(after: last, limit: Self.pageSize)
+            for await rows in registers.scan(index: prefix, before: through?(records.now)).inSteps(of: Self.pageSize)
+                .whole
+            {
                 let listed = rows.compactMap { row in key(row).map { (key: $0, row: row) } }
                 guard await take(Self.items(listed, in: registers)) else { return false }
-                last = rows.count == Self.pageSize ? rows.last : nil
-            } while last != nil
+            }
         case .keys(let keys):
             for part in await keys().parts(of: Self.pageSize) {
                 guard await take(Self.items(part.map { (key: $0, row: []) }, in: registers)) else { return false }
             }
         case .sweep(let prefixes):
             for prefix in prefixes() {
-                for await page in registers.pages(prefix: prefix, size: Self.pageSize) {
+                for await page in registers.scan(records: prefix).inSteps(of: Self.pageSize).whole {
                     let items = page.map { WorkItem(key: $0.key, version: $0.accepted.version) }
                     guard await take(items) else { return false }
                 }

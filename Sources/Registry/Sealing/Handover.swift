@@ -47,7 +47,7 @@ final class Handover: Sendable {
     }
 
     private func mayHaveMoved(before version: UInt64, _ directory: KeyDirectory) async -> Bool {
-        if await !records.stored.scanIndex(prefix: RegistryIndex.mergers, after: nil, limit: 1).isEmpty { return true }
+        if await !records.stored.scan(index: RegistryIndex.mergers).first(1).isEmpty { return true }
         guard quietCharter.load(ordering: .relaxed) != version, records.has(RegisterKeys.charter, version: version)
         else { return false }
         let charters = await records.stored.history(RegisterKeys.charter, 1...min(version, 1_000))

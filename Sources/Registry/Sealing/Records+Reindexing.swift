@@ -11,17 +11,13 @@ extension Records {
     func indexWithNewKeys(logger: Logger?) async {
         var marks: [[UInt8]] = []
         for key in keyring.keys {
-            marks += await stored.scanIndex(
-                prefix: RegistryIndex.unindexedRow(key.publicKey.name),
-                after: nil,
-                limit: 1
-            )
+            marks += await stored.scan(index: RegistryIndex.unindexedRow(key.publicKey.name)).first(1)
         }
         guard !marks.isEmpty else { return }
         logger?.notice("indexing the private data of a company key that is new to this node: it is ready after that")
         var count = 0
         for prefix in [RegisterKeys.prefix(.customer), RegisterKeys.prefix(.number)] {
-            for await page in stored.pages(prefix: prefix, size: Self.batchSize) {
+            for await page in stored.scan(records: prefix).inSteps(of: Self.batchSize).whole {
                 while !hasRoom, !Task.isCancelled { try? await Task.sleep(for: .seconds(1)) }
                 guard !Task.isCancelled else { return }
                 await index(page.filter(\.accepted.version.mayHaveSealedValues))

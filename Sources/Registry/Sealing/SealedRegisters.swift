@@ -68,10 +68,6 @@ final class SealedRegisters: Registers {
 
     func local(_ key: RegisterKey) -> Accepted? { stored.local(key).map { keyring.opened(key, $0) } }
 
-    func scan(prefix: String, after: RegisterKey?, limit: Int) async -> [ScannedRegister] {
-        await stored.scan(prefix: prefix, after: after, limit: limit).map(keyring.opened)
-    }
-
     func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory {
         let found = await stored.fetchHistory(key, numbers)
         return FetchedHistory(found.versions.map { keyring.opened(key, $0) }, isFinal: found.isFinal)
@@ -107,20 +103,8 @@ final class SealedRegisters: Registers {
     func displaced(limit: Int) async -> [DisplacedValue] { await stored.displaced(limit: limit) }
     func forget(_ displaced: DisplacedValue) async { await stored.forget(displaced) }
 
-    func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
-        await stored.scanIndex(prefix: prefix, after: after, limit: limit)
-    }
-
-    func searchIndex(prefix: [UInt8], after: [UInt8]?, limit: Int, containing text: [UInt8]) async -> IndexPage {
-        await stored.searchIndex(prefix: prefix, after: after, limit: limit, containing: text)
-    }
-
     func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool {
         await stored.canReadHistory(key, numbers)
-    }
-
-    func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
-        await stored.keys(withContent: isWanted)
     }
 }
 
@@ -143,6 +127,18 @@ private struct OpenedView: LocalView {
         -> RegisterKey?
     {
         stored.skim(prefix: prefix, after: after, limit: limit, body)
+    }
+
+    func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
+        -> (keys: [RegisterKey], next: [UInt8]?)
+    {
+        stored.keys(withContent: isWanted, from: cursor, limit: limit)
+    }
+
+    func acceptances(after position: UInt64, limit: Int)
+        -> (entries: [(position: UInt64, key: RegisterKey)], settledThrough: UInt64)
+    {
+        stored.acceptances(after: position, limit: limit)
     }
 
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows { stored.index(prefix: prefix, from: first) }

@@ -15,7 +15,7 @@ extension Sessions {
         if let until = secrets.refuseOften(.logIn, from: origin) { return .rejected(.rateLimited(until: until)) }
         // The local tables may lag briefly. The lag is acceptable because users do not log in with a passkey
         // immediately after creating it.
-        guard let known = records.tables.accounts.first(where: { $0.record.passkey(answer.id) != nil }) else {
+        guard let known = records.tables.accounts.all(in: .withPasskey(answer.id)).first else {
             return .rejected(.wrongCredentials)
         }
         return await open(known.record.mail, origin, by: .passkey) { account in

@@ -129,10 +129,11 @@ public final class Sessions: Sendable {
             generation = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.sessionGeneration
         case nil: generation = nil
         }
-        let own = records.tables.sessions.filter { entry in
+        let own = records.tables.sessions {
+            records.denial(of: .manageSessions, caller: caller, resource: $0.resource) == nil
+        }.filter { entry in
             entry.record.standing(at: now, policy: policy) == .open && !entry.record.isStep
                 && entry.record.generation == generation
-                && records.denial(of: .manageSessions, caller: caller, resource: entry.record.holder.resource) == nil
         }
         return .done(own, isReplay: false)
     }

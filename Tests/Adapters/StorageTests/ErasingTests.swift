@@ -58,7 +58,14 @@ struct ErasingTests {
         // As after a crash, nothing tells the store to delete the first version's index row.
         driver.write(.chosen(key, sampleRow(second, at: 2), previous: nil))
         #expect(try !filesWithSecret(store).isEmpty)
-        for content in [secret, [7]] { #expect(store.keys(withContent: { $0.elementsEqual(content) }) == [key]) }
+        for content in [secret, [7]] {
+            var (keys, cursor): (Set<RegisterKey>, [UInt8]?) = ([], [])
+            while let start = cursor {
+                let page = store.keys(withContent: { $0.elementsEqual(content) }, from: start, limit: 1)
+                (keys, cursor) = (keys.union(page.keys), page.next)
+            }
+            #expect(keys == [key])
+        }
 
         let erased = Version(number: 1, base: first.base, content: [0], hash: first.hash)
         #expect(store.rewriteHistory(of: key, through: 1) { _ in erased })

@@ -13,7 +13,9 @@ struct CustomerRaceTests {
     private let number = "/v1/numbers/+12122200123"
     private var customer: String { "/v1/customers/\(id)" }
     private var verizon: String { api.core.verizonToken }
-    private var hasUser: Bool { api.core.registry.records.tables.accounts.allSatisfy { !$0.record.isDisabled } }
+    private var hasUser: Bool {
+        api.core.registry.records.tables.accounts.all(in: .everybody(nil)).allSatisfy { !$0.record.isDisabled }
+    }
 
     init() async throws {
         api = try await APIFixture()

@@ -12,8 +12,8 @@ struct SampleRequests {
     /// The value of `{id}` or `{certificate}`, by the segment of the path that follows `/v1`.
     private let ids: [String: String]
 
-    init() async throws {
-        let api = try await APIFixture()
+    init(limits: RegistryLimits = RegistryFixture.limits) async throws {
+        let api = try await APIFixture(limits: limits)
         let (own, other) = (api.core.verizonToken, api.core.telnyxToken)
         try await api.must(.post, "/v1/numbers/+12122200001/allocate", as: own)
         try await api.must(.post, "/v1/numbers/+12122200002/allocate", as: own)

@@ -71,7 +71,7 @@ struct ListTests {
         #expect(own.contains("list-total") && own.contains("Generate PIN for all") && own.contains("Preview changes"))
     }
 
-    @Test("A carrier's list that is too long to count for each page view is counted once a minute")
+    @Test("A carrier's long list has an exact total, which is always current")
     func veryLong() async throws {
         for start in 0..<13 {
             let first = RegistryFixture.number("+1212\(320 + start)0000")
@@ -83,8 +83,6 @@ struct ListTests {
         let before = try #require(try await page("/numbers").firstMatch(of: total)?.1)
         #expect(before == "13,001 numbers")
         try await allocate(2)
-        #expect(try await page("/numbers").contains(before + "</strong> <span class=\"muted\">counted"))
-        web.core.clock.advance(seconds: 61)
         #expect(try await page("/numbers").firstMatch(of: total)?.1 == "13,003 numbers")
     }
 

@@ -30,7 +30,8 @@ struct ErasureProcessTests {
         defer { store.close() }
         let bytes = Array(text.utf8)
         let index = store.indexScan(prefix: [], limit: 1_000_000).filter { $0.firstRange(of: bytes) != nil }
-        return store.keys(withContent: { $0.firstRange(of: bytes) != nil }).map(\.text)
+        return Set(store.keys(withContent: { $0.firstRange(of: bytes) != nil }, from: [], limit: .max).keys).sorted()
+            .map(\.text)
             + index.map { String(decoding: $0, as: UTF8.self) }
     }
 

@@ -13,7 +13,7 @@ struct CountryTests {
         ),
         (
             "look up +1 numbers faster",
-            ["BlockDirectory", "BlockView", "RouteTable", "ENUMName"]
+            ["BlockDirectory", "BlockHolders", "BlockView", "RouteTable", "ENUMName"]
         ),
         (
             "read numbers as people write them",

@@ -48,13 +48,13 @@ struct AccountTests {
             throw Unexpected()
         }
         #expect(renamed.record.name == "Janet Doe" && renamed.record.role == .carrier)
-        guard case .done(let list, _) = registry.accounts.list(visibleTo: Self.manager()) else { throw Unexpected() }
+        let list = try registry.accounts.list(AccountQuery(limit: 9), caller: Self.manager()).done().items
         #expect(list.map(\.record.mail) == [Self.jane])
         var carrier = fixture.verizonCaller
         carrier.scopes = nil
         let denied = Refusal.denied(.roleNotPermitted(.carrier, .manageAccounts))
         // The carrier manages its customers' accounts, and has none.
-        guard case .done(let none, _) = registry.accounts.list(visibleTo: carrier) else { throw Unexpected() }
+        let none = try registry.accounts.list(AccountQuery(limit: 9), caller: carrier).done().items
         #expect(none.isEmpty)
         #expect(Self.refusal(registry.accounts.show(Self.jane, visibleTo: carrier)) == .notFound)
         let request = RegistryFixture.request("carrier", carrier)

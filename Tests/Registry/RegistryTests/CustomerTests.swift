@@ -167,7 +167,7 @@ struct CustomerTests {
         #expect(refusal(await registry.numbers.history(of: others[0], caller: tom)) != nil)
         #expect(try done(await registry.numbers.history(of: ours[0], caller: tom)).entries.count == 3)
         #expect(refusal(await registry.customers.show(acme, caller: tom)) != nil)
-        #expect(refusal(registry.accounts.list(visibleTo: tom)) != nil)
+        #expect(refusal(registry.accounts.list(AccountQuery(limit: 9), caller: tom)) != nil)
         // Once the number is reassigned, the customer can see neither the number nor its history.
         let none = try NumberChanges(["customer": ""])
         _ = try done(await registry.numbers.update(ours[1], changes: none, request("none")))

@@ -12,7 +12,7 @@ struct MembershipOutlookTests {
 
     private struct NoRegisters: StoreReader {
         func register(_ key: RegisterKey) -> StoredRegister? { nil }
-        func touched(in range: RegisterRange) -> RangeMap { RangeMap() }
+        func touched(in range: RegisterRange) -> RangeMap? { RangeMap() }
     }
 
     /// Node 1's outlook, in a cluster of `voters` followed by one learner. Every node but `sick` is fine.

@@ -346,7 +346,11 @@ struct RefereeTests {
     func credentials() async throws {
         let scene = try await Scene()
         let (accounts, caller) = (scene.registry.accounts, try scene.alpha.caller)
-        #expect(try accounts.list(visibleTo: caller).done().map(\.record.mail) == [scene.cluster.alpha.mail])
+        #expect(
+            try accounts.list(AccountQuery(limit: 9), caller: caller).done().items.map(\.record.mail) == [
+                scene.cluster.alpha.mail
+            ]
+        )
         #expect(
             try Set(
                 scene.registry.apiKeys.list(visibleTo: caller).done().map {

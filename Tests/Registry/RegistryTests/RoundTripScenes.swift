@@ -373,7 +373,7 @@ struct RoundTripScenes: Sendable {
         }
         let tables = registry.records.tables
         #expect(tables.apiKeys.filter { $0.record.revokedAt != nil }.count == size + 1)
-        #expect(tables.accounts.filter(\.record.isDisabled).count == size + 1)
+        #expect(tables.accounts.all(in: .everybody(nil)).filter(\.record.isDisabled).count == size + 1)
         return trips
     }
 

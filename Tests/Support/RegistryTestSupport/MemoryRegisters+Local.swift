@@ -5,13 +5,16 @@ import Replication
 /// Searches of what one node knows.
 extension MemoryRegisters {
     public func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
-        let rows = localStore.index(of: node).rows(prefix: prefix, after: after, limit: limit)
-        state.withLock { $0.indexRows += rows.count }
-        return rows
+        localStore.index(of: node).rows(prefix: prefix, after: after, limit: limit)
     }
 
-    /// How many index rows `scanIndex` has returned.
+    /// How many index rows the registry has read.
     package var indexRowCount: Int { state.withLock { $0.indexRows } }
+
+    /// How many rows of any kind the registry has read: index rows, records, versions and entries of the log.
+    package var rowCount: Int { state.withLock { $0.indexRows + $0.lookUps + $0.reads + $0.otherRows } }
+
+    func noteRows(_ count: Int) { state.withLock { $0.otherRows += count } }
 
     public func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool { true }
 
@@ -24,24 +27,15 @@ extension MemoryRegisters {
         }
     }
 
-    public func searchIndex(
-        prefix: [UInt8],
-        after: [UInt8]?,
-        limit: Int,
-        containing text: [UInt8]
-    ) async -> IndexPage {
-        let rows = await scanIndex(prefix: prefix, after: after, limit: limit)
-        let found = rows.filter { String(decoding: $0, as: UTF8.self).contains(String(decoding: text, as: UTF8.self)) }
-        return IndexPage(rows: found, examined: rows.count, last: rows.count == limit ? rows.last : nil)
-    }
-
     public func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result {
         search(MemoryView(node: self))
     }
 
     func lastRows(ofIndex: Bool, prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {
         let rows = (ofIndex ? localStore.index(of: node) : localStore.keys).rows(prefix: prefix, from: prefix)
-        return rows.prefix { $0.lexicographicallyPrecedes(end) }.suffix(limit).reversed()
+        let last = rows.prefix { $0.lexicographicallyPrecedes(end) }.suffix(limit)
+        noteRows(last.count)
+        return last.reversed()
     }
 
     var hasErasures: Bool {
@@ -51,16 +45,33 @@ extension MemoryRegisters {
     }
 
     func index(prefix: [UInt8], from first: [UInt8]) -> MemoryRows {
-        MemoryRows(localStore.index(of: node).rows(prefix: prefix, from: first))
+        MemoryRows(localStore.index(of: node).rows(prefix: prefix, from: first)) { [state] count in
+            state.withLock { $0.indexRows += count }
+        }
     }
 
     public func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory {
         guard state.withLock({ $0.answersHistory })(key) else { return FetchedHistory([], isFinal: false) }
-        return FetchedHistory((localStore.registers[key] ?? []).filter { numbers.contains($0.number) })
+        let versions = (localStore.registers[key] ?? []).filter { numbers.contains($0.number) }
+        noteRows(versions.count)
+        return FetchedHistory(versions)
     }
 
-    public func keys(withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey]
+    public func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
+        storedKeys(withContent: isWanted)
+    }
+
+    func acceptances(after position: UInt64, limit: Int)
+        -> (entries: [(position: UInt64, key: RegisterKey)], settledThrough: UInt64)
     {
-        localStore.registers.filter { $0.value.contains { $0.content.withUnsafeBytes(isWanted) } }.keys.sorted()
+        let store = localStore
+        let later = store.positions.filter { $0.value > position }.sorted { $0.value < $1.value }.prefix(limit)
+        noteRows(later.count)
+        return (later.map { ($0.value, $0.key) }, min(store.lastPosition, state.withLock { $0.settledThrough }))
+    }
+
+    func storedKeys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool) -> [RegisterKey] {
+        noteRows(localStore.registers.count)
+        return localStore.registers.filter { $0.value.contains { $0.content.withUnsafeBytes(isWanted) } }.keys.sorted()
     }
 }

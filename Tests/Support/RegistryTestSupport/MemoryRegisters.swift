@@ -58,6 +58,7 @@ public final class MemoryRegisters: Registers {
         var proposals = 0
         var lookUps = 0
         var indexRows: Int = 0
+        var otherRows: Int = 0
         var reads = 0
         var lastFeedRead: UInt64?
         var scans: [String: Int] = [:]
@@ -88,6 +89,13 @@ public final class MemoryRegisters: Registers {
         state = other.state
         supervisor = other.supervisor
         state.withLock { $0.voters.append(node) }
+    }
+
+    /// A standalone node with the same store, as after a crash.
+    package func restarted() -> MemoryRegisters {
+        let (copy, store, settled) = (MemoryRegisters(), localStore, state.withLock { $0.settledThrough })
+        copy.state.withLock { ($0.store, $0.settledThrough) = (store, settled) }
+        return copy
     }
 
     /// A copy of everything that has been chosen.
@@ -411,6 +419,7 @@ public final class MemoryRegisters: Registers {
         state.withLock { $0.scans[prefix, default: 0] += 1 }
         let store = localStore
         let rows = store.keys.rows(prefix: Array(prefix.utf8), after: after.map { Array($0.text.utf8) }, limit: limit)
+        noteRows(rows.count)
         return rows.compactMap { row in
             let key = RegisterKey(String(decoding: row, as: UTF8.self))
             return store.registers[key]?.last.map { ScannedRegister(key: key, accepted: Self.accepted($0)) }
@@ -438,6 +447,7 @@ public final class MemoryRegisters: Registers {
                     return FeedPage.Entry(position: position, register: register)
                 }
             }
+            state.otherRows += entries.count
             return FeedPage(
                 entries: entries,
                 next: later.count > limit ? entries.last?.position ?? position : max(position, end),

@@ -22,6 +22,18 @@ struct MemoryView: LocalView {
         return registers.count < limit ? nil : registers.last?.key
     }
 
+    func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
+        -> (keys: [RegisterKey], next: [UInt8]?)
+    {
+        (node.storedKeys(withContent: isWanted), nil)
+    }
+
+    func acceptances(after position: UInt64, limit: Int)
+        -> (entries: [(position: UInt64, key: RegisterKey)], settledThrough: UInt64)
+    {
+        node.acceptances(after: position, limit: limit)
+    }
+
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows { node.index(prefix: prefix, from: first) }
 
     func indexRows(prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {

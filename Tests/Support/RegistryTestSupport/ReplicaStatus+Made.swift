@@ -84,5 +84,5 @@ extension Membership {
 /// A store with nothing in it.
 private struct NoRegisters: StoreReader {
     func register(_ key: RegisterKey) -> StoredRegister? { nil }
-    func touched(in range: RegisterRange) -> RangeMap { RangeMap() }
+    func touched(in range: RegisterRange) -> RangeMap? { RangeMap() }
 }

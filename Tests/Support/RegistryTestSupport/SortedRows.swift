@@ -54,19 +54,25 @@ struct SortedRows {
 /// A cursor over index rows.
 final class MemoryRows: IndexRows {
     private var rows: ArraySlice<[UInt8]>
+    private let count: (Int) -> Void
 
-    init(_ rows: ArraySlice<[UInt8]>) {
+    init(_ rows: ArraySlice<[UInt8]>, counting count: @escaping (Int) -> Void) {
         self.rows = rows
+        self.count = count
     }
 
     var row: [UInt8]? { rows.first }
 
-    func next() { rows = rows.dropFirst() }
+    func next() {
+        rows = rows.dropFirst()
+        count(1)
+    }
 
     func advance(to row: [UInt8]) -> Int {
         let before = rows.prefix { $0.lexicographicallyPrecedes(row) }
         rows = rows[before.endIndex...]
         // As in a real store, a long skip costs no more than seeking to the row.
+        count(min(before.count, 1))
         return min(before.count, 20)
     }
 }

@@ -96,6 +96,9 @@ extension Store {
         return !CompactionPause.isDue(free: free, stored: database.open.fileBytes, isPaused: true)
     }
 
+    /// The size of the table files, on which a purge's cost depends.
+    package var fileBytes: UInt64 { database.open.fileBytes }
+
     /// Cancels any running purge and disables later purges. Call this method when the node is shutting down.
     public func cancelPurge() { database.cancelPurge() }
 
@@ -134,16 +137,22 @@ extension Store {
         }
     }
 
-    /// Returns the keys of all registers that have a current or earlier version whose content satisfies `isWanted`.
-    /// This method reads the whole store.
-    public func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool) -> [RegisterKey] {
+    /// Examines `limit` current or earlier versions, and returns the keys of those whose content is wanted. A key can
+    /// appear several times. The first cursor is empty, and `next` is `nil` at the end.
+    public func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
+        -> (keys: [RegisterKey], next: [UInt8]?)
+    {
         reading { database in
-            var keys: Set<RegisterKey> = []
+            var (keys, left) = ([RegisterKey](), limit)
             // Scan the current versions first, so that a version that moves into the history during the scan is still
-            // found.
-            for family in [ColumnFamily.register, .history] {
-                let rows = RowIterator(database, family, from: [0], to: nil, isPassing: true)
+            // found. A cursor is the place of its column family, followed by a row's key.
+            for (place, family) in zip(UInt8(0)..., [ColumnFamily.register, .history]) where place >= cursor.first ?? 0
+            {
+                let first = place == cursor.first ? Array(cursor.dropFirst()) : [0]
+                let rows = RowIterator(database, family, from: first, to: nil, isPassing: true)
                 while rows.isValid {
+                    guard left > 0 else { return (keys, [place] + rows.key) }
+                    left -= 1
                     // A history row's key ends with a zero byte and the version number.
                     let name = rows.key.dropLast(family == .history ? 9 : 0)
                     let isMatch =
@@ -153,13 +162,13 @@ extension Store {
                     if isMatch ?? isWanted(rows.value),
                         let key = RegisterKey(checking: UnsafeRawBufferPointer(rebasing: name))
                     {
-                        keys.insert(key)
+                        keys.append(key)
                     }
                     rows.next()
                 }
                 try rows.check()
             }
-            return keys.sorted()
+            return (keys, nil)
         }
     }
 

@@ -66,6 +66,18 @@ extension Store {
         }
     }
 
+    /// Returns the entries after a position, whether or not they are chosen yet, and the settled position. That one is
+    /// in the write-ahead log before anything that the caller writes next.
+    package func acceptances(after position: UInt64, limit: Int)
+        -> (entries: [(position: UInt64, key: RegisterKey)], settledThrough: UInt64)
+    {
+        let settledThrough = applied.settledThrough
+        guard position < applied.lastPosition else { return ([], settledThrough) }
+        // Only the database has a snapshot, in which a register that changes again is sure to have one of its rows.
+        let rows = reading { try storedFeedRows(at: position + 1...UInt64.max, limit: limit, $0).found }
+        return (rows.map { ($0.position, $0.row.key) }, settledThrough)
+    }
+
     /// Returns up to `limit` replication log rows from a range of positions. Every position in the range must already
     /// have been written.
     private func feedRows(

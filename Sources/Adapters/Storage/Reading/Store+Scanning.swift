@@ -108,52 +108,12 @@ extension Store {
     /// Returns up to `limit` index rows that begin with `prefix`, in byte order. To get the next page, pass the last
     /// row as `after`. Index rows are only hints, as `IndexRules` explains.
     public func indexScan(prefix: [UInt8], after: [UInt8]? = nil, limit: Int) -> [[UInt8]] {
-        indexSearch(prefix: prefix, after: after, limit: limit, containing: []).rows
-    }
-
-    /// Examines `limit` index rows as `indexScan` does, and returns those that contain `text`.
-    ///
-    /// - Returns: The matching rows, the number of rows examined, and the last row examined. The last row is `nil` if
-    ///   fewer than `limit` rows were examined.
-    public func indexSearch(
-        prefix: [UInt8],
-        after: [UInt8]?,
-        limit: Int,
-        containing text: [UInt8]
-    ) -> (rows: [[UInt8]], examined: Int, last: [UInt8]?) {
-        var first = prefix
-        if let after, !after.lexicographicallyPrecedes(prefix) { first = after + [0] }
-        let end = KeyRange.successor(ofPrefix: prefix)
-        if let end, !first.lexicographicallyPrecedes(end) { return ([], 0, nil) }
-        return reading { database in
-            var found: [[UInt8]] = []
-            var examined = 0
-            var last: [UInt8]?
-            let rows = RowIterator(database, .index, from: first, to: end)
-            while examined < limit, rows.isValid {
-                examined += 1
-                let row = rows.key
-                if row.contains(text) { found.append([UInt8](row)) }
-                if examined == limit { last = [UInt8](row) }
-                rows.next()
-            }
-            try rows.check()
-            return (found, examined, last)
+        let walk = index(prefix: prefix, from: after.map { $0 + [0] } ?? prefix)
+        var rows: [[UInt8]] = []
+        while rows.count < limit, let row = walk.row {
+            rows.append(row)
+            walk.next()
         }
-    }
-}
-
-extension UnsafeRawBufferPointer {
-    /// Whether this buffer contains `text` as a contiguous sequence of bytes. The standard library's `contains` is ten
-    /// times slower.
-    fileprivate func contains(_ text: [UInt8]) -> Bool {
-        guard let first = text.first else { return true }
-        guard count >= text.count else { return false }
-        for start in 0...(count - text.count) where self[start] == first {
-            var length = 1
-            while length < text.count, self[start + length] == text[length] { length += 1 }
-            if length == text.count { return true }
-        }
-        return false
+        return rows
     }
 }

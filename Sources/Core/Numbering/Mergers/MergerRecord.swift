@@ -90,6 +90,7 @@ public struct MergerConflict: Hashable, Sendable {
         case fieldType = "field-type"
         case privateDataMoves = "private-data-moves"
         case privateDataStays = "private-data-stays"
+        case partlyChecked = "partly-checked"
 
         /// Whether the merger refuses to start.
         public var isBlocking: Bool { self == .splitPortOrder }
@@ -118,6 +119,9 @@ public struct MergerConflict: Hashable, Sendable {
             case .privateDataStays:
                 "No company key takes over, so the private data stays readable only at the former company's nodes. Every "
                     + "company can read what is added or changed afterward, and all of it there if no member has the new carrier."
+            case .partlyChecked:
+                "The carrier is too large to check all of its numbers and customers first. The other conflicts may have "
+                    + "more cases than are listed, which the merger handles in the same way. None of those can block it."
             case .blockNotHeld:
                 "Neither carrier holds a chosen block. Only the old carrier's numbers in it are moved."
             case .inheritedLRN:
@@ -151,7 +155,7 @@ public struct MergerConflict: Hashable, Sendable {
     package func shown(to caller: Caller, in scope: MergerScope) -> MergerConflict? {
         let (hidesSource, hidesTarget) = (caller.isBarred(from: scope.source), caller.isBarred(from: scope.target))
         return switch kind {
-        case .blockNotHeld, .inheritedLRN, .missingLRN, .privateDataMoves, .privateDataStays: self
+        case .blockNotHeld, .inheritedLRN, .missingLRN, .privateDataMoves, .privateDataStays, .partlyChecked: self
         case .portBetweenCarriers: hidesSource && hidesTarget ? nil : self
         case .splitCustomer: hidesSource ? nil : self
         case .duplicateReference, .fieldType: hidesSource || hidesTarget ? nil : self

@@ -22,13 +22,13 @@ struct AccountController: Controller {
         _ call: APIRequest,
         _ query: Model<API.AccountQuery>
     ) throws(Problem) -> Reply<API.Page<API.Account>> {
-        let (ocn, role, customer) = (query.ocn, query.role, query.customer)
-        let all = try accounts.list(visibleTo: try call.identifiedCaller()).get().filter { entry in
-            (ocn == nil || entry.record.ocn == ocn) && (role == nil || entry.record.role == role)
-                && (customer == nil || entry.record.customer == customer)
-        }
+        var wanted = AccountQuery(limit: query.page.limit)
+        (wanted.ocn, wanted.role, wanted.customer, wanted.after) = (
+            query.ocn, query.role, query.customer, query.page.cursor
+        )
+        let page = try accounts.list(wanted, caller: try call.identifiedCaller()).get()
         let sponsors = Sponsors(records)
-        return Reply(sorted: all, by: \.record.mail.text, query.page, asOf: records.now) { entry in
+        return Reply(page, cursor: \.self) { entry in
             var account = model(entry)
             if sponsors?.isUnconfirmed(entry.record) == true { account.isUnconfirmed = true }
             return account

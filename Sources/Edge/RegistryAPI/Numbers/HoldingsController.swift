@@ -46,12 +46,13 @@ struct HoldingsController: Controller {
         search.cursor = try query.cursor.parsedCursor { AvailableCursor($0) }
         let page = try await freeNumbers.find(search, caller: call.caller).get()
         let spelling = try NumberSpelling(query.filters)
+        let origins = await freeNumbers.origins(of: page.items)
         return Reply(page, cursor: \.description) { number in
-            let origin = freeNumbers.origin(of: number)
+            let origin = origins[number]
             return Model {
                 $0.number = number
-                $0.place = origin.place
-                $0.rateCenter = origin.rateCenter?.text
+                $0.place = origin?.place
+                $0.rateCenter = origin?.rateCenter?.text
                 $0.spelling = spelling.text(of: number)
             }
         }

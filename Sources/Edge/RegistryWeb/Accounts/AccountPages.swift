@@ -10,7 +10,7 @@ struct AccountPages: Sendable {
 
     var routes: [PageRoute] {
         [
-            PageRoute(.get, "/people", .operation(.manageAccounts)) { request in try list(request) },
+            PageRoute(.get, "/people", .operation(.manageAccounts)) { request in try await list(request) },
             PageRoute(.post, "/people", .operation(.manageAccounts), handle: make),
             PageRoute(.post, "/people/{mail}/invite", .operation(.manageAccounts), handle: invite),
             PageRoute(.post, "/people/{mail}/role", .operation(.manageAccounts), handle: changeRole),
@@ -25,25 +25,37 @@ struct AccountPages: Sendable {
         ]
     }
 
-    private func list(_ request: PageRequest, problem: Explanation? = nil) throws -> Response {
-        let words = (request.query["q"] ?? "").lowercased().split(separator: " ")
-        let accounts = try accounts.list(visibleTo: request.person()).value(request.site).filter { entry in
-            let account = entry.record
-            let texts = [
-                account.name, account.mail.text, account.role.label, account.ocn.map(request.site.carrier) ?? "",
-            ]
+    private func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
+        let (caller, site, search) = (try request.person(), request.site, request.query["q"] ?? "")
+        let words = search.lowercased().split(separator: " ")
+        let matches: @Sendable (AccountRecord) -> Bool = { account in
+            guard !words.isEmpty else { return true }
+            let texts = [account.name, account.mail.text, account.role.label, account.ocn.map(site.carrier) ?? ""]
             let text = texts.joined(separator: " ").lowercased()
             return words.allSatisfy { text.contains($0) }
+        }
+        let filter: (@Sendable (AccountRecord) -> Bool)? = words.isEmpty ? nil : matches
+        let read: SortedList<Versioned<AccountRecord>>.Reader = { cursor, limit, _ in
+            var query = AccountQuery(limit: limit)
+            query.after = cursor
+            let page = try accounts.list(query, caller: caller, where: filter).value(site)
+            return (page.items, page.next)
         }
         let role = request.caller?.role ?? .subscriber
         let now = request.now
         let roles = [Role.carrier, .ocnManager, .systemAdministrator, .auditor].filter { role.mayAdminister($0) }
         let table = Self.table(request.site)
-        if table.isDownload(request) { return table.download(accounts, request) }
-        let (shown, list) = table.page(of: accounts, request)
+        if table.isDownload(request) { return table.download(request, read: read) }
+        let (shown, list) = try await table.page(request, read: read) {
+            accounts.count(caller: caller, where: matches)
+        } likely: { shown in
+            accounts.likely(for: search, caller: caller).filter { entry in
+                matches(entry.record) && !shown.contains { $0.record.mail == entry.record.mail }
+            }
+        }
         var model: Model = [
             "isAdministrator": role == .systemAdministrator, "mail": request.form["mail"] ?? "",
-            "name": request.form["name"] ?? "", "ocn": request.form["ocn"] ?? "", "isEmpty": accounts.isEmpty,
+            "name": request.form["name"] ?? "", "ocn": request.form["ocn"] ?? "",
             "roles": Choices.model(roles.map { ($0.rawValue, $0.label) }, chosen: request.form["role"]),
             "list": list,
             "rows": shown.map { entry -> Model in
@@ -75,6 +87,7 @@ struct AccountPages: Sendable {
         SortedList(
             path: "/people",
             noun: "user",
+            natural: "email",
             columns: [
                 .init(key: "name", title: "User") { $0.record.name },
                 .init(key: "email", title: "") { $0.record.mail.text },
@@ -109,7 +122,7 @@ struct AccountPages: Sendable {
             _ = try await accounts.make(mail, draft, command).value(request.site)
             return try await Self.invited(mail, request, accounts, back: "/people")
         } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
+            return try await list(request, problem: explanation)
         }
     }
 
@@ -117,7 +130,7 @@ struct AccountPages: Sendable {
         do {
             return try await Self.invited(try mail(request), request, accounts, back: "/people")
         } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
+            return try await list(request, problem: explanation)
         }
     }
 
@@ -139,7 +152,7 @@ struct AccountPages: Sendable {
     }
 
     private func changeRole(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try list(request, problem: $0) }) {
+        try await request.failing({ try await list(request, problem: $0) }) {
             var draft = AccountDraft()
             draft.role = request.form["newRole"].flatMap { Role(rawValue: $0) }
             guard let role = draft.role else { throw Explanation.field("newRole", "is required") }
@@ -160,7 +173,7 @@ struct AccountPages: Sendable {
             _ = try await accounts.removePasskeys(of: mail, request.command()).value(request.site)
             return request.redirect("/people", notice: "Removed the passkeys of \(mail.text) and ended all sessions.")
         } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
+            return try await list(request, problem: explanation)
         }
     }
 
@@ -173,7 +186,7 @@ struct AccountPages: Sendable {
                 notice: "Identity unlinked. The next single sign-on as \(mail.text) links a new identity."
             )
         } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
+            return try await list(request, problem: explanation)
         }
     }
 
@@ -186,7 +199,7 @@ struct AccountPages: Sendable {
             let text = isDisabled ? "The account is disabled." : "The account is enabled."
             return request.redirect("/people", notice: text)
         } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
+            return try await list(request, problem: explanation)
         }
     }
 }

@@ -57,13 +57,14 @@ struct CustomerPages: Sendable {
         if Self.table.isDownload(request) { return try await download(request, read) }
         let (records, list) = try await Self.table.page(request, read: read) {
             await customers.count(containing: query["q"], caller: caller)
+        } likely: { shown in
+            await customers.likely(for: query["q"] ?? "", caller: caller).filter { !shown.map(\.id).contains($0.id) }
         }
         let counts = await customers.numberCounts(of: records.map(\.id), upTo: Self.countedNumbers, caller: caller)
         var model = Self.formModel(request, nil)
         model["q"] = query["q"] ?? ""
         model["hasNamesake"] = problem?.code == "namesake"
         model["isFiltered"] = query["q"] != nil
-        model["isEmpty"] = records.isEmpty
         model["list"] = list
         if let id = query["removed"].flatMap({ CustomerID($0) }), request.may(.eraseData, .init(ocn: id.ocn)),
             let removed = customers.known(id, caller: caller), removed.isRemoved, !removed.isErased

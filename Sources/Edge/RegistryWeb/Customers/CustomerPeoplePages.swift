@@ -30,8 +30,12 @@ struct CustomerPeoplePages: Sendable {
     }
 
     func models(of id: CustomerID, _ request: PageRequest) -> [Model] {
-        guard let caller = request.caller, case .done(let all, _) = accounts.list(visibleTo: caller) else { return [] }
-        return all.filter { $0.record.customer == id }.map { entry in
+        var query = AccountQuery(limit: .max)
+        query.customer = id
+        guard let caller = request.caller, case .done(let page, _) = accounts.list(query, caller: caller) else {
+            return []
+        }
+        return page.items.map { entry in
             let account = entry.record
             return [
                 "mail": account.mail.text, "name": account.name, "isDisabled": account.isDisabled,

@@ -47,7 +47,6 @@ struct OwnNumbersPages: Sendable {
         let ticked = Set(request.form.all("number"))
         var model: Model = [
             "q": values["q"] ?? "", "isFiltered": values["q"] != nil,
-            "isEmpty": entries.isEmpty && list["more"] as? String == "",
             "isReview": reviewed != nil,
             "rows": entries.map { entry -> Model in
                 var row = request.site.rowModel(entry, now: request.now, caller: request.caller)
@@ -100,7 +99,7 @@ struct OwnNumbersPages: Sendable {
             request,
             isReversible: query.text == nil,
             read: HoldingsPages(numbers: numbers).reader(query, caller, request.site),
-            count: { try await request.site.numberTotals.total(query, request) }
+            count: { try await numbers.count(query, caller: caller).value(request.site) }
         )
     }
 

@@ -6,14 +6,18 @@ struct ErasableRecords {
     let erasures: Erasures
     let request: PageRequest
 
-    /// The most rows of each kind, and the most customer records that are read to find them.
+    /// The most rows of each kind, and the most removed customers that a search examines.
     private static let limit = 50
     private static let budget = 20_000
 
     /// The list on the erase page.
     func model() async throws -> Model {
         let (caller, site) = (try request.person(), request.site)
-        let (customers, isComplete) = await erasures.removedCustomers(for: caller, reading: Self.budget)
+        let (customers, isComplete) = await erasures.removedCustomers(
+            for: caller,
+            limit: Self.limit + 1,
+            budget: Self.budget
+        ).outcome
         let accounts = erasures.disabledAccounts(for: caller)
         func row(_ kind: String, _ type: String, _ name: String, _ record: String, _ time: Timestamp) -> Model {
             ["kind": kind, "type": type, "name": name, "record": record, "time": site.timeModel(time)]
@@ -33,10 +37,14 @@ struct ErasableRecords {
     func customer(named text: String) async throws -> CustomerName {
         if let id = CustomerID(text) { return .id(id) }
         try request.requireKey(toFind: .reference(text))
-        let (removed, isComplete) = await erasures.removedCustomers(for: try request.person(), reading: Self.budget)
+        let (removed, isComplete) = await erasures.removedCustomers(
+            for: try request.person(),
+            limit: .max,
+            budget: Self.budget
+        ) { $0.reference == text || PickerText.isSame($0.name, text) }.outcome
         var explanation = Explanation.field("record", "")
         guard isComplete else {
-            explanation.title = "There are too many customers to search by name or reference."
+            explanation.title = "There are too many removed customers to search by name or reference."
             explanation.detail = "Enter the customer's ID."
             throw explanation
         }

@@ -55,7 +55,8 @@ struct FindPages: Sendable {
                     text.contains(where: \.isLetter) && text.uppercased() != pressed
                         ? text.uppercased() + " is " + pressed : ""
                 } ?? ""
-            model["numbers"] = page.items.map { result($0, spelling, request) }
+            let origins = await freeNumbers.origins(of: page.items)
+            model["numbers"] = page.items.map { result($0, from: origins[$0], spelling, request) }
             model["towns"] = towns(search.place)
             model["focus"] =
                 search.place == .everywhere ? "" : page.items.first?.areaCode?.digits ?? ""
@@ -99,16 +100,20 @@ struct FindPages: Sendable {
         return runs + found.runs.filter { !runs.contains($0) }
     }
 
-    private func result(_ number: TelephoneNumber, _ spelling: NumberSpelling, _ request: PageRequest) -> Model {
-        let origin = freeNumbers.origin(of: number)
+    private func result(
+        _ number: TelephoneNumber,
+        from origin: NumberOrigin?,
+        _ spelling: NumberSpelling,
+        _ request: PageRequest
+    ) -> Model {
         var model = request.site.numberModel(number)
         model["parts"] =
             request.country.hasFixedNotation(number)
             ? Self.parts(number, marking: spelling.matchedPositions(in: number))
             : [["text": request.site.configuration.national(number), "mark": false] as Model]
         model["word"] = spelling.text(of: number) ?? ""
-        model["town"] = origin.place ?? ""
-        model["center"] = origin.rateCenter?.text ?? ""
+        model["town"] = origin?.place ?? ""
+        model["center"] = origin?.rateCenter?.text ?? ""
         model["isSelected"] = request.form.all("number").contains(number.description)
         return model
     }

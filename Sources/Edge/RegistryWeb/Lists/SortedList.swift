@@ -57,11 +57,14 @@ struct SortedList<Item: Sendable>: Sendable {
         )
 
     /// One page of a stored list, and the model around its rows. `count` is called only for a list of several pages.
+    ///
+    /// If a search stops before its first page is full, `likely` adds what an index finds further on.
     func page(
         _ request: PageRequest,
         isReversible: Bool = false,
         read: Reader,
-        count: () async throws -> ListTotal
+        count: () async throws -> ListTotal,
+        likely: (_ shown: [Item]) async -> [Item] = { _ in [] }
     ) async throws -> (items: [Item], model: Model) {
         var total: ListTotal?
         if order(request) != nil { total = try await count() }
@@ -75,10 +78,19 @@ struct SortedList<Item: Sendable>: Sendable {
             return page(of: items, request)
         }
         let cursor = request.query["cursor"]
-        let (items, next) = try await read(cursor, pageSize, isReversible && request.query["sort"] == "-" + natural)
+        var (items, next) = try await read(cursor, pageSize, isReversible && request.query["sort"] == "-" + natural)
+        let isSearch = !request.query.query(without: Self.place.union(["sort"])).isEmpty
+        let isCutShort = isSearch && next != nil && items.count < pageSize
+        if isCutShort, cursor == nil { items += await likely(items).prefix(pageSize - items.count) }
         if total == nil, cursor != nil || next != nil { total = try await count() }
-        let known = total ?? ListTotal(count: items.count)
-        return (items, frame(known, shown: items.count, next: next, isReversible: isReversible, request))
+        var known = total ?? ListTotal(count: items.count)
+        if !known.isExact { known.count = max(known.count, items.count) }
+        var model = frame(known, shown: items.count, next: next, isReversible: isReversible, request)
+        model["stoppedAmong"] = isCutShort ? noun + "s" : ""
+        // Only a search that has looked everywhere may say that nothing matches.
+        model["hasNone"] = items.isEmpty && next == nil && cursor == nil
+        model["hasNoMore"] = items.isEmpty && next == nil && cursor != nil
+        return (items, model)
     }
 
     /// The model around the rows of a page that follows a cursor. The list has only its natural order and, if
@@ -148,7 +160,7 @@ struct SortedList<Item: Sendable>: Sendable {
         return [
             "heads": heads, "total": total.words(noun), "shown": "\(shown)", "position": "",
             "isPartial": shown < total.count, "hasEntries": shown > 0,
-            "counted": total.asOf.map { request.site.timeModel($0) as Any } ?? "",
+            "hasNone": shown == 0, "hasNoMore": false, "stoppedAmong": "",
             "sortLimit": isRefused ? CountWords.grouped(Self.sortLimit) : "", "first": "", "previous": "", "more": "",
             "csv": address(request, adding: "format=csv"), "xlsx": address(request, adding: "format=xlsx"),
         ]

@@ -77,14 +77,16 @@ struct HoldingsPages: Sendable {
                 request,
                 isReversible: filters.text == nil,
                 read: reader(filters, caller, request.site),
-                count: { try await request.site.numberTotals.total(filters, request) }
+                count: { try await numbers.count(filters, caller: caller).value(request.site) }
             )
             model["list"] = list
             var selection = filters
             selection.limit(toCompanyOf: caller)
             if selection != filters {
-                model["ownTotal"] = try await request.site.numberTotals.total(selection, request).words("number")
-                    .lowercased()
+                model["ownTotal"] = try await numbers.count(selection, caller: caller).value(request.site).words(
+                    "number"
+                )
+                .lowercased()
             }
             model["rows"] = entries.map { entry -> Model in
                 var row = request.site.rowModel(entry, now: request.now, caller: caller)
@@ -94,12 +96,9 @@ struct HoldingsPages: Sendable {
                 }
                 return row
             }
-            let hasMore = list["more"] as? String != ""
-            model["isEmpty"] = entries.isEmpty && !hasMore
             if entries.isEmpty, let text = query["q"], case .id(let id)? = try? await request.customer(named: text) {
                 model["namedCustomer"] = "\(id)"
             }
-            model["isThin"] = entries.isEmpty && hasMore
         } catch let explanation as Explanation {
             model["problem"] = AlertModel.make(explanation)
         }

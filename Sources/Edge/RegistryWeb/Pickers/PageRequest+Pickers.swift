@@ -37,7 +37,8 @@ extension PageRequest {
         let starting = await site.customers.named(startingWith: text, caller: caller)
         let matches = PickerText.matches(of: text, in: starting, name: \.name)
         if matches.count == 1 { return .id(matches[0].id) }
-        let choices = matches.isEmpty ? await site.customers(containing: text, caller: caller) : matches
+        // The index has settled that nobody has this name, and the others are only suggestions.
+        let choices = matches.isEmpty ? await site.customers(containing: text, caller: caller).outcome.found : matches
         throw .unpicked("customer", text, field: field, choices: choices.map(\.choice), isAmbiguous: !matches.isEmpty)
     }
 
@@ -91,10 +92,8 @@ extension Site {
     }
 
     /// The caller's first customers whose name or reference contains the text.
-    func customers(containing text: String, caller: Caller) async -> [CustomerRecord] {
-        let answer = await customers.list(containing: text, limit: PickerText.suggestions, caller: caller)
-        guard case .done(let page, _) = answer else { return [] }
-        return page.items.map(\.record)
+    func customers(containing text: String, caller: Caller) async -> Scanned<[CustomerRecord]> {
+        await customers.search(for: text, limit: PickerText.suggestions, caller: caller)
     }
 }
 

@@ -16,7 +16,8 @@ struct PickerPages: Sendable {
                     containing: request.query["q"] ?? "",
                     caller: try request.person()
                 )
-                return Self.respond(found.map(\.choice), request)
+                // Suggestions claim nothing about what they leave out.
+                return Self.respond(found.outcome.found.map(\.choice), request)
             },
         ]
     }

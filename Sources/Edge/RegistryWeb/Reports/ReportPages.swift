@@ -3,24 +3,14 @@ import Hummingbird
 import Numbering
 import Registry
 import RegistryHTTP
+import Replication
 
 /// `/reports`: utilization and time to exhaust.
 struct ReportPages: Sendable {
     let reports: Reports
 
-    /// What a cached report covers.
-    private struct Scope: Hashable {
-        let grouping: ReportGrouping
-        let ocn: OCN?
-        let areaCode: AreaCode?
-        let after: String?
-        let boundary: CompanyBoundary?
-    }
-
     /// A report's rows and the cursor of the next page.
     private typealias Report = Page<UtilizationRow, String>
-
-    private let cache = CountCache<Scope, Report>()
 
     var routes: [PageRoute] {
         [PageRoute(.get, "/reports", .operation(.listHoldings), handle: show)]
@@ -38,7 +28,9 @@ struct ReportPages: Sendable {
         request.country.follow(report.areaCode?.countryCode)
         if query["format"] != nil { return try await file(report, request) }
         report.after = query["after"]
-        let page = try await utilization(report, request)
+        guard let page = try await utilization(report, request) else {
+            return request.page("reports-counting", title: "Reports", ["percent": "\(await reports.counts.progress())"])
+        }
         let rows = page.items
         var writer = JSONWriter()
         writer.beginArray()
@@ -76,7 +68,7 @@ struct ReportPages: Sendable {
         return request.page("reports", title: "Reports", model)
     }
 
-    /// Streams all rows of the report, freshly counted.
+    /// Streams all rows of the report.
     private func file(_ query: ReportQuery, _ request: PageRequest) async throws -> Response {
         let caller = try request.person()
         let site = request.site
@@ -121,35 +113,23 @@ struct ReportPages: Sendable {
         return String(buffer: writer.buffer)
     }
 
-    /// The nonempty rows, from the cache if possible.
-    private func utilization(_ query: ReportQuery, _ request: PageRequest) async throws -> Report {
-        let caller = try request.person()
-        // Serve a cached report only to callers who are authorized to see it.
-        let key = Scope(
-            grouping: query.grouping,
-            ocn: query.ocn ?? caller.ocn,
-            areaCode: query.areaCode,
-            after: query.after,
-            boundary: caller.enforcedBoundary
-        )
-        guard request.may(.listHoldings, .init(ocn: key.ocn)) else {
-            return try await reports.utilization(query, caller: caller).value(request.site)
-        }
-        return try await cache.value(key, now: request.now) {
-            var query = query
-            var page = try await reports.utilization(query, caller: caller).value(request.site)
-            page.items = page.items.filter(Self.isUsed)
-            // Most carriers use few area codes, so most rows are empty. Scan a limited number of extra batches to fill
-            // the page.
-            for _ in 0..<Self.furtherPages where page.items.count < 40 {
-                guard let next = page.next else { break }
-                query.after = next
-                let more = try await reports.utilization(query, caller: caller).value(request.site)
-                page.items += more.items.filter(Self.isUsed)
-                page.next = more.next
+    /// The nonempty rows, or `nil` while the node has much left to count.
+    private func utilization(_ query: ReportQuery, _ request: PageRequest) async throws -> Report? {
+        var (query, rows) = (query, [UtilizationRow]())
+        query.isImpatient = true
+        // Most carriers use few area codes, so most rows are empty. Read a limited number of extra batches to fill the
+        // page.
+        for batch in 0... {
+            let answer = await reports.utilization(query, caller: try request.person())
+            if case .unavailable(.overloaded) = answer { break }
+            let page = try answer.value(request.site)
+            rows += page.items.filter(Self.isUsed)
+            guard batch < Self.furtherPages, rows.count < 40, let next = page.next else {
+                return Report(items: rows, next: page.next, asOf: page.asOf)
             }
-            return page
+            query.after = next
         }
+        return nil
     }
 
     /// The maximum number of extra 60-row batches to scan to fill a page.

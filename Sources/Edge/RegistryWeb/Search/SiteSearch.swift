@@ -25,6 +25,7 @@ struct SiteSearch: Sendable {
         let title: String
         let results: [Result]
         var all: String?
+        var isComplete = true
     }
 
     /// Returns the model of the results page, or `nil` if the text matches nothing, or only numbers.
@@ -32,20 +33,23 @@ struct SiteSearch: Sendable {
         guard (2...100).contains(text.count), text.contains(where: { $0.isLetter || $0.isNumber }) else { return nil }
         let query = "?q=" + text.percentEncoded
         let carriers = carriers(text, request)
+        let (customers, isComplete) = await customers(text, request).outcome
         var groups = [
-            Group(title: "Customers", results: await customers(text, request), all: "/customers" + query),
+            Group(title: "Customers", results: customers, all: "/customers" + query, isComplete: isComplete),
             Group(title: "Places", results: request.country.home.has(.places) ? await places(text) : []),
             Group(title: "Carriers", results: carriers, all: "/ocns" + query),
             Group(title: "Blocks", results: blocks(text, request)),
             Group(title: "Ports", results: await ports(text, request), all: "/ports" + query + "&view=all"),
         ]
-        guard groups.contains(where: { !$0.results.isEmpty }) else { return nil }
-        groups.append(Group(title: "Numbers", results: await holdings(text, request), all: "/numbers" + query))
+        guard groups.contains(where: { !$0.results.isEmpty || !$0.isComplete }) else { return nil }
+        let (numbers, areAll) = await holdings(text, request).outcome
+        groups.append(Group(title: "Numbers", results: numbers, all: "/numbers" + query, isComplete: areAll))
         return [
             "available": (try? NumberPattern(contains: text)) == nil ? "" : "/find?contains=" + text.percentEncoded,
-            "groups": groups.filter { !$0.results.isEmpty }.map { group -> Model in
+            "groups": groups.filter { !$0.results.isEmpty || !$0.isComplete }.map { group -> Model in
                 [
-                    "heading": group.title, "all": group.results.count > Self.shown ? group.all ?? "" : "",
+                    "heading": group.title, "isPartial": !group.isComplete,
+                    "all": group.results.count > Self.shown || !group.isComplete ? group.all ?? "" : "",
                     "results": group.results.prefix(Self.shown).map {
                         ["text": $0.text, "detail": $0.detail, "path": $0.path] as Model
                     },
@@ -61,13 +65,13 @@ struct SiteSearch: Sendable {
         }
     }
 
-    private func customers(_ text: String, _ request: PageRequest) async -> [Result] {
-        guard let caller = request.caller, caller.carrier != nil else { return [] }
+    private func customers(_ text: String, _ request: PageRequest) async -> Scanned<[Result]> {
+        guard let caller = request.caller, caller.carrier != nil else { return .complete([]) }
         var found = await request.site.customers(containing: text, caller: caller)
         if let record = CustomerID(text).flatMap({ request.site.customers.known($0, caller: caller) }) {
-            found = [record]
+            found = .complete([record])
         }
-        return found.map { Result(text: $0.name, detail: $0.reference ?? "", path: "/customers/\($0.id)") }
+        return found.map { $0.map { Result(text: $0.name, detail: $0.reference ?? "", path: "/customers/\($0.id)") } }
     }
 
     private func ports(_ text: String, _ request: PageRequest) async -> [Result] {
@@ -123,23 +127,24 @@ struct SiteSearch: Sendable {
         guard let block = BlockPrefix(written: text),
             request.records.tables.areaCode(of: block.numbers.lowerBound) != nil
         else { return [] }
-        let place = freeNumbers.origin(of: block.numbers.upperBound).place ?? ""
+        let place = freeNumbers.place(of: block.numbers.upperBound) ?? ""
         return [Result(text: block.written, detail: place, path: "/blocks/\(block)")]
     }
 
-    private func holdings(_ text: String, _ request: PageRequest) async -> [Result] {
+    private func holdings(_ text: String, _ request: PageRequest) async -> Scanned<[Result]> {
         var query = HoldingsQuery(limit: Self.shown + 1)
         query.text = SearchText(text)
         guard query.text != nil, let caller = request.caller, PageRoute.admits(caller, .operation(.listHoldings)),
             case .done(let page, _) = await numbers.list(query, caller: caller)
-        else { return [] }
-        return page.items.map(\.record).map { record in
+        else { return .complete([]) }
+        let results = page.items.map(\.record).map { record in
             Result(
                 text: request.site.configuration.national(record.number),
                 detail: Self.joined([record.deliveredCNAM(for: caller), record.effectiveState(at: page.asOf).rawValue]),
                 path: "/numbers/\(record.number)"
             )
         }
+        return page.next == nil || results.count == query.limit ? .complete(results) : .partial(results)
     }
 
     private static func joined(_ facts: [String?]) -> String { facts.compactMap(\.self).joined(separator: " · ") }

@@ -58,7 +58,7 @@ struct DashboardPages: Sendable {
     /// The size of the caller's inventory, or of the whole registry.
     private func totals(_ caller: Caller, _ request: PageRequest) async -> [Model] {
         var totals: [(name: String, href: String, total: ListTotal)] = []
-        if let total = try? await request.site.numberTotals.total(HoldingsQuery(limit: 1), request) {
+        if case .done(let total, _) = await numbers.count(HoldingsQuery(limit: 1), caller: caller) {
             totals.append(("Numbers", "/numbers", total))
         }
         totals.append(("Blocks", "/blocks", await blocks.count(BlockQuery(ocn: caller.carrier, limit: 1))))

@@ -33,7 +33,6 @@ package final class Site: Sendable {
     let assets: AssetStore
     let streams: StreamGuard
     let largeForms = LargeForms()
-    let numberTotals = NumberTotals()
 
     init(registry: Registry, configuration: WebConfiguration, logger: Logger) {
         records = registry.records

@@ -70,6 +70,6 @@ package final class StoreFiller {
     package func end(knowing others: [StoreID]) {
         for other in others { writes.append(.cursor(other, position)) }
         flush()
-        store.addIndex([ActBackfill.mark(through: position)])
+        store.addIndex([IndexBackfill.mark(through: position)])
     }
 }

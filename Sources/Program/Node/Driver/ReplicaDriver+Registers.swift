@@ -30,24 +30,6 @@ extension ReplicaDriver: Registers {
         chosenLocally(key)
     }
 
-    package func scan(prefix: String, after: RegisterKey?, limit: Int) async -> [ScannedRegister] {
-        await scanStore(prefix: prefix, after: after, limit: limit).map(ScannedRegister.init)
-    }
-
-    package func scanIndex(prefix: [UInt8], after: [UInt8]?, limit: Int) async -> [[UInt8]] {
-        await scanStoreIndex(prefix: prefix, after: after, limit: limit)
-    }
-
-    package func searchIndex(
-        prefix: [UInt8],
-        after: [UInt8]?,
-        limit: Int,
-        containing text: [UInt8]
-    ) async -> IndexPage {
-        let found = await searchStoreIndex(prefix: prefix, after: after, limit: limit, containing: text)
-        return IndexPage(rows: found.rows, examined: found.examined, last: found.last)
-    }
-
     package func reading<Result: Sendable>(_ search: @escaping @Sendable (any LocalView) -> Result) async -> Result {
         await onReaderQueue { search(StoreView(store: $0)) }
     }
@@ -58,12 +40,6 @@ extension ReplicaDriver: Registers {
 
     package func forgetIndex(_ rows: [[UInt8]]) async {
         await forgetStoreIndex(rows)
-    }
-
-    package func keys(
-        withContent isWanted: @escaping @Sendable (UnsafeRawBufferPointer) -> Bool
-    ) async -> [RegisterKey] {
-        await storeKeys(withContent: isWanted)
     }
 
     package func changes(after position: UInt64, limit: Int) async -> FeedPage {

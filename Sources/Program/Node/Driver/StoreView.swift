@@ -22,6 +22,18 @@ struct StoreView: LocalView {
         store.skim(KeyRange(prefix: prefix).after(after), limit: limit, body)
     }
 
+    func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
+        -> (keys: [RegisterKey], next: [UInt8]?)
+    {
+        store.keys(withContent: isWanted, from: cursor, limit: limit)
+    }
+
+    func acceptances(after position: UInt64, limit: Int)
+        -> (entries: [(position: UInt64, key: RegisterKey)], settledThrough: UInt64)
+    {
+        store.acceptances(after: position, limit: limit)
+    }
+
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows { store.index(prefix: prefix, from: first) }
 
     func indexRows(prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {

@@ -1,13 +1,12 @@
 import Numbering
 import Wire
 
-/// Answers the many questions of one search or report about blocks in any country, from memory.
+/// Answers the many questions of one search about blocks in any country, from memory.
 struct BlockView {
     private let records: Records
     private var directory: BlockDirectory { records.tables.blocks }
     /// Snapshots of the +1 area codes that were asked about.
     private var areas: [UInt16: COCodeHolders.Area] = [:]
-    private var rangeCapacities: [OCN: Int]?
 
     init(_ records: Records) { self.records = records }
 
@@ -36,11 +35,6 @@ struct BlockView {
         }
     }
 
-    mutating func holder(of number: TelephoneNumber) async -> OCN? {
-        guard let block = BlockPrefix.thousandsBlock(of: number) else { return directory.range(of: number)?.holder }
-        return await area(block.areaCode).holder(of: block)
-    }
-
     // MARK: - Held blocks
 
     /// Returns the numbers in the blocks that `ocn` holds, or that any carrier holds, in ascending order. `digits` are a
@@ -56,32 +50,9 @@ struct BlockView {
         if let ocn {
             // Most carriers operate in only a few area codes, so don't load or examine the others.
             let prefix = RegistryIndex.blocks(of: ocn, prefix: digits)
-            guard !(await records.registers.scanIndex(prefix: prefix, after: nil, limit: 1)).isEmpty else { return [] }
+            guard !(await records.registers.scan(index: prefix).first(1)).isEmpty else { return [] }
         }
         return await area(code).held(in: code, by: ocn)
-    }
-
-    /// Returns the count of numbers in all of a carrier's blocks.
-    mutating func capacity(of ocn: OCN) async -> Int {
-        let ranges = rangeCapacities ?? directory.rangeCapacities
-        rangeCapacities = ranges
-        var total = ranges[ocn, default: 0]
-        var last: [UInt8]?
-        // The index names the few area codes in which the carrier holds anything.
-        while let block = await records.registers.scanIndex(
-            prefix: RegistryIndex.blocks(of: ocn, prefix: "1"),
-            after: last,
-            limit: 1
-        ).first.flatMap(RegistryIndex.prefix) {
-            total += await area(block.areaCode).held(in: block.areaCode, by: ocn).reduce(0) { $0 + $1.size }
-            last = RegistryIndex.blocks(of: ocn, prefix: "1\(block.areaCode)~")
-        }
-        return total
-    }
-
-    /// Returns the parts of a block that have their own record, and so don't count as part of it.
-    mutating func separateParts(of block: BlockPrefix) async -> [BlockPrefix] {
-        block.parts.isEmpty ? [] : block.parts.filter(await area(block.areaCode).hasOwnRecord)
     }
 
     // MARK: - Free blocks

@@ -18,6 +18,8 @@ final class COCodeHolders: Sendable {
         fileprivate var holders = Area.zeros
         fileprivate var versions = Area.zeros
         fileprivate var isLoaded = false
+        /// The count of numbers in the blocks of each carrier that can allocate.
+        private(set) var capacities: [OCN: Int] = [:]
 
         /// The flag that marks a block whose holder is changing. This bit is never set in an encoded OCN.
         private static let changing: UInt32 = 0x8000_0000
@@ -84,7 +86,20 @@ final class COCodeHolders: Sendable {
             let version = UInt32(clamping: version)
             guard versions[place] < version else { return }
             versions[place] = version
+            addCapacity(-1_000, ofBlocksAt: place)
             holders[place] = (block.holder?.packed ?? 1) | (block.isChanging ? Area.changing : 0)
+            addCapacity(1_000, ofBlocksAt: place)
+        }
+
+        /// Adds to the capacity of the holder of each thousands-block that a slot can decide.
+        private mutating func addCapacity(_ size: Int, ofBlocksAt place: Int) {
+            let code = place - place % 11
+            guard code >= 200 * 11 else { return }
+            for part in place == code ? code + 1...code + 10 : place...place {
+                let entry = holders[part] == 0 ? holders[code] : holders[part]
+                guard let holder = OCN(packed: entry & ~Area.changing), holder.isAllocatable else { continue }
+                capacities[holder, default: 0] += size
+            }
         }
     }
 
@@ -103,30 +118,22 @@ final class COCodeHolders: Sendable {
             return areas[code].flatMap { $0.isLoaded ? $0 : nil }
         }
         if let loaded { return loaded }
-        var last: RegisterKey?
-        while true {
-            let page = await registers.scan(
-                prefix: RegisterKeys.blockPrefix("1\(code)"),
-                after: last,
-                limit: Self.pageSize
-            )
-            // Decode outside the lock, because the replica's thread also takes the lock.
-            let blocks = page.map(\.accepted.version).compactMap { version in
+        // Decode outside the lock, because the replica's thread also takes the lock.
+        let scan = registers.scan(records: RegisterKeys.blockPrefix("1\(code)")).inSteps(of: 2_000).reading { page, _ in
+            page.map(\.accepted.version).compactMap { version in
                 (try? RecordCodec.decodeBlockListing(version.content)).map { ($0, version.number) }
             }
+        }
+        for await blocks in scan.whole {
             areas.withLock { areas in
                 for (block, version) in blocks { areas[code]?.note(block, version: version) }
             }
-            guard page.count == Self.pageSize, let end = page.last?.key else { break }
-            last = end
         }
         return areas.withLock { areas in
             areas[code]?.isLoaded = true
             return areas[code] ?? Area()
         }
     }
-
-    private static let pageSize = 2_000
 
     /// Applies a chosen version if its area code is loaded.
     func note(_ block: BlockListing, version: UInt64) {

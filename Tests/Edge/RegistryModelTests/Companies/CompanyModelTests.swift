@@ -69,7 +69,7 @@ struct CompanyModelTests {
         for key in tables.apiKeys.map(\.record) where isOthers(key.caller) {
             facts.insert("key \(key.id) \(key.scopes) \(key.expiresAt as Any) \(key.revokedAt as Any)")
         }
-        for user in tables.accounts.map(\.record) where isOthers(user.caller) {
+        for user in tables.accounts.all(in: .everybody(nil)).map(\.record) where isOthers(user.caller) {
             facts.insert(
                 "account \(user.mail) \(user.role) \(user.ocn as Any) \(user.isDisabled) \(user.password as Any)"
             )
@@ -84,6 +84,11 @@ struct CompanyModelTests {
     private func activeAdministrators(at node: SharedCluster.Company) -> Set<String> {
         let tables = node.registry.records.tables
         let keys = tables.apiKeys.map(\.record).filter { $0.role == .systemAdministrator && $0.revokedAt == nil }
-        return Set(keys.map(\.id) + tables.accounts.map(\.record).filter(\.isActiveAdministrator).map(\.mail.text))
+        return Set(
+            keys.map(\.id)
+                + tables.accounts.all(in: .everybody(nil)).map(\.record).filter(\.isActiveAdministrator).map(
+                    \.mail.text
+                )
+        )
     }
 }

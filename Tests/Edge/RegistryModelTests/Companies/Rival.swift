@@ -88,7 +88,7 @@ final class Rival {
         let holder: Fields = [
             "role": role, "ocn": role.contains("Manager") || role == "carrier" ? ocn as Any : JSONValue.null,
         ]
-        let mail = pick(tables.accounts.map(\.record.mail.text))
+        let mail = pick(tables.accounts.all(in: .everybody(nil)).map(\.record.mail.text))
         // The rival would only stop itself by ending its first key.
         let key = pick(tables.apiKeys.map(\.record.id).filter { !company.token.contains($0) })
         let account = "/v1/accounts/{mail}"

@@ -26,6 +26,7 @@ enum Rule: Hashable, CustomStringConvertible {
     case wrongSwitch(String)
     case leftBehind(String)
     case roundTrip
+    case wrongCount(isAfterCrash: Bool)
     case retry(route: String)
     case unfenced(String)
     case serverError(route: String)
@@ -54,6 +55,8 @@ enum Rule: Hashable, CustomStringConvertible {
         case .unaskedChange(let what, let cause): "A number in service changed its \(what) through \(cause), unasked."
         case .wrongSwitch(let whose): "A number's calls go to a switch of \(whose)."
         case .leftBehind(let what): "A refused or failed request left behind \(what)."
+        case .wrongCount(let isAfterCrash):
+            "The kept counts differ from a recount\(isAfterCrash ? " after a crash" : "")."
         case .roundTrip: "The import of an unedited export changed or rejected a row."
         case .retry(let route): "Repeating \(route) changed what it had done."
         case .unfenced(let cause): "A deactivation would not have waited for \(cause). Run it in Records.deciding."

@@ -84,10 +84,11 @@ final class World {
 
     func run(_ choices: [Action], steps: Int) async throws {
         let actions = choices.flatMap { Array(repeating: $0, count: $0.weight) }
-        for _ in 0..<steps {
+        for step in 0..<steps {
             if chance(5) { focus = pick(Array(numbers.indices)) }
             try await wait(Int64(pick([0, 1, 5, 30, 70])) * 1_000)
             try await pick(actions).run(self)
+            if step % 20 == 19 { await checkCounts(round: step / 20) }
         }
     }
 

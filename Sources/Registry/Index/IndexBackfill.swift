@@ -2,18 +2,19 @@ import Numbering
 import Paxos
 import Replication
 import Synchronization
+import Wire
 
-/// Gives `ActRow`s to the versions that this store accepted under a release that wrote none, and removes the rows
-/// that have become too old for the log.
+/// Adds the index rows that earlier releases didn't write, and removes the `ActRow`s that have become too old.
 ///
 /// A row in the index marks how far the replication log is covered. So the work resumes after a restart, comes along
 /// with a copy of the store, and after a downgrade and another upgrade covers just what lies between.
-package final class ActBackfill: Sendable {
+package final class IndexBackfill: Sendable {
     private static let pageSize: Int = 500
     private static let versionPage: UInt64 = 64
 
     private let records: Records
     private let isIncomplete: Atomic<Bool> = Atomic(false)
+    private let hasCaughtUp: Atomic<Bool> = Atomic(false)
     /// The position of the stored mark.
     private let marked: Atomic<UInt64> = Atomic(0)
 
@@ -24,9 +25,31 @@ package final class ActBackfill: Sendable {
     /// Whether older acts may still be missing from the index.
     var isBehind: Bool { isIncomplete.load(ordering: .relaxed) }
 
+    /// Whether the index is known to have every row.
+    var isDone: Bool { hasCaughtUp.load(ordering: .relaxed) }
+
+    /// Notes whether there is nothing to do, as in a new store.
+    func start() async {
+        let position = await mark.load() ?? 0
+        if await records.stored.changes(after: position, limit: 1).head <= position {
+            hasCaughtUp.store(true, ordering: .relaxed)
+        }
+    }
+
+    /// Helps with what is left, for a request that needs every row.
+    func finish() async throws(RequestFailure) {
+        guard !isDone else { return }
+        let deadline = ContinuousClock.now + records.limits.commandTimeout
+        let isDone = await catchUp {
+            guard ContinuousClock.now < deadline else { throw ScanStop() }
+            try await Task.sleep(for: .milliseconds(1))
+        }
+        guard isDone else { throw .unavailable(.overloaded) }
+    }
+
     /// Returns the row that says that a store's log is covered through a position.
     package static func mark(through position: UInt64) -> [UInt8] {
-        LogMark.row(IndexPrefix.indexedActs.bytes, position)
+        LogMark.row(IndexPrefix.backfilledThrough.bytes, position)
     }
 
     /// Catches up, and then keeps the mark current and prunes until the task is canceled.
@@ -49,12 +72,12 @@ package final class ActBackfill: Sendable {
     package func prune() async {
         let registers = records.registers
         var last: [UInt8]?
-        while let first = await registers.scanIndex(prefix: ActRow.prefix, after: last, limit: 1).first,
+        while let first = await registers.scan(index: ActRow.prefix, after: last).first(1).first,
             let series = ActRow(first)?.series
         {
             var place: [UInt8]? = ActRow.start(of: series, at: start.adding(milliseconds: -3_600_000))
             while place != nil, records.hasRoom, !Task.isCancelled {
-                let rows = await registers.scanIndex(prefix: series, after: place, limit: Self.pageSize)
+                let rows = await registers.scan(index: series, after: place).first(Self.pageSize)
                 await registers.forgetIndex(rows)
                 place = rows.last
             }
@@ -85,7 +108,10 @@ package final class ActBackfill: Sendable {
             }
             if !page.hasMore { end = end ?? page.head }
             isIncomplete.store(position < end ?? .max, ordering: .relaxed)
-            guard isBehind else { return true }
+            guard position < end ?? .max else {
+                hasCaughtUp.store(true, ordering: .relaxed)
+                return true
+            }
         } while (try? await pause()) != nil
         return false
     }
@@ -96,12 +122,21 @@ package final class ActBackfill: Sendable {
     private func rows(of register: ScannedRegister) async -> [[UInt8]]? {
         let key = register.key
         guard ActRow.Kind(key) != nil, let type = Redaction.recordType(of: key) else { return [] }
+        let (current, number) = (register.accepted.version, RegisterKeys.number(key))
         var rows: [[UInt8]] = []
-        var versions = [register.accepted.version]
+        records.keyring.forEachWordRow(of: key, current) { if WordIndex.isMarker($0) { rows.append($0) } }
+        if RegisterKeys.kind(of: key) == .customer, let customer = CustomerRecord(content: current.content) {
+            rows += RegistryIndex.erasableRows(of: customer)
+        }
+        var versions = [current]
         while let oldest = versions.first {
             rows += versions.compactMap { ActRow(of: key, $0) }.filter { $0.end >= start }.map(\.bytes)
-            // A version is never older than the one before it, so the walk can stop at the first old one.
-            guard oldest.number > 1, type.init(content: oldest.content)?.updatedAt ?? start >= start else { break }
+            if let number, versions.contains(where: \.showsHold) {
+                rows.append(IndexPrefix.pastHold.row(number.digits))
+            }
+            // A version is never older than the one before it, so only a hold can lie beyond the first old one.
+            guard oldest.number > 1, number != nil || type.init(content: oldest.content)?.updatedAt ?? start >= start
+            else { break }
             let last = oldest.number - 1
             let numbers = (oldest.number - min(last, Self.versionPage))...last
             guard await records.registers.canReadHistory(key, numbers) else { return nil }
@@ -110,10 +145,14 @@ package final class ActBackfill: Sendable {
         return rows
     }
 
-    private var mark: LogMark { LogMark(records: records, prefix: IndexPrefix.indexedActs.bytes) }
+    private var mark: LogMark { LogMark(records: records, prefix: IndexPrefix.backfilledThrough.bytes) }
 
     private func save(_ rows: [[UInt8]], through position: UInt64) async {
         let stored = await mark.advance(from: marked.load(ordering: .relaxed), to: position, adding: rows)
         if let stored { marked.store(stored, ordering: .relaxed) }
     }
+}
+
+extension Version {
+    fileprivate var showsHold: Bool { content.withUnsafeBytes { (try? RecordCodec.showsHold($0)) == true } }
 }

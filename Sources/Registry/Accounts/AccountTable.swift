@@ -1,0 +1,75 @@
+import Numbering
+import Synchronization
+
+/// The accounts that this node knows, in memory. Every customer's user has one, so there can be hundreds of thousands,
+/// and each question has a list of its own.
+public final class AccountTable: Sendable {
+    /// A list of accounts, sorted by email address. A carrier of `nil` stands for the whole registry.
+    package enum List: Hashable, Sendable {
+        case everybody(OCN?)
+        /// Those who are not a customer's users.
+        case staff(OCN?)
+        /// Those who are disabled, and not erased yet.
+        case disabled(OCN?)
+        /// The users of a customer, including those that a merger has linked to it.
+        case users(CustomerID)
+        case withPasskey([UInt8])
+        /// Those who share an alias in the administration log.
+        case created(Timestamp)
+    }
+
+    private struct State {
+        var accounts: [MailAddress: Versioned<AccountRecord>] = [:]
+        var lists: [List: [MailAddress]] = [:]
+    }
+
+    private let state: Mutex<State> = Mutex(State())
+
+    subscript(mail: MailAddress) -> Versioned<AccountRecord>? { state.withLock { $0.accounts[mail] } }
+
+    /// Returns up to `limit` accounts of a list whose address sorts after `text`.
+    package func page(of list: List, after text: String?, limit: Int) -> [Versioned<AccountRecord>] {
+        state.withLock { state in
+            let all = state.lists[list] ?? []
+            let start = text.map { text in all.place { text.utf8.lexicographicallyPrecedes($0.text.utf8) } } ?? 0
+            return all[start...].prefix(limit).compactMap { state.accounts[$0] }
+        }
+    }
+
+    package func all(in list: List) -> [Versioned<AccountRecord>] { page(of: list, after: nil, limit: .max) }
+
+    func count(of list: List) -> Int { state.withLock { $0.lists[list]?.count ?? 0 } }
+
+    func staff(of ocn: OCN?) -> [AccountRecord] { all(in: .staff(ocn)).map(\.record) }
+
+    func users(of customer: CustomerID) -> [AccountRecord] { all(in: .users(customer)).map(\.record) }
+
+    /// Applies a chosen version unless a newer one is present.
+    func note(_ record: AccountRecord, version: UInt64) {
+        state.withLock { state in
+            let (mail, former) = (record.mail, state.accounts[record.mail])
+            guard former.map({ $0.version < version }) ?? true else { return }
+            state.accounts[mail] = Versioned(record, version: version)
+            let (old, new) = (former.map { Self.lists(of: $0.record) } ?? [], Self.lists(of: record))
+            for list in old.subtracting(new) {
+                guard let place = state.lists[list]?.place(where: { $0 >= mail }) else { continue }
+                state.lists[list]?.remove(at: place)
+                if state.lists[list]?.isEmpty == true { state.lists[list] = nil }
+            }
+            for list in new.subtracting(old) {
+                let place = state.lists[list]?.place { $0 >= mail } ?? 0
+                state.lists[list, default: []].insert(mail, at: place)
+            }
+        }
+    }
+
+    private static func lists(of account: AccountRecord) -> Set<List> {
+        var lists: Set<List> = [.created(account.createdAt)]
+        for ocn in [account.ocn, nil] {
+            lists.insert(.everybody(ocn))
+            if !account.role.isServed { lists.insert(.staff(ocn)) }
+            if account.isDisabled, !account.isErased { lists.insert(.disabled(ocn)) }
+        }
+        return lists.union(account.customers.map(List.users) + account.passkeys.map { .withPasskey($0.id) })
+    }
+}

@@ -1,0 +1,89 @@
+import Numbering
+import Synchronization
+
+/// Keeps the counts current and in the index, so that neither a report nor a restart has much to count.
+///
+/// A row marks the position through which the saved counts have every change. So the work resumes after a crash or a
+/// downgrade, and comes along with a copy of the store.
+extension KeptCounts {
+    /// More changes than this between two steps mean that the node is busy.
+    private static let busyChanges: UInt64 = 8
+
+    private var mark: LogMark { LogMark(records: records, prefix: IndexPrefix.countedThrough.bytes) }
+
+    /// Loads the saved counts. If a row is unreadable, the whole log is read again, which finds its thousand.
+    func load() async {
+        var position = await mark.load() ?? 0
+        let saved = records.stored.scan(index: ThousandCount.prefix).reading { rows, _ in
+            rows.map { ThousandCount(row: $0) }
+        }
+        for await counts in saved.whole {
+            if counts.contains(where: { $0 == nil }) { position = 0 }
+            state.withLock { state in for case let count? in counts { state.table.note(count) } }
+        }
+        state.withLock { [position] in $0.position = position }
+    }
+
+    /// Runs until the task is canceled. It takes about a quarter of a core at most, and a hundredth on a busy node.
+    func run() async {
+        var saved = await mark.load()
+        repeat {
+            var seen = state.withLock { $0.position }
+            saved = await update(from: saved) {
+                let position = state.withLock { $0.position }
+                defer { seen = position }
+                try await Task.sleep(for: .milliseconds(position - seen > Self.busyChanges ? 500 : 15))
+            }
+        } while (try? await Task.sleep(for: .seconds(10))) != nil
+    }
+
+    /// Counts and saves what has changed, and returns the position of the stored mark. It stops if `pause` throws.
+    @discardableResult
+    package func update(from saved: UInt64?, pausing pause: () async throws -> Void) async -> UInt64? {
+        do {
+            for try await _ in changes.within(rows: .max) {}
+            let (now, position) = (records.now, state.withLock { $0.position })
+            let (due, unsaved) = await records.stored.reading { [self] _ in
+                let table = state.withLock { $0.table }
+                let unsaved = table.counts(in: Census.everything).joined().filter {
+                    !$0.isSaved && $0.isCurrent(at: now)
+                }
+                return (self.due(in: [Census.everything], of: table, unsettled: [], at: now), unsaved.map(\.thousand))
+            }
+            for part in unsaved.parts(of: 500) { try await save(part) }
+            for try await counts in recounts(of: due, at: now).within(rows: .max) {
+                try await save(counts.map(\.thousand))
+                // A long round must not leave hours of the log to the next report.
+                for try await _ in changes.within(rows: .max) {}
+                try await pause()
+            }
+            return await mark.advance(from: saved, to: position)
+        } catch {
+            return saved
+        }
+    }
+
+    /// A crash between the two writes leaves an older row, which `load` passes over and the next save removes.
+    private func save(_ thousands: some Collection<UInt64> & Sendable) async throws(Setback) {
+        guard records.hasRoom else { throw .temporary("the store takes no writes") }
+        let (new, old) = await records.stored.reading { [self] view in
+            var (new, old) = ([[UInt8]](), [[UInt8]]())
+            for thousand in thousands {
+                let count = state.withLock { state in
+                    state.table.update(thousand) { $0.isSaved = true }
+                    return state.table[thousand]
+                }
+                guard let (head, row) = count.map({ ($0.head, $0.row) }) else { continue }
+                new.append(row)
+                let walk = view.index(prefix: head, from: head)
+                while let stored = walk.row {
+                    if stored != row { old.append(stored) }
+                    walk.next()
+                }
+            }
+            return (new, old)
+        }
+        await records.stored.addIndex(new)
+        await records.stored.forgetIndex(old)
+    }
+}

@@ -1,0 +1,144 @@
+import Numbering
+import Replication
+import Synchronization
+import Wire
+
+/// This node's counts of numbers, by thousand, carrier and state. Reports and totals add them up.
+///
+/// The replication log says which thousands have changed. Those are counted again in the background, or by a request
+/// that needs them first, so every answer is exact and no write waits. A store without counts starts at position 0.
+package final class KeptCounts: Sendable {
+    struct State {
+        var table = ThousandTable()
+        /// The table knows of every change through this position.
+        var position: UInt64 = 0
+    }
+
+    /// The rows of one step, which takes a few milliseconds.
+    static let stepSize: Int = 5_000
+
+    let records: Records
+    let state: Mutex<State> = Mutex(State())
+
+    init(records: Records) {
+        self.records = records
+    }
+
+    /// Brings the counts of some ranges up to date. Work that is cut short is not lost, and the next call goes on.
+    ///
+    /// - Throws: `ScanStop` if the log or the records have more than `budget` rows to read, or the client has left.
+    func census(of ranges: [ClosedRange<UInt64>], budget: Int) async throws(ScanStop) -> Census {
+        var unsettled: Set<UInt64> = []
+        for try await thousands in changes.within(rows: budget) { unsettled.formUnion(thousands) }
+        let now = records.now
+        let (table, due) = await records.stored.reading { [self, unsettled] _ in
+            let table = state.withLock { $0.table }
+            return (table, self.due(in: ranges, of: table, unsettled: unsettled, at: now))
+        }
+        var census = Census(now: now, table: table)
+        for try await counts in recounts(of: due, at: now).within(rows: budget) {
+            for count in counts { census.table.note(count) }
+        }
+        return census
+    }
+
+    /// Counts the numbers in some ranges whose carrier and state are wanted. It throws as `census` does.
+    func total(
+        in ranges: [ClosedRange<UInt64>],
+        budget: Int,
+        where isWanted: @escaping @Sendable (ThousandCount.Entry) -> Bool
+    ) async throws(ScanStop) -> Int {
+        let census = try await census(of: ranges, budget: budget)
+        return await records.stored.reading { _ in
+            var total = 0
+            census.forEachPart(in: ranges) { _, entries in
+                for entry in entries where isWanted(entry) { total += Int(entry.count) }
+            }
+            return total
+        }
+    }
+
+    /// The share of the known thousands whose counts are up to date, in percent.
+    package func progress() async -> Int {
+        await records.stored.reading { [self, now = records.now] _ in
+            let counts = state.withLock { $0.table }.counts(in: Census.everything).joined()
+            return counts.count { $0.isCurrent(at: now) } * 100 / (counts.count + 1)
+        }
+    }
+
+    /// Notes the changes that are settled. The parts list the thousands with later changes, which may be visible too.
+    var changes: Scan<[UInt64]> {
+        Scan(records.stored, from: state.withLock { $0.position }) { [self] view, position, limit in
+            let (entries, settled) = view.acceptances(after: position, limit: limit)
+            let next = entries.count < limit ? nil : entries.last?.position
+            var unsettled: [UInt64] = []
+            state.withLock { state in
+                // An earlier step may have left out entries that have been settled since.
+                let through = position <= state.position ? min(settled, next ?? settled) : 0
+                for (position, key) in entries {
+                    guard let thousand = RegisterKeys.number(key).map({ $0.value / 1_000 }) else { continue }
+                    if position > through { unsettled.append(thousand) }
+                    state.table.update(thousand) {
+                        if position <= through { $0.changedAt = max($0.changedAt, position) }
+                    }
+                }
+                state.position = max(state.position, through)
+            }
+            return (unsettled, entries.count, next)
+        }.inSteps(of: Self.stepSize)
+    }
+
+    /// Returns the thousands in some ranges that need a new count, each with the cuts that it needs.
+    func due(in ranges: [ClosedRange<UInt64>], of table: ThousandTable, unsettled: Set<UInt64>, at now: Timestamp)
+        -> [ThousandCount]
+    {
+        let edges = Self.edges(of: ranges)
+        var due: [UInt64: ThousandCount] = [:]
+        for counts in ranges.flatMap(table.counts) {
+            // Under +1, every block is whole thousands, and the directory has none of them.
+            let blocks = self.blocks(among: counts)
+            for var count in counts {
+                let needed =
+                    edges.isEmpty && blocks.isEmpty
+                    ? [] : (edges[count.thousand] ?? []) + (blocks[count.thousand] ?? [])
+                let cuts = needed.map { UInt16($0 % 1_000) }
+                guard
+                    !count.isCurrent(at: now) || !cuts.allSatisfy(count.cuts.contains)
+                        || !unsettled.isEmpty && unsettled.contains(count.thousand)
+                else { continue }
+                count.cuts = Set(count.cuts + cuts).sorted()
+                due[count.thousand] = count
+            }
+        }
+        return due.values.sorted { $0.thousand < $1.thousand }
+    }
+
+    /// Returns the values at which blocks start or end inside these thousands, by thousand.
+    private func blocks(among counts: ArraySlice<ThousandCount>) -> [UInt64: [UInt64]] {
+        guard let first = counts.first.flatMap({ TelephoneNumber(value: $0.values.lowerBound) }),
+            let last = counts.last.flatMap({ TelephoneNumber(value: $0.values.upperBound) })
+        else { return [:] }
+        return Self.edges(of: records.tables.blocks.occupying(first...last).map(\.prefix.numbers.values))
+    }
+
+    /// Returns the values at which ranges start or end inside a thousand, by thousand.
+    private static func edges(of ranges: [ClosedRange<UInt64>]) -> [UInt64: [UInt64]] {
+        let edges = ranges.flatMap { [$0.lowerBound, $0.upperBound + 1] }.filter { !$0.isMultiple(of: 1_000) }
+        return Dictionary(grouping: edges) { $0 / 1_000 }
+    }
+
+    /// Counts thousands again, and keeps the results.
+    func recounts(of due: [ThousandCount], at now: Timestamp) -> Scan<[ThousandCount]> {
+        Scan(records.stored, from: due[...]) { [self] view, due, limit in
+            var (rest, counted, rows) = (due, [ThousandCount](), 0)
+            let position = state.withLock { $0.position }
+            while rows < limit, var count = rest.popFirst() {
+                count.position = position
+                rows += count.count(in: view, at: now)
+                counted.append(count)
+            }
+            state.withLock { [counted] state in for count in counted { state.table.note(count) } }
+            return (counted, rows, rest.isEmpty ? nil : rest)
+        }.inSteps(of: Self.stepSize)
+    }
+}

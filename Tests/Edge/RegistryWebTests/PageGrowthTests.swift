@@ -1,0 +1,74 @@
+import HTTPTypes
+import Numbering
+import Registry
+import RegistryTestSupport
+import RegistryWeb
+import Testing
+
+@Suite("Pages in a large registry")
+struct PageGrowthTests {
+    /// The pages that read more in a larger registry, and why.
+    private static let reasons: [String: String] = [
+        "/numbers.csv as ocnManager": "The file has every number.",
+        "/numbers.csv as systemAdministrator": "The file has every number.",
+    ]
+
+    private static let searches: [String] = [
+        "/numbers?tag=rare", "/numbers?q=rare", "/numbers?state=aging", "/customers?q=rare", "/pick/customers?q=rare",
+        "/lookup?q=rare", "/people?q=rare", "/ports?view=all", "/reports?by=block", "/reports?by=ocn",
+        "/find?areaCode=415",
+    ]
+
+    @Test("No page reads more in a larger registry, unless it has a reason")
+    func growth() async throws {
+        var growth = RowGrowth()
+        for size in RowGrowth.sizes {
+            let web = try await WebFixture(limits: RegistryFixture.smallLimits)
+            try await web.core.grow(by: size)
+            let routes = RegistryWeb.names(web.site, web.core.registry).filter { $0.method == .get }
+            let paths = routes.filter { !RoleTests.streams.contains($0.path) }.map { RoleTests.path($0, web) }
+            for visitor in [WebFixture.Visitor.ocnManager, .systemAdministrator, .customer] {
+                for path in Set(paths + Self.searches).sorted() {
+                    try await growth.measure("\(path) as \(visitor)", at: web.core.registers) {
+                        let status = try await web.ask(.get, path, as: visitor).status
+                        #expect(status < 500, "\(path)")
+                    }
+                }
+            }
+        }
+        let faults = growth.faults(excusing: Self.reasons)
+        #expect(faults.isEmpty, "\(faults.joined(separator: "\n"))")
+    }
+
+    @Test("A search that stops early finds what an index knows, and never says that nothing matches")
+    func lateInTheAlphabet() async throws {
+        let web = try await WebFixture(limits: RegistryFixture.smallLimits)
+        try await web.core.grow(by: 1)
+        func page(_ path: String, as visitor: WebFixture.Visitor = .carrier) async throws -> String {
+            try await web.ask(.get, path, as: visitor).text
+        }
+        for text in ["customer+1238", "C-1238"] {
+            for path in ["/customers", "/pick/customers", "/lookup"] {
+                #expect(try await page("\(path)?q=\(text)").contains("Customer 1238"), "\(path)?q=\(text)")
+            }
+        }
+        let inside = try await page("/customers?q=omer+1238")
+        #expect(!inside.contains("No customers match") && inside.contains("Not all customers have been searched"))
+        let next = try #require(inside.firstMatch(of: /href="([^"]*)" rel="next"/)?.1)
+        #expect(try await page(PageForm.unescaped(String(next))).contains("Customer 1238"))
+        #expect(try await page("/lookup?q=omer+1238").contains("too many to search them all"))
+
+        let (last, caller) = (RegistryFixture.number("+14153000479"), web.core.verizonCaller)
+        let changes = try NumberChanges(["tags": "rare", "cnam": "ZEBRA"])
+        _ = try await web.core.registry.numbers.update(last, changes: changes, RegistryFixture.request("tag", caller))
+            .done()
+        for visitor in [WebFixture.Visitor.carrier, .systemAdministrator] {
+            for query in ["tag=rare", "q=zebra"] {
+                #expect(
+                    try await page("/numbers?\(query)", as: visitor).contains("/numbers/\(last)"),
+                    "\(visitor), \(query)"
+                )
+            }
+        }
+    }
+}

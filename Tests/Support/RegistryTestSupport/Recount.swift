@@ -1,0 +1,70 @@
+import Numbering
+import Paxos
+import Registry
+import Wire
+
+/// Compares what a registry's kept counts say with a count of every record.
+package struct Recount {
+    private let registry: Registry
+    private let caller: Caller
+    private let held: [(record: NumberRecord, state: NumberState, holder: OCN?)]
+    private let since: Timestamp
+
+    package init(_ registry: Registry, on registers: MemoryRegisters, for caller: Caller) {
+        let (now, all) = (registry.records.now, registers.store.registers)
+        let blocks = all.filter { RegisterKeys.kind(of: $0.key) == .block }
+            .compactMap { $0.value.last.flatMap { try? RecordCodec.decodeBlock($0.content) } }
+            .filter { $0.prefix.isNorthAmerican || $0.holder != nil }.sorted { $0.prefix.size < $1.prefix.size }
+        held = all.filter { RegisterKeys.kind(of: $0.key) == .number }
+            .compactMap { $0.value.last.flatMap { try? RecordCodec.decodeNumber($0.content) } }
+            .map { record in
+                (record, record.effectiveState(at: now), blocks.first { $0.prefix.contains(record.number) }?.holder)
+            }
+            .filter { $0.1 != .available }
+        (self.registry, self.caller, since) = (registry, caller, now.adding(days: -182))
+    }
+
+    /// Returns a line for each figure that differs.
+    package func differences() async -> [String] {
+        var lines: [String] = []
+        for grouping in [ReportGrouping.ocn, .areaCode, .block] {
+            let answer = await registry.reports.utilization(ReportQuery(grouping: grouping, limit: 100), caller: caller)
+            guard case .done(let page, _) = answer else { return ["no report by \(grouping)"] }
+            for row in page.items {
+                let use = row.utilization
+                let kept = [use.assigned, use.intermediate, use.reserved, use.aging, use.administrative]
+                let found = kept + [use.outsideBlocks, Int((row.monthlyGrowth * 6).rounded())]
+                let expected = figures(of: row, grouping)
+                if found != expected { lines.append("\(row.key) has \(found) instead of \(expected)") }
+            }
+        }
+        for state in [nil, NumberState.suspended, .aging] {
+            var query = HoldingsQuery(limit: 1)
+            query.state = state
+            let expected = ListTotal(count: held.count { state ?? $0.state == $0.state })
+            if case .done(expected, _) = await registry.numbers.count(query, caller: caller) { continue }
+            lines.append("the total of \(state?.rawValue ?? "all") numbers is not \(expected.count)")
+        }
+        return lines
+    }
+
+    private func figures(of row: UtilizationRow, _ grouping: ReportGrouping) -> [Int] {
+        let own = held.filter { entry in
+            let number = entry.record.number
+            switch grouping {
+            case .ocn: return entry.record.ocn == row.ocn
+            case .areaCode: return AreaCode(row.key).map { number.digits.hasPrefix($0.prefix) } ?? false
+            case .block:
+                guard let block = BlockPrefix(row.key), block.contains(number) else { return false }
+                return !block.parts.contains { $0.contains(number) && registry.blocks.show($0) != nil }
+            }
+        }
+        let categories: [[NumberState]] = [
+            [.assigned, .suspended], [.intermediate], [.reserved], [.aging], [.administrative, .quarantined],
+        ]
+        return categories.map { states in own.count { states.contains($0.state) } } + [
+            own.count { grouping == .ocn ? $0.holder != row.ocn : $0.holder == nil },
+            own.count { $0.state == .assigned && $0.record.createdAt >= since },
+        ]
+    }
+}
