@@ -9,18 +9,23 @@ import harness
 import long_work
 
 
-def measure(binary, nodes, millions, seconds, blocks, parent=None):
-    """The figures of `e164 bench scale`, with `loads` and `long` work in its cluster, which is made in `parent` and removed."""
+def fill(binary: str, nodes: int, millions: float, seconds: float, directory: str) -> tuple[dict, harness.E164]:
+    """The figures of `e164 bench scale`, and the stopped cluster that it leaves in `directory`."""
+    made = subprocess.run(
+        [binary, "bench", "scale", "--records", str(round(millions * 1e6)), "--seconds", str(seconds), "--directory",
+         f"{directory}/cluster", "--nodes", str(nodes), "--keep", "--format", "json"], stdout=subprocess.PIPE, text=True)
+    if made.returncode:
+        sys.exit(f"e164 bench scale failed with status {made.returncode}")
+    row = json.loads(made.stdout)[0]
+    return row, harness.E164(directory, binary, existing=(row.pop("address").split(), row.pop("api_key")))
+
+
+def measure(binary, nodes, millions, seconds, blocks):
+    """The figures of `e164 bench scale`, with `loads` and `long` work in its cluster, which is then removed."""
     harness.say(f"== {nodes} nodes, {millions:g} million records")
     size = {"nodes": nodes, "million records": millions}
-    with tempfile.TemporaryDirectory(prefix="e164-growth-", dir=parent) as directory:
-        made = subprocess.run(
-            [binary, "bench", "scale", "--records", str(round(millions * 1e6)), "--seconds", str(seconds), "--directory",
-             f"{directory}/cluster", "--nodes", str(nodes), "--keep", "--format", "json"], stdout=subprocess.PIPE, text=True)
-        if made.returncode:
-            sys.exit(f"e164 bench scale failed with status {made.returncode}")
-        row = json.loads(made.stdout)[0]
-        cluster = harness.E164(directory, binary, existing=(row.pop("address").split(), row.pop("api_key")))
+    with tempfile.TemporaryDirectory(prefix="e164-growth-") as directory:
+        row, cluster = fill(binary, nodes, millions, seconds, directory)
         try:
             cluster.start()
             loads = [load | size for load in cluster.workloads(max(1, round(seconds / 2)))]

@@ -8,7 +8,9 @@ struct BenchFill: ParsableCommand {
         commandName: "fill",
         abstract: "Write sample records into the store of a new single-node cluster.",
         discussion: """
-            Use this command to prepare a cluster for a benchmark. Records are written directly to the store, which is \
+            Use this command to prepare a cluster for a benchmark. It makes a registry as it is after five years: one \
+            carrier has a third of the numbers, and there are customers, accounts, tags, finished ports and history in \
+            proportion. Records are written directly to the store, which is \
             many times faster than going through a cluster. The node must be new, stopped, and the only node in its \
             cluster. You can add more nodes after the first node has started.
 

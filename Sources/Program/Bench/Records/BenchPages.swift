@@ -40,6 +40,7 @@ struct BenchPages: AsyncParsableCommand {
 
     func run() async throws {
         try await SampleNode.lend(in: options.directory, records: records, seed: seed) { node, _ in
+            try await node.settle()
             let report = try await PageLoad(node: node).run(load)
             let rows = report.map { $0.cells + [String(format: "%.0f", $0.amount / 1_000)] }
             MeasuredTable(columns: ["page", "requests", "p50_ms", "p99_ms", "max_ms", "kB"], rows: rows)

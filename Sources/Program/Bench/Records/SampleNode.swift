@@ -2,6 +2,7 @@ import Commands
 import Foundation
 import Node
 import RegistryClient
+import RegistryContract
 
 /// A node with sample records that runs as a separate process, along with any peers that have the same records.
 final class SampleNode {
@@ -160,9 +161,15 @@ final class SampleNode {
         return .seconds(user + system) / sysconf(Int32(_SC_CLK_TCK))
     }
 
-    /// Waits until the node is idle. The store keeps compacting for a while after it is filled.
+    /// Waits until the node is idle. After it is filled, it counts its numbers, and the store keeps compacting.
     func settle() async throws {
         let end = ContinuousClock.now + .seconds(3_600)
+        let client = try makeClient()
+        // A report does the counting at full speed, and the next one goes on where a timeout has ended it.
+        while ContinuousClock.now < end, (try? await client.v1.reports.utilization({ $0.limit = 1 })) == nil {
+            try await Task.sleep(for: .seconds(1))
+        }
+        await client.shutdown()
         while ContinuousClock.now < end {
             let before = processorTime
             try await Task.sleep(for: .seconds(2))

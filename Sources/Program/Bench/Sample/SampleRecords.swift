@@ -4,18 +4,24 @@ import Registry
 import Replication
 import Wire
 
-/// Generates the records of a `SampleStore` one at a time, each at version 1.
+/// Generates the records of a `SampleStore` one at a time, each with its history.
 struct SampleRecords {
+    typealias Register = (key: RegisterKey, versions: [Version])
+
+    /// The age of the registry, in days.
+    static let age: Int = 5 * 365
+
     private let sample: SampleStore
     private let node: NodeID
     private let now: Timestamp
     private var random: SplitMix64
+    private var customers: SampleCustomers
     private let identifiers = IdentifierSource.system
     private var left: Int
     /// The next candidate number, as a combined index of area code, CO code and line number.
     private var place = 0
 
-    private static let words = [
+    static let words = [
         "ANNA", "BERTA", "CARL", "DORA", "EMIL", "JANE", "DOE", "MILLER", "SMITH", "PIZZA", "CAFE", "TAXI", "BANK",
         "CLINIC", "SCHOOL", "GARAGE", "HOTEL", "LAW", "OFFICE", "STUDIO",
     ]
@@ -25,6 +31,7 @@ struct SampleRecords {
         self.node = node
         self.now = now
         random = SplitMix64(seed: seed)
+        customers = SampleCustomers(node: node, now: now, seed: ~seed)
         left = sample.records
     }
 
@@ -49,7 +56,8 @@ struct SampleRecords {
             rows.append((RegisterKeys.key(areaCode), .first(RecordCodec.encode(record))))
         }
         for (index, ocn) in sample.carriers.enumerated() {
-            let record = OCNRecord(ocn: ocn, company: "Carrier \(index)", provenance: provenance(.manageOCNs, index))
+            var record = OCNRecord(ocn: ocn, company: "Carrier \(index)", provenance: provenance(.manageOCNs, index))
+            record.routing = CarrierRouting(standard: sample.routingNumber(of: ocn))
             rows.append((RegisterKeys.key(ocn), .first(RecordCodec.encode(record))))
         }
         for code in sample.areaCodes {
@@ -80,8 +88,8 @@ struct SampleRecords {
 
     // MARK: - Numbers
 
-    /// Returns the next allocated number's record, or `nil` once all have been generated.
-    mutating func nextNumber() -> (RegisterKey, Version)? {
+    /// Returns the next allocated number, or `nil` once all have been generated.
+    mutating func nextNumber() -> Register? {
         while left > 0, place < sample.areaCodes.count * sample.exchanges.count * 10_000 {
             let line = place % 10_000
             let code = place / 10_000
@@ -92,61 +100,100 @@ struct SampleRecords {
             let exchange = sample.exchanges[code % sample.exchanges.count]
             let value = 10_000_000_000 + UInt64(areaCode) * 10_000_000 + UInt64(exchange) * 10_000 + UInt64(line)
             guard let number = TelephoneNumber(value: value) else { continue }
-            let content = RecordCodec.encode(record(number, areaCode, exchange, line))
-            return (RegisterKeys.key(number), .first(content))
+            return (
+                RegisterKeys.key(number), history(of: number, sample.holder(areaCode, exchange, UInt8(line / 1_000)))
+            )
         }
         return nil
     }
 
-    private mutating func record(
-        _ number: TelephoneNumber,
-        _ areaCode: UInt16,
-        _ exchange: UInt16,
-        _ line: Int
-    ) -> NumberRecord {
-        let draw = random.next()
-        let ocn = sample.holder(areaCode, exchange, UInt8(line / 1_000))
+    /// Returns the customers and accounts that the numbers so far belong to, each only once.
+    mutating func takeCustomers() -> [Register] { customers.take() }
+
+    private mutating func draw(below count: Int) -> Int { Int(random.next() % UInt64(count)) }
+
+    private mutating func history(of number: TelephoneNumber, _ holder: OCN) -> [Version] {
+        var history = SampleHistory(at: node)
+        var time = now.adding(milliseconds: -Int64(draw(below: Self.age * 86_400_000)))
+        var record = allocated(number, to: holder, at: time)
+        func write(_ operation: Numbering.Operation, by ocn: OCN?, _ serial: UInt64) {
+            history.add(&record, history.provenance(operation, by: ocn, at: time, serial: serial))
+        }
+        func wait(_ share: Int) {
+            time = time.adding(
+                milliseconds: Int64(now.millisecondsSinceEpoch - time.millisecondsSinceEpoch) / 100 * Int64(share)
+            )
+        }
+        write(.allocateNumber, by: holder, random.next())
+        // Of 1,000 numbers, 30 are aging, 10 suspended, 100 ported and 150 changed in another way.
+        let (fate, gaining) = (draw(below: 1_000), sample.carrier(at: draw(below: 57)))
+        wait(draw(below: 100))
+        switch fate {
+        case _ where record.customer != nil && fate < 140, _ where record.state != .assigned: break
+        case ..<30:
+            time = max(time, now.adding(milliseconds: -Int64(draw(below: 44 * 86_400_000))))
+            (record.state, record.stateUntil, record.cnam) = (.aging, time.adding(days: 45), nil)
+            (record.location, record.locationZIP) = (nil, nil)
+            write(.releaseNumber, by: holder, random.next())
+        case ..<40:
+            record.state = .suspended
+            write(.suspendNumber, by: holder, random.next())
+        case ..<140 where gaining != holder:
+            record.port = NumberPort(
+                state: .requested,
+                gaining: gaining,
+                losing: holder,
+                hasPIN: false,
+                requestedAt: time,
+                dueAt: min(now, time.adding(days: 1)),
+                changedAt: time,
+                changedBy: .gaining
+            )
+            record.gainingRoutingNumber = sample.routingNumber(of: gaining)
+            write(.requestPort, by: gaining, random.next())
+            time = min(now, time.adding(days: 1))
+            record.port?.state = .completed
+            record.port?.approvedAt = time
+            record.port?.changedAt = time
+            record.port?.changedBy = .losing
+            (record.ocn, record.portedFrom) = (gaining, holder)
+            write(.approvePort, by: holder, random.next())
+        case ..<290:
+            record.cnam = name()
+            write(.updateNumber, by: holder, random.next())
+        default: break
+        }
+        return history.versions
+    }
+
+    private mutating func allocated(_ number: TelephoneNumber, to ocn: OCN, at time: Timestamp) -> NumberRecord {
         var record = NumberRecord(
-            id: identifiers.recordID(at: now),
+            id: identifiers.recordID(at: time),
             number: number,
-            gusi: Identifier(high: random.next(), low: draw),
-            state: state(Int(draw % 1_000)),
+            gusi: Identifier(high: random.next(), low: random.next()),
+            state: draw(below: 500) == 0 ? .administrative : .assigned,
             ocn: ocn,
-            createdAt: now,
-            provenance: provenance(.allocateNumber, left)
+            createdAt: time,
+            provenance: provenance(.allocateNumber, 0)
         )
-        if record.state == .aging { record.stateUntil = now.adding(days: 1 + Int(draw >> 20 % 90)) }
         record.originalOCN = ocn
-        record.type = draw >> 32 & 3 == 0 ? .landline : .mobile
-        if draw >> 40 % 10 < 3 {
-            let first = Self.words[Int(draw >> 44) % Self.words.count]
-            record.cnam = "\(first) \(Self.words[Int(draw >> 52) % Self.words.count])"
+        guard record.state == .assigned else { return record }
+        record.type = draw(below: 4) == 0 ? .landline : .mobile
+        if draw(below: 10) < 3 { record.cnam = name() }
+        if draw(below: 2) == 0 { record.locationZIP = "\(10_001 + number.value / 10_000 % 80_000)" }
+        if let (customer, tags) = customers.owner(ofNextNumberAt: ocn) {
+            (record.customer, record.tags) = (customer, tags)
         }
         return record
     }
 
-    /// Out of 1,000 numbers, 30 are aging, 10 are suspended and 2 are administrative.
-    private func state(_ draw: Int) -> NumberState {
-        switch draw {
-        case ..<30: .aging
-        case ..<40: .suspended
-        case ..<42: .administrative
-        default: .assigned
-        }
+    private mutating func name() -> String {
+        "\(Self.words[draw(below: Self.words.count)]) \(Self.words[draw(below: Self.words.count)])"
     }
 
+    /// The provenance of what an administrator set up when the registry began.
     private func provenance(_ operation: Numbering.Operation, _ index: Int) -> Provenance {
-        guard let request = RequestID("sample-\(operation.rawValue)-\(index)") else {
-            preconditionFailure("a request id has at most 64 printable characters")
-        }
-        return Provenance(
-            time: now,
-            actor: "sample",
-            role: .systemAdministrator,
-            node: node.rawValue,
-            operation: operation,
-            requestID: request
-        )
+        SampleHistory(at: node).provenance(operation, by: nil, at: now.adding(days: -Self.age), serial: UInt64(index))
     }
 }
 

@@ -6,9 +6,9 @@ import Storage
 
 /// Fills the stores of a new cluster with sample records for benchmarks, bypassing consensus.
 ///
-/// The records are realistic. Carriers hold the CO codes and thousands-blocks of each area code, and 70% of the numbers
-/// in them are allocated. Most of those are in the assigned state, and 30% have a caller name. The same seed generates
-/// the same records, except for their IDs.
+/// The records are those of a registry after five years. Carriers hold the CO codes and thousands-blocks of each area
+/// code, and the first has a third of them. 70% of the numbers in them are allocated, and customers, accounts, tags,
+/// ports and history come in proportion. The same seed generates the same records, except for their IDs and times.
 struct SampleStore: Sendable {
     let carriers: [OCN]
     let areaCodes: [UInt16]
@@ -48,8 +48,9 @@ struct SampleStore: Sendable {
         for (key, version) in generator.tables() { filler.add(key, [version]) }
         filler.flush()
         var count = 0
-        while let (key, version) = generator.nextNumber() {
-            filler.add(key, [version])
+        while let (key, versions) = generator.nextNumber() {
+            filler.add(key, versions)
+            for (key, versions) in generator.takeCustomers() { filler.add(key, versions) }
             count += 1
             if count.isMultiple(of: batchSize) {
                 filler.handOver()
@@ -94,6 +95,16 @@ struct SampleStore: Sendable {
     /// Returns the carrier that holds the thousands-block with this digit, or the CO code that contains it.
     func holder(_ areaCode: UInt16, _ exchange: UInt16, _ digit: UInt8) -> OCN {
         let place = Int(areaCode) * 7 + Int(exchange) + (exchange.isMultiple(of: 2) ? 0 : Int(digit))
-        return carriers[place % carriers.count]
+        return carrier(at: place)
+    }
+
+    /// Every third place belongs to the first carrier, and the others take turns at the rest.
+    func carrier(at place: Int) -> OCN {
+        place.isMultiple(of: 3) ? carriers[0] : carriers[1 + place % (carriers.count - 1)]
+    }
+
+    /// A carrier's default LRN.
+    func routingNumber(of ocn: OCN) -> TelephoneNumber? {
+        carriers.firstIndex(of: ocn).flatMap { TelephoneNumber(value: 12_012_190_000 + UInt64($0)) }
     }
 }
