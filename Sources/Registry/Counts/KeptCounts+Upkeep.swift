@@ -1,4 +1,5 @@
 import Numbering
+import Replication
 import Synchronization
 
 /// Keeps the counts current and in the index, so that neither a report nor a restart has much to count.
@@ -6,8 +7,8 @@ import Synchronization
 /// A row marks the position through which the saved counts have every change. So the work resumes after a crash or a
 /// downgrade, and comes along with a copy of the store.
 extension KeptCounts {
-    /// More changes than this between two steps mean that the node is busy.
-    private static let busyChanges: UInt64 = 8
+    /// More changes per second than this mean that the node is busy. Below it, the upkeep keeps up with scattered ones.
+    private static let busyRate: Double = 300
 
     private var mark: LogMark { LogMark(records: records, prefix: IndexPrefix.countedThrough.bytes) }
 
@@ -28,11 +29,14 @@ extension KeptCounts {
     func run() async {
         var saved = await mark.load()
         repeat {
-            var seen = state.withLock { $0.position }
+            var last = (position: records.status.feedPosition, time: ContinuousClock.now)
             saved = await update(from: saved) {
-                let position = state.withLock { $0.position }
-                defer { seen = position }
-                try await Task.sleep(for: .milliseconds(position - seen > Self.busyChanges ? 500 : 15))
+                let (position, now) = (records.status.feedPosition, ContinuousClock.now)
+                // A few changes within one short pause say nothing about the rate.
+                let seconds = max(0.05, (now - last.time) / .seconds(1))
+                let isBusy = Double(position) - Double(last.position) > Self.busyRate * seconds
+                last = (position, now)
+                try await Task.sleep(for: .milliseconds(isBusy ? 500 : 15))
             }
         } while (try? await Task.sleep(for: .seconds(10))) != nil
     }
@@ -41,7 +45,8 @@ extension KeptCounts {
     @discardableResult
     package func update(from saved: UInt64?, pausing pause: () async throws -> Void) async -> UInt64? {
         do {
-            for try await _ in changes.within(rows: .max) {}
+            let start = records.now
+            for try await _ in changes.within(rows: .max).dropFirst() { try await pause() }
             let (now, position) = (records.now, state.withLock { $0.position })
             let (due, unsaved) = await records.stored.reading { [self] _ in
                 let table = state.withLock { $0.table }
@@ -51,12 +56,13 @@ extension KeptCounts {
                 return (self.due(in: [Census.everything], of: table, unsettled: [], at: now), unsaved.map(\.thousand))
             }
             for part in unsaved.parts(of: 500) { try await save(part) }
-            for try await counts in recounts(of: due, at: now).within(rows: .max) {
+            for try await counts in recounts(of: due, at: { [records] in records.now }).within(rows: .max) {
                 try await save(counts.map(\.thousand))
                 // A long round must not leave hours of the log to the next report.
                 for try await _ in changes.within(rows: .max) {}
                 try await pause()
             }
+            state.withLock { $0.completeAt = start }
             return await mark.advance(from: saved, to: position)
         } catch {
             return saved

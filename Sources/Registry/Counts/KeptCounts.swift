@@ -12,6 +12,8 @@ package final class KeptCounts: Sendable {
         var table = ThousandTable()
         /// The table knows of every change through this position.
         var position: UInt64 = 0
+        /// The counts have every change from before this time. It is `nil` until the upkeep has been through them all.
+        var completeAt: Timestamp?
     }
 
     /// The rows of one step, which takes a few milliseconds.
@@ -26,8 +28,9 @@ package final class KeptCounts: Sendable {
 
     /// Brings the counts of some ranges up to date. Work that is cut short is not lost, and the next call goes on.
     ///
+    /// - Parameter carrier: The only carrier whose counts must be right, so that the others' changes cost it little.
     /// - Throws: `ScanStop` if the log or the records have more than `budget` rows to read, or the client has left.
-    func census(of ranges: [ClosedRange<UInt64>], budget: Int) async throws(ScanStop) -> Census {
+    func census(of ranges: [ClosedRange<UInt64>], carrier: OCN?, budget: Int) async throws(ScanStop) -> Census {
         var unsettled: Set<UInt64> = []
         for try await thousands in changes.within(rows: budget) { unsettled.formUnion(thousands) }
         let now = records.now
@@ -36,23 +39,31 @@ package final class KeptCounts: Sendable {
             return (table, self.due(in: ranges, of: table, unsettled: unsettled, at: now))
         }
         var census = Census(now: now, table: table)
-        for try await counts in recounts(of: due, at: now).within(rows: budget) {
+        for try await counts in recounts(of: due, carrier: carrier, unsettled: unsettled, at: { now }).within(
+            rows: budget
+        ) {
             for count in counts { census.table.note(count) }
         }
         return census
     }
 
+    /// The counts as the upkeep has them, dated to the start of its last whole round. Some are newer.
+    var lastCensus: Census? { state.withLock { state in state.completeAt.map { Census(now: $0, table: state.table) } } }
+
     /// Counts the numbers in some ranges whose carrier and state are wanted. It throws as `census` does.
     func total(
         in ranges: [ClosedRange<UInt64>],
+        carrier: OCN?,
         budget: Int,
-        where isWanted: @escaping @Sendable (ThousandCount.Entry) -> Bool
+        where isWanted: @escaping @Sendable (ThousandCount.Entry) -> Bool = { _ in true }
     ) async throws(ScanStop) -> Int {
-        let census = try await census(of: ranges, budget: budget)
+        let census = try await census(of: ranges, carrier: carrier, budget: budget)
         return await records.stored.reading { _ in
             var total = 0
             census.forEachPart(in: ranges) { _, entries in
-                for entry in entries where isWanted(entry) { total += Int(entry.count) }
+                for entry in entries where carrier ?? entry.ocn == entry.ocn && isWanted(entry) {
+                    total += Int(entry.count)
+                }
             }
             return total
         }
@@ -106,7 +117,8 @@ package final class KeptCounts: Sendable {
                     !count.isCurrent(at: now) || !cuts.allSatisfy(count.cuts.contains)
                         || !unsettled.isEmpty && unsettled.contains(count.thousand)
                 else { continue }
-                count.cuts = Set(count.cuts + cuts).sorted()
+                // Another range of the same census can share this thousand.
+                count.cuts = Set(cuts + (due[count.thousand]?.cuts ?? [])).sorted()
                 due[count.thousand] = count
             }
         }
@@ -127,18 +139,36 @@ package final class KeptCounts: Sendable {
         return Dictionary(grouping: edges) { $0 / 1_000 }
     }
 
-    /// Counts thousands again, and keeps the results.
-    func recounts(of due: [ThousandCount], at now: Timestamp) -> Scan<[ThousandCount]> {
+    /// Counts thousands again, and keeps the results. One in which `carrier` has no number comes back empty instead.
+    func recounts(
+        of due: [ThousandCount],
+        carrier: OCN? = nil,
+        unsettled: Set<UInt64> = [],
+        at time: @escaping @Sendable () -> Timestamp
+    ) -> Scan<[ThousandCount]> {
         Scan(records.stored, from: due[...]) { [self] view, due, limit in
-            var (rest, counted, rows) = (due, [ThousandCount](), 0)
-            let position = state.withLock { $0.position }
+            var (rest, results, rows) = (due, [ThousandCount](), 0)
+            let (position, now) = (state.withLock { $0.position }, time())
             while rows < limit, var count = rest.popFirst() {
+                rows += ThousandCount.seekCost
+                // The upkeep or another request may have been here since.
+                if let known = state.withLock({ [thousand = count.thousand] in $0.table[thousand] }),
+                    known.isCurrent(at: now),
+                    count.cuts.allSatisfy(known.cuts.contains), !unsettled.contains(count.thousand)
+                {
+                    results.append(known)
+                    continue
+                }
                 count.position = position
-                rows += count.count(in: view, at: now)
-                counted.append(count)
+                if let carrier, !count.hasNumbers(of: carrier, in: view) {
+                    count.entries = []
+                } else {
+                    rows += count.count(in: view, at: now)
+                    state.withLock { [count] in $0.table.note(count) }
+                }
+                results.append(count)
             }
-            state.withLock { [counted] state in for count in counted { state.table.note(count) } }
-            return (counted, rows, rest.isEmpty ? nil : rest)
+            return (results, rows, rest.isEmpty ? nil : rest)
         }.inSteps(of: Self.stepSize)
     }
 }

@@ -3,12 +3,12 @@ import Numbering
 /// A count as a row of the index: the thousand in 12 digits, then numbers in base 128, least significant digit first.
 extension ThousandCount {
     static let prefix: [UInt8] = IndexPrefix.thousandCount.bytes
-    private static let digits: Int = 12
+    private static let width: Int = 12
 
     /// What all rows of this thousand start with.
     var head: [UInt8] {
         let text = "\(thousand)"
-        return Self.prefix + (String(repeating: "0", count: Self.digits - text.utf8.count) + text).utf8
+        return Self.prefix + (String(repeating: "0", count: Self.width - text.utf8.count) + text).utf8
     }
 
     var row: [UInt8] {
@@ -30,10 +30,10 @@ extension ThousandCount {
     }
 
     init?(row: [UInt8]) {
-        let text = String(decoding: row.dropFirst(Self.prefix.count).prefix(Self.digits), as: UTF8.self)
+        let text = String(decoding: row.dropFirst(Self.prefix.count).prefix(Self.width), as: UTF8.self)
         var numbers: [UInt64] = []
         var (number, shift) = (UInt64(0), 0)
-        for byte in row.dropFirst(Self.prefix.count + Self.digits) {
+        for byte in row.dropFirst(Self.prefix.count + Self.width) {
             (number, shift) = (number | UInt64(byte & 0x7F) << shift, shift + 7)
             guard byte < 0x80 else { continue }
             numbers.append(number)

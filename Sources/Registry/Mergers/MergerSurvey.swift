@@ -41,7 +41,9 @@ extension MergerInventory {
     /// customers, so that hides nothing that could refuse the merger.
     func survey(isQuick: Bool = false, heartbeat: () async throws -> Void = {}) async throws -> MergerSurvey {
         var survey = MergerSurvey()
-        if isQuick, scope.isWhole { survey.budget = 2 * records.limits.examinedRows }
+        // Each carrier's numbers and the customers get this budget in turn.
+        let budget = isQuick && scope.isWhole ? 2 * records.limits.examinedRows : .max
+        survey.budget = budget
         let moving = try await surveyOrders(&survey)
         try await forPortIns { page in
             survey.counts[.ports] += page.count { $0.ocn != scope.target }
@@ -55,6 +57,7 @@ extension MergerInventory {
 
         let owners = try await surveyNumbers(&survey, movedOrders: moving, heartbeat: heartbeat)
 
+        survey.budget = budget
         for code in try await codes() {
             let moves = moves(in: code)
             guard !moves.isEmpty else { continue }
@@ -75,6 +78,7 @@ extension MergerInventory {
         }
 
         for name in await records.customFields.clashes(in: scope) { survey.note(.fieldType, name) }
+        survey.budget = budget
         try await surveyCustomers(&survey, owners: owners, heartbeat: heartbeat)
         return survey
     }

@@ -121,8 +121,11 @@ public final class Mergers: Sendable {
     private func firstSurvey(of inventory: MergerInventory) async throws -> MergerSurvey {
         var survey = try await inventory.survey(isQuick: true)
         guard survey.lacksNumbers else { return survey }
-        let source = inventory.scope.source
-        survey.counts[.numbers] = try await counts.total(in: [Census.everything], budget: .max) { $0.ocn == source }
+        survey.counts[.numbers] = try await counts.total(
+            in: [Census.everything],
+            carrier: inventory.scope.source,
+            budget: .max
+        )
         return survey
     }
 

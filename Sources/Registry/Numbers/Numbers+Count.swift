@@ -7,8 +7,8 @@ extension Numbers {
     /// Counts the numbers that `list` returns for a query about the present, on all pages together.
     ///
     /// Filters by carrier, digits and state use the kept counts. Otherwise, most numbers are counted from their index
-    /// rows alone. A record is read only if its row can't tell whether the
-    /// number matches, such as when its aging period may have ended. The work is bounded as it is for one page.
+    /// rows alone, up to about `ListTotal.limit`. A record is read only if its row can't tell whether the number
+    /// matches, such as when its aging period may have ended.
     public func count(_ query: HoldingsQuery, caller: Caller) async -> Answer<ListTotal> {
         var query = query
         if let refusal = await refusalOfSearch(&query, caller: caller) { return .rejected(refusal) }
@@ -36,9 +36,9 @@ extension Numbers {
         for case let bounds? in [query.block?.numbers.values, query.range?.values] {
             ranges = ranges.filter { $0.overlaps(bounds) }.map { $0.clamped(to: bounds) }
         }
-        let (state, ocn, isBounded) = (query.state, query.ocn, query.carriers != nil || !query.hidden.isEmpty)
-        let total = try? await counts.total(in: ranges, budget: 5 * ListTotal.limit) { entry in
-            ocn ?? entry.ocn == entry.ocn && state ?? entry.state == entry.state
+        let (state, isBounded) = (query.state, query.carriers != nil || !query.hidden.isEmpty)
+        let total = try? await counts.total(in: ranges, carrier: query.ocn, budget: 5 * ListTotal.limit) { entry in
+            state ?? entry.state == entry.state
                 && (!isBounded || query.covers(entry.ocn))
         }
         return total.map { ListTotal(count: $0) }

@@ -6,9 +6,6 @@ import Wire
 public final class Reports: Sendable {
     private typealias Report = Page<UtilizationRow, String>
 
-    /// The rows that an impatient request may count, which take a few tenths of a second.
-    private static let impatientBudget: Int = 300_000
-
     let records: Records
     let blocks: Blocks
     package let counts: KeptCounts
@@ -48,7 +45,7 @@ public final class Reports: Sendable {
             query.ocn != nil
             || query.areaCode.map { records.tables.policy.plan(code: $0.countryCode).has(.fccRules) } ?? true
         let ranges = Census.ranges(startingWith: query.areaCode?.prefix ?? "")
-        return try await report(on: ranges, query) { survey in
+        return try await report(on: ranges, of: query.ocn, query) { survey in
             let counts = survey.byCarrier(in: ranges, only: query.ocn)
             let capacities = survey.holders.capacities(in: query.areaCode)
             var rows: [UtilizationRow] = []
@@ -65,7 +62,7 @@ public final class Reports: Sendable {
         let all = (query.areaCode.map { [$0] } ?? reportedAreas).map { (code: $0, key: $0.written) }
         let rest = all.filter { area in query.after.map { $0 < area.key } ?? true }.sorted { $0.key < $1.key }
         let areas = rest.prefix(query.limit).map { ($0.code, $0.key, Census.ranges(startingWith: $0.code.prefix)) }
-        return try await report(on: areas.flatMap(\.2), query) { survey in
+        return try await report(on: areas.flatMap(\.2), of: query.ocn, query) { survey in
             let rows = areas.map { code, key, ranges in
                 let count =
                     query.ocn.map { survey.byCarrier(in: ranges, only: $0)[$0] ?? .init() }
@@ -112,7 +109,7 @@ public final class Reports: Sendable {
         }
         let listed = held.prefix(query.limit)
         let next = (held.count > query.limit ? listed.last?.block : page.next)?.description
-        return try await report(on: listed.map(\.block.numbers.values), query) { survey in
+        return try await report(on: listed.map(\.block.numbers.values), of: nil, query) { survey in
             let rows = listed.map { block, holder in
                 let others = survey.holders.separateParts(of: block)
                 let count = survey.all(in: [block.numbers.values], outside: others)
@@ -124,10 +121,14 @@ public final class Reports: Sendable {
 
     private func report(
         on ranges: [ClosedRange<UInt64>],
+        of carrier: OCN?,
         _ query: ReportQuery,
         rows: @escaping @Sendable (UtilizationSurvey) -> (rows: [UtilizationRow], next: String?)
     ) async throws -> Report {
-        let census = try await counts.census(of: ranges, budget: query.isImpatient ? Self.impatientBudget : .max)
+        // An impatient request counts for a few tenths of a second.
+        let budget = query.isImpatient ? 30 * records.limits.examinedRows : .max
+        let exact = try? await counts.census(of: ranges, carrier: carrier, budget: budget)
+        guard let census = exact ?? (query.isImpatient ? counts.lastCensus : nil) else { throw ScanStop() }
         let survey = UtilizationSurvey(census: census, holders: await BlockHolders(records, in: ranges))
         let (items, next) = await records.stored.reading { _ in rows(survey) }
         return Page(items: items, next: next, asOf: census.now)

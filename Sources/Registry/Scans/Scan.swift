@@ -14,7 +14,7 @@ package struct Scan<Part: Sendable>: Sendable {
     fileprivate let start: Step
     fileprivate var stepSize: Int = 500
 
-    /// Returns what the first `count` rows give, in one step. There are fewer only if the scan has no more.
+    /// Returns what the first `count` rows give, in one step. Unless the scan filters its rows, fewer mean its end.
     package func first(_ count: Int) async -> Part {
         await registers.reading { [start] in start.read($0, count).part }
     }

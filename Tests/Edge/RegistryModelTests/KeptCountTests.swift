@@ -89,6 +89,45 @@ struct KeptCountTests {
         #expect(try await rowsOfReport(registry, on: fixture.registers) == 0)
     }
 
+    @Test("A carrier's report doesn't count the changes of others")
+    func otherCarriers() async throws {
+        await order(.allocate, 12_122_200_000, count: 1_000, by: fixture.verizonCaller)
+        await order(.allocate, 12_122_201_000, count: 3, by: fixture.telnyxCaller)
+        await registry.reports.counts.update(from: nil) {}
+        await order(.release, 12_122_200_000, count: 1, by: fixture.verizonCaller)
+        let before = fixture.registers.rowCount
+        let report = try await registry.reports.utilization(
+            ReportQuery(grouping: .ocn, limit: 9),
+            caller: fixture.telnyxCaller
+        ).done()
+        #expect(report.items.map(\.utilization.assigned) == [3] && fixture.registers.rowCount - before < 10)
+    }
+
+    @Test("If much has changed, a page gets the last counts with their time, and the API exact ones")
+    func dated() async throws {
+        var limits = RegistryFixture.limits
+        limits.examinedRows = 1
+        let fixture = try await RegistryFixture(limits: limits)
+        func report(isImpatient: Bool) async -> (assigned: Int, asOf: Timestamp)? {
+            var query = ReportQuery(grouping: .ocn, limit: 1)
+            query.isImpatient = isImpatient
+            let page = try? await fixture.registry.reports.utilization(query, caller: fixture.verizonCaller).done()
+            return page.map { ($0.items[0].utilization.assigned, $0.asOf) }
+        }
+        func allocate(from first: String) async throws {
+            let order = Order(operation: .allocate, selection: .range(first: RegistryFixture.number(first), count: 200))
+            _ = try await fixture.registry.orders.place(order, RegistryFixture.request(first, fixture.verizonCaller))
+        }
+        try await allocate(from: "+12122200000")
+        #expect(await report(isImpatient: true) == nil)
+        await fixture.registry.reports.counts.update(from: nil) {}
+        let counted = fixture.clock.now
+        fixture.clock.advance(seconds: 60)
+        try await allocate(from: "+12122201000")
+        #expect(try #require(await report(isImpatient: true)) == (200, counted))
+        #expect(try #require(await report(isImpatient: false)) == (400, fixture.clock.now))
+    }
+
     @Test("A report stops counting when its client has left, and the next one goes on from there")
     func abandoned() async throws {
         for code in 300..<420 where code % 100 != 11 {

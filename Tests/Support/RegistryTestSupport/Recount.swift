@@ -27,8 +27,14 @@ package struct Recount {
     /// Returns a line for each figure that differs.
     package func differences() async -> [String] {
         var lines: [String] = []
-        for grouping in [ReportGrouping.ocn, .areaCode, .block] {
-            let answer = await registry.reports.utilization(ReportQuery(grouping: grouping, limit: 100), caller: caller)
+        // One carrier's report comes first, because it leaves the others' thousands as they are.
+        let reports: [(ReportGrouping, OCN?)] = [
+            (.ocn, RegistryFixture.telnyx), (.ocn, nil), (.areaCode, nil), (.block, nil),
+        ]
+        for (grouping, ocn) in reports {
+            var query = ReportQuery(grouping: grouping, limit: 100)
+            query.ocn = ocn
+            let answer = await registry.reports.utilization(query, caller: caller)
             guard case .done(let page, _) = answer else { return ["no report by \(grouping)"] }
             for row in page.items {
                 let use = row.utilization

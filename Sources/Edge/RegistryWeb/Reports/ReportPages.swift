@@ -115,7 +115,7 @@ struct ReportPages: Sendable {
 
     /// The nonempty rows, or `nil` while the node has much left to count.
     private func utilization(_ query: ReportQuery, _ request: PageRequest) async throws -> Report? {
-        var (query, rows) = (query, [UtilizationRow]())
+        var (query, rows, asOf) = (query, [UtilizationRow](), Timestamp.latest)
         query.isImpatient = true
         // Most carriers use few area codes, so most rows are empty. Read a limited number of extra batches to fill the
         // page.
@@ -124,8 +124,9 @@ struct ReportPages: Sendable {
             if case .unavailable(.overloaded) = answer { break }
             let page = try answer.value(request.site)
             rows += page.items.filter(Self.isUsed)
+            asOf = min(asOf, page.asOf)
             guard batch < Self.furtherPages, rows.count < 40, let next = page.next else {
-                return Report(items: rows, next: page.next, asOf: page.asOf)
+                return Report(items: rows, next: page.next, asOf: asOf)
             }
             query.after = next
         }
