@@ -7,6 +7,9 @@ public final class AccountTable: Sendable {
     /// A list of accounts, sorted by email address. A carrier of `nil` stands for the whole registry.
     package enum List: Hashable, Sendable {
         case everybody(OCN?)
+        case role(Role, OCN?)
+        /// Those who belong to no carrier.
+        case withoutCarrier
         /// Those who are not a customer's users.
         case staff(OCN?)
         /// Those who are disabled, and not erased yet.
@@ -21,24 +24,30 @@ public final class AccountTable: Sendable {
     private struct State {
         var accounts: [MailAddress: Versioned<AccountRecord>] = [:]
         var lists: [List: [MailAddress]] = [:]
+        var carriers: Set<OCN> = []
     }
 
     private let state: Mutex<State> = Mutex(State())
 
     subscript(mail: MailAddress) -> Versioned<AccountRecord>? { state.withLock { $0.accounts[mail] } }
 
-    /// Returns up to `limit` accounts of a list whose address sorts after `text`.
-    package func page(of list: List, after text: String?, limit: Int) -> [Versioned<AccountRecord>] {
+    /// Returns the first `limit` accounts of some lists whose address sorts after `text`.
+    func page(of lists: [List], after text: String?, limit: Int) -> [Versioned<AccountRecord>] {
         state.withLock { state in
-            let all = state.lists[list] ?? []
-            let start = text.map { text in all.place { text.utf8.lexicographicallyPrecedes($0.text.utf8) } } ?? 0
-            return all[start...].prefix(limit).compactMap { state.accounts[$0] }
+            var found: [MailAddress] = []
+            for case let all? in lists.map({ state.lists[$0] }) {
+                let start = text.map { text in all.place { text.utf8.lexicographicallyPrecedes($0.text.utf8) } } ?? 0
+                found += all[start...].prefix(limit)
+            }
+            if lists.count > 1 { found.sort() }
+            return found.prefix(limit).compactMap { state.accounts[$0] }
         }
     }
 
-    package func all(in list: List) -> [Versioned<AccountRecord>] { page(of: list, after: nil, limit: .max) }
+    package func all(in list: List) -> [Versioned<AccountRecord>] { page(of: [list], after: nil, limit: .max) }
 
-    func count(of list: List) -> Int { state.withLock { $0.lists[list]?.count ?? 0 } }
+    /// The carriers that have had an account, in no particular order.
+    var carriers: Set<OCN> { state.withLock { $0.carriers } }
 
     func staff(of ocn: OCN?) -> [AccountRecord] { all(in: .staff(ocn)).map(\.record) }
 
@@ -50,6 +59,7 @@ public final class AccountTable: Sendable {
             let (mail, former) = (record.mail, state.accounts[record.mail])
             guard former.map({ $0.version < version }) ?? true else { return }
             state.accounts[mail] = Versioned(record, version: version)
+            if let ocn = record.ocn { state.carriers.insert(ocn) }
             let (old, new) = (former.map { Self.lists(of: $0.record) } ?? [], Self.lists(of: record))
             for list in old.subtracting(new) {
                 guard let place = state.lists[list]?.place(where: { $0 >= mail }) else { continue }
@@ -65,8 +75,9 @@ public final class AccountTable: Sendable {
 
     private static func lists(of account: AccountRecord) -> Set<List> {
         var lists: Set<List> = [.created(account.createdAt)]
+        if account.ocn == nil { lists.insert(.withoutCarrier) }
         for ocn in [account.ocn, nil] {
-            lists.insert(.everybody(ocn))
+            lists.formUnion([.everybody(ocn), .role(account.role, ocn)])
             if !account.role.isServed { lists.insert(.staff(ocn)) }
             if account.isDisabled, !account.isErased { lists.insert(.disabled(ocn)) }
         }

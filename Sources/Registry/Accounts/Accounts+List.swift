@@ -16,43 +16,51 @@ package struct AccountQuery: Sendable {
 
 extension Accounts {
     /// The most accounts that one page of a search examines.
-    private static let examined: Int = 2_000
+    private var examined: Int { records.limits.examinedRows / 5 }
 
     /// Lists the accounts that the caller manages, sorted by email address. With `isWanted`, a page may end early.
     package func list(_ query: AccountQuery, caller: Caller, where isWanted: ((AccountRecord) -> Bool)? = nil)
         -> Answer<Page<Versioned<AccountRecord>, String>>
     {
         if let denial = denial(of: caller) { return .rejected(denial) }
-        let ocn = caller.ocn ?? query.ocn
-        let list: AccountTable.List =
-            query.customer.map { .users($0) } ?? (query.role?.isServed == false ? .staff(ocn) : .everybody(ocn))
         var page = Page<Versioned<AccountRecord>, String>(items: [], next: nil, asOf: records.now)
-        var (last, budget) = (query.after, isWanted == nil ? Int.max : Self.examined)
-        while budget > 0 {
-            let found = records.tables.accounts.page(of: list, after: last, limit: 128)
-            for entry in found where query.admits(entry.record) && records.administers(entry.record, caller) {
-                guard isWanted?(entry.record) ?? true else { continue }
-                guard page.items.count < query.limit else {
-                    page.next = page.items.last?.record.mail.text
-                    return .done(page, isReplay: false)
-                }
-                page.items.append(entry)
+        // The cursor is an address, so it must be one that the caller may see.
+        var (last, budget) = (query.after, isWanted == nil ? Int.max : examined)
+        for entry in administered(query, by: caller) {
+            let isListed = isWanted?(entry.record) ?? true
+            guard budget > 0, !isListed || page.items.count < query.limit else {
+                page.next = last
+                break
             }
-            guard found.count == 128 else { return .done(page, isReplay: false) }
-            (last, budget) = (found.last?.record.mail.text, budget - found.count)
+            if isListed { page.items.append(entry) }
+            (last, budget) = (entry.record.mail.text, budget - 1)
         }
-        page.next = last
         return .done(page, isReplay: false)
     }
 
     /// Counts the accounts that `list` returns, as far as one page of a search would look.
     package func count(caller: Caller, where isWanted: (AccountRecord) -> Bool) -> ListTotal {
-        let list = AccountTable.List.everybody(caller.ocn)
-        let first = records.tables.accounts.page(of: list, after: nil, limit: Self.examined)
-        return ListTotal(
-            count: first.count { records.administers($0.record, caller) && isWanted($0.record) },
-            isExact: records.tables.accounts.count(of: list) <= Self.examined
-        )
+        let first = Array(administered(AccountQuery(limit: .max), by: caller).prefix(examined + 1))
+        return ListTotal(count: first.prefix(examined).count { isWanted($0.record) }, isExact: first.count <= examined)
+    }
+
+    /// The accounts that match a query and that the caller manages, found a few at a time.
+    private func administered(_ query: AccountQuery, by caller: Caller) -> some Sequence<Versioned<AccountRecord>> {
+        let (lists, records) = (lists(for: query, caller), records)
+        return sequence(state: query.after) { last -> [Versioned<AccountRecord>]? in
+            let found = records.tables.accounts.page(of: lists, after: last, limit: 128)
+            last = found.last?.record.mail.text
+            return found.isEmpty ? nil : found
+        }.joined().lazy.filter { query.admits($0.record) && records.administers($0.record, caller) }
+    }
+
+    /// The shortest lists that have a query's accounts, so that another company's cost nothing.
+    private func lists(for query: AccountQuery, _ caller: Caller) -> [AccountTable.List] {
+        if let customer = query.customer { return [.users(customer)] }
+        let list = { (ocn: OCN?) -> AccountTable.List in query.role.map { .role($0, ocn) } ?? .everybody(ocn) }
+        if let ocn = caller.ocn ?? query.ocn { return caller.isBarred(from: ocn) ? [] : [list(ocn)] }
+        guard caller.enforcedBoundary != nil else { return [list(nil)] }
+        return [.withoutCarrier] + records.tables.accounts.carriers.filter { !caller.isBarred(from: $0) }.map(list)
     }
 
     /// Returns the accounts that a search is likeliest to mean, however long the list is: the staff, and those whose
@@ -61,7 +69,7 @@ extension Accounts {
         let (table, start) = (records.tables.accounts, text.lowercased())
         // The addresses that start with the text come right after the one that equals it.
         let starting =
-            table.page(of: .everybody(caller.ocn), after: start, limit: 50).filter {
+            table.page(of: lists(for: AccountQuery(limit: 50), caller), after: start, limit: 50).filter {
                 $0.record.mail.text.hasPrefix(start)
             }
             + [MailAddress(text).flatMap { table[$0] }].compactMap(\.self)
