@@ -124,7 +124,7 @@ public final class Registry: Sendable {
         // A dry run sees the state of the registry that it stands in for.
         let quota = original?.numbers.quota ?? PoolQuota(records: records)
         let counts = original?.numbers.counts ?? KeptCounts(records: records)
-        let backfill = original?.numbers.backfill ?? IndexBackfill(records: records)
+        let backfill = original?.numbers.backfill ?? IndexBackfill(records: records, logger: scheduler.logger)
         orderBook = OrderBook(records: records)
         customers = Customers(records: records, messenger: messenger)
         routes = Routes(records: records, orderBook: orderBook)

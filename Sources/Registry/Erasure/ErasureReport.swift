@@ -14,6 +14,8 @@ public struct ErasureReport: Hashable, Sendable {
     public var accounts = 0
     /// How many other records had an erased account's email address removed.
     public var otherRecords = 0
+    /// Whether a dry run ended its search for the other records early, and so counted none.
+    package var lacksOtherRecords: Bool = false
     /// The record's version before the erasure.
     public var baseVersion: UInt64 = 0
     /// Whether the record is a number under a legal hold.

@@ -1,3 +1,4 @@
+import Formats
 import Numbering
 import Paxos
 import Replication
@@ -5,15 +6,20 @@ import Synchronization
 import Wire
 
 extension Erasures {
+    /// Hears how many versions a long search for email addresses has read. In a dry run, `false` ends the search.
+    public typealias SearchWatcher = @Sendable (_ versions: Int) -> Bool
+
     /// Erases a closed account, and replaces its email address in every record that the account changed or owned.
-    public func erase(account mail: MailAddress, _ request: RegistryRequest) async -> Answer<ErasureReport> {
+    public func erase(account mail: MailAddress, _ request: RegistryRequest, watcher: SearchWatcher? = nil) async
+        -> Answer<ErasureReport>
+    {
         await .of {
             let caller = request.caller
             if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
             let key = RegisterKeys.key(mail)
             try await check(key, request, { scope(of: $0, $1, caller) })
             let holdCheck = try await checkHolds(naming: [mail.text], request)
-            return await erase(accounts: [mail], unlessHeld: holdCheck, caller).map { report in
+            return await erase(accounts: [mail], unlessHeld: holdCheck, caller, watcher: watcher).map { report in
                 var report = report
                 report.accounts = 0
                 return report
@@ -25,21 +31,18 @@ extension Erasures {
     ///
     /// The accounts' own records are erased last. The accounts remain listed until their own records are erased, so
     /// repeating an interrupted request continues the erasure.
-    func erase(accounts addresses: [MailAddress], unlessHeld check: HoldCheck?, _ caller: Caller) async -> Answer<
-        ErasureReport
-    > {
+    func erase(
+        accounts addresses: [MailAddress],
+        unlessHeld check: HoldCheck?,
+        _ caller: Caller,
+        watcher: SearchWatcher? = nil
+    ) async -> Answer<ErasureReport> {
         guard !addresses.isEmpty else { return .done(ErasureReport(), isReplay: false) }
         guard !isSearching.exchange(true, ordering: .acquiring) else { return .unavailable(.overloaded) }
-        let search = AddressSearch(addresses)
-        // The search misses records that have not reached this node yet, so `docs/guides/ERASURE.md` tells users to
-        // send the request to a node that has caught up.
-        let scan = records.stored.scan(keysWithContent: { search.isFound(in: $0) })
-        // An erasure goes on without its client, which can't wait as long as the search of a large store takes.
-        let found: Scanned<[RegisterKey]> =
-            records.isDryRun ? await scan.within(rows: .max).collected() : .complete(await scan.whole.collected())
+        let (keys, isComplete) = await keys(naming: addresses, watcher: watcher).outcome
         isSearching.store(false, ordering: .releasing)
-        guard case .complete(let keys) = found.map({ Set($0).sorted() }) else { return .unavailable(.stopping) }
         var total = ErasureReport()
+        total.lacksOtherRecords = !isComplete
         let own = Set(addresses.map { RegisterKeys.key($0) })
         let others = keys.filter { !own.contains($0) }
         let kinds = Dictionary(grouping: others) { Redaction.recordType(of: $0).map { ObjectIdentifier($0) } }
@@ -72,6 +75,21 @@ extension Erasures {
             if !report.subjects.isEmpty { total.accounts += 1 }
         }
         return .done(total, isReplay: false)
+    }
+
+    /// Searches the whole store. That misses records that have not reached this node yet, so `docs/guides/ERASURE.md`
+    /// tells users to send the request to a node that has caught up.
+    private func keys(naming addresses: [MailAddress], watcher: SearchWatcher?) async -> Scanned<[RegisterKey]> {
+        let (search, step) = (AddressSearch(addresses), 2 * records.limits.examinedRows)
+        var (found, versions) = (Set<RegisterKey>(), 0)
+        for await keys in records.stored.scan(keysWithContent: { search.isFound(in: $0) }).inSteps(of: step).whole {
+            found.formUnion(keys)
+            versions += step
+            let isWanted = versions < 10 * step || watcher?(versions) ?? true
+            // An erasure goes on without its client, which may not wait as long as the search of a large store takes.
+            if records.isDryRun, !isWanted || Reading.isAbandoned { return .partial([]) }
+        }
+        return .complete(found.sorted())
     }
 
     func scope(of account: AccountRecord, _ version: UInt64, _ caller: Caller) -> Result<ErasureScope, Refusal> {

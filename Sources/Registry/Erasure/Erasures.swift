@@ -127,7 +127,9 @@ public final class Erasures: Sendable {
     // MARK: - Customers
 
     /// Erases a removed customer's name, reference and contact, and the closed accounts of its users.
-    public func erase(_ name: CustomerName, _ request: RegistryRequest) async -> Answer<ErasureReport> {
+    public func erase(_ name: CustomerName, _ request: RegistryRequest, watcher: SearchWatcher? = nil) async -> Answer<
+        ErasureReport
+    > {
         await .of {
             let caller = request.caller
             if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
@@ -141,7 +143,8 @@ public final class Erasures: Sendable {
             // customer reference.
             let users = try await closedAccounts(of: [id])
             let holdCheck = try await checkHolds(naming: [id.code] + users.map(\.mail.text), request)
-            let people = try await erase(accounts: users.map(\.mail), unlessHeld: holdCheck, caller).value()
+            let people = try await erase(accounts: users.map(\.mail), unlessHeld: holdCheck, caller, watcher: watcher)
+                .value()
             var report = try await eraseRecord(
                 key,
                 RegistryRequest(id: request.id, caller: caller),
@@ -151,6 +154,7 @@ public final class Erasures: Sendable {
             }.value()
             report.subjects.formUnion(people.subjects)
             (report.accounts, report.otherRecords) = (people.accounts, people.otherRecords)
+            report.lacksOtherRecords = people.lacksOtherRecords
             return .done(report, isReplay: false)
         }
     }

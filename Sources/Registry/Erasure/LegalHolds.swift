@@ -13,6 +13,9 @@ package final class LegalHolds: Sendable {
         self.backfill = backfill
     }
 
+    /// Whether this node is still indexing an earlier release's holds and removed customers, so that their lists must wait.
+    package var isIndexing: Bool { backfill.isBehind }
+
     /// Lists the held numbers in the order of their digits. Only system administrators and auditors can.
     package func list(caller: Caller) async -> Answer<[NumberRecord]> {
         if let denial = records.denial(of: .listHoldings, caller: caller, resource: .common) {

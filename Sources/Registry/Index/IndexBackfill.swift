@@ -1,3 +1,4 @@
+import Logging
 import Numbering
 import Paxos
 import Replication
@@ -13,16 +14,18 @@ package final class IndexBackfill: Sendable {
     private static let versionPage: UInt64 = 64
 
     private let records: Records
+    private let logger: Logger?
+    private let isDamaged: Atomic<Bool> = Atomic(false)
     private let isIncomplete: Atomic<Bool> = Atomic(false)
     private let hasCaughtUp: Atomic<Bool> = Atomic(false)
     /// The position of the stored mark.
     private let marked: Atomic<UInt64> = Atomic(0)
 
-    init(records: Records) {
-        self.records = records
+    init(records: Records, logger: Logger?) {
+        (self.records, self.logger) = (records, logger)
     }
 
-    /// Whether older acts may still be missing from the index.
+    /// Whether rows are known to be missing from the index.
     var isBehind: Bool { isIncomplete.load(ordering: .relaxed) }
 
     /// Whether the index is known to have every row.
@@ -44,7 +47,7 @@ package final class IndexBackfill: Sendable {
             guard ContinuousClock.now < deadline else { throw ScanStop() }
             try await Task.sleep(for: .milliseconds(1))
         }
-        guard isDone else { throw .unavailable(.overloaded) }
+        guard isDone else { throw isDamaged.load(ordering: .relaxed) ? .unreadable : .unavailable(.overloaded) }
     }
 
     /// Returns the row that says that a store's log is covered through a position.
@@ -92,20 +95,14 @@ package final class IndexBackfill: Sendable {
         // A record that changes moves to the end of the log, so the end is fixed only once it is in sight.
         var end: UInt64?
         repeat {
-            let page = await records.stored.changes(after: position, limit: records.hasRoom ? Self.pageSize : 1)
-            if records.hasRoom {
-                var rows: Set<[UInt8]> = []
-                for entry in page.entries {
-                    guard let found = await self.rows(of: entry.register) else {
-                        isIncomplete.store(true, ordering: .relaxed)
-                        return false
-                    }
-                    rows.formUnion(found)
-                }
-                await save(Array(rows), through: page.next)
-                // The disk may have filled meanwhile.
-                position = marked.load(ordering: .relaxed)
+            let page = await records.stored.changes(after: position, limit: records.hasRoom ? Self.pageSize : 20)
+            guard let rows = await rows(of: page) else {
+                isIncomplete.store(true, ordering: .relaxed)
+                return false
             }
+            await save(rows, through: page.next)
+            // A full disk takes no mark, but most pages need no rows either.
+            if await marked.load(ordering: .relaxed) >= page.next ? true : hasAll(rows) { position = page.next }
             if !page.hasMore { end = end ?? page.head }
             isIncomplete.store(position < end ?? .max, ordering: .relaxed)
             guard position < end ?? .max else {
@@ -118,7 +115,27 @@ package final class IndexBackfill: Sendable {
 
     private var start: Timestamp { records.now.adding(days: -AdministrationLog.longestDays) }
 
+    private func hasAll(_ rows: [[UInt8]]) async -> Bool {
+        await records.stored.reading { view in rows.allSatisfy { view.index(prefix: $0, from: $0).row == $0 } }
+    }
+
     /// Returns `nil` if the store is damaged.
+    private func rows(of page: FeedPage) async -> [[UInt8]]? {
+        var rows: Set<[UInt8]> = []
+        for entry in page.entries {
+            guard let found = await self.rows(of: entry.register) else {
+                if !isDamaged.exchange(true, ordering: .relaxed) {
+                    logger?.error(
+                        "a record's history is damaged, so this node can't find legal holds; replace the node"
+                    )
+                }
+                return nil
+            }
+            rows.formUnion(found)
+        }
+        return Array(rows)
+    }
+
     private func rows(of register: ScannedRegister) async -> [[UInt8]]? {
         let key = register.key
         guard ActRow.Kind(key) != nil, let type = Redaction.recordType(of: key) else { return [] }

@@ -45,7 +45,7 @@ extension Registers {
         Scan(self, from: [UInt8]()) { view, cursor, limit in
             let (keys, next) = view.keys(withContent: isWanted, from: cursor, limit: limit)
             return (keys, limit, next)
-        }.inSteps(of: 20_000)
+        }
     }
 }
 

@@ -14,6 +14,7 @@ struct EndpointGrowthTests {
         "GET /v1/snapshots/latest by a carrier": "The answer has every record.",
         "GET /v1/snapshots/latest by an administrator": "The answer has every record.",
         "POST /v1/mergers by an administrator": "It lists the blocks and customers that move.",
+        "an account's erasure": "Its email address can be in any record or version.",
         "DELETE /v1/customers/{id} by a carrier": "Its warning reads the latest 200 ports of each side, and no more.",
     ]
 
@@ -43,6 +44,11 @@ struct EndpointGrowthTests {
                         await core.registry.orders.waitForJobs()
                     }
                 }
+            }
+            let user = "/v1/accounts/user0@customer.example"
+            try await samples.api.must(.patch, user, as: core.administratorToken, #"{"disabled": true}"#)
+            try await growth.measure("an account's erasure", at: core.registers) {
+                try await samples.api.must(.post, user + "/erase?dryRun=true", as: core.administratorToken)
             }
         }
         let faults = growth.faults(excusing: Self.reasons)

@@ -40,6 +40,30 @@ struct PageGrowthTests {
         #expect(faults.isEmpty, "\(faults.joined(separator: "\n"))")
     }
 
+    @Test("An account's erasure is reviewed without a whole search, shows its progress, and then its outcome")
+    func longErasure() async throws {
+        let web = try await WebFixture(limits: RegistryFixture.smallLimits)
+        try await web.core.grow(by: 2)
+        let mail = try #require(MailAddress("user0@customer.example"))
+        let (registry, caller) = (web.core.registry, web.core.verizonCaller)
+        let user = try #require(
+            registry.records.tables.accounts.all(in: .everybody(nil)).first { $0.record.mail == mail }?.record.customer
+        )
+        _ = try await registry.customers.remove(user, RegistryFixture.request("remove", caller)).done()
+        let review = try await web.post("/erase/review", as: .ocnManager, ["kind": "account", "record": mail.text]).text
+        #expect(review.contains("and any other records with the email address"), "\(review)")
+
+        let form = try #require(PageForm.all(in: review, at: "").first { $0.action == "/erase" })
+        #expect(try await web.post("/erase", as: .ocnManager, form.values).status == 303)
+        var page = ""
+        repeat {
+            page = try await web.ask(.get, "/erase", as: .ocnManager).text
+        } while page.contains("versions searched")
+        #expect(page.contains("Your last erasure") && page.contains("Erased data from 2 versions"), "\(page)")
+        #expect(!page.contains(mail.text))
+        #expect(try await !web.ask(.get, "/erase", as: .systemAdministrator).text.contains("Your last erasure"))
+    }
+
     @Test("A search that stops early finds what an index knows, and never says that nothing matches")
     func lateInTheAlphabet() async throws {
         let web = try await WebFixture(limits: RegistryFixture.smallLimits)
@@ -56,7 +80,8 @@ struct PageGrowthTests {
         #expect(!inside.contains("No customers match") && inside.contains("Not all customers have been searched"))
         let next = try #require(inside.firstMatch(of: /href="([^"]*)" rel="next"/)?.1)
         #expect(try await page(PageForm.unescaped(String(next))).contains("Customer 1238"))
-        #expect(try await page("/lookup?q=omer+1238").contains("too many to search them all"))
+        #expect(try await page("/lookup?q=tomer+1238").contains("too many to search them all"))
+        #expect(try await !page("/lookup?q=012-555-0123").contains("too many to search them all"))
 
         let (last, caller) = (RegistryFixture.number("+14153000479"), web.core.verizonCaller)
         let changes = try NumberChanges(["tags": "rare", "cnam": "ZEBRA"])

@@ -42,6 +42,26 @@ struct IndexBackfillTests {
         #expect(registers.rowCount - before < 10)
     }
 
+    @Test("A full disk keeps holds from being listed only if their rows are missing", arguments: [true, false])
+    func fullDisk(lacksRows: Bool) async throws {
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a")).done()
+        _ = try await fixture.registry.numbers.lock(
+            number,
+            .legalHold,
+            RegistryFixture.request("h", fixture.administrator)
+        ).done()
+        _ = await fixture.registry.administration.backfill.catchUp {}
+        let missing = [IndexPrefix.backfilledThrough] + (lacksRows ? [.pastHold] : [])
+        let (registry, registers) = await upgraded { row in missing.contains { row.hasPrefix($0.rawValue) } }
+        registers.setDiskFull(true)
+        var turns = 0
+        let isDone = await registry.administration.backfill.catchUp {
+            turns += 1
+            if turns > 20 { throw CancellationError() }
+        }
+        #expect(isDone == !lacksRows)
+    }
+
     @Test("Its removed customers can be erased by reference")
     func customers() async throws {
         var draft = CustomerDraft()

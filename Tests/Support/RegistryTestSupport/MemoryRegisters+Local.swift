@@ -58,7 +58,7 @@ extension MemoryRegisters {
     }
 
     public func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
-        storedKeys(withContent: isWanted)
+        MemoryView(node: self).keys(withContent: isWanted, from: [], limit: .max).keys
     }
 
     func acceptances(after position: UInt64, limit: Int)
@@ -68,10 +68,5 @@ extension MemoryRegisters {
         let later = store.positions.filter { $0.value > position }.sorted { $0.value < $1.value }.prefix(limit)
         noteRows(later.count)
         return (later.map { ($0.value, $0.key) }, min(store.lastPosition, state.withLock { $0.settledThrough }))
-    }
-
-    func storedKeys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool) -> [RegisterKey] {
-        noteRows(localStore.registers.count)
-        return localStore.registers.filter { $0.value.contains { $0.content.withUnsafeBytes(isWanted) } }.keys.sorted()
     }
 }

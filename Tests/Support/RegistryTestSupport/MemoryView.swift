@@ -25,7 +25,13 @@ struct MemoryView: LocalView {
     func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool, from cursor: [UInt8], limit: Int)
         -> (keys: [RegisterKey], next: [UInt8]?)
     {
-        (node.storedKeys(withContent: isWanted), nil)
+        let store = node.localStore
+        let rest = store.registers.keys.filter { !$0.bytes.lexicographicallyPrecedes(cursor) }.sorted()
+        node.noteRows(min(limit, rest.count))
+        let wanted = rest.prefix(limit).filter { key in
+            store.registers[key, default: []].contains { $0.content.withUnsafeBytes(isWanted) }
+        }
+        return (wanted, rest.dropFirst(limit).first?.bytes)
     }
 
     func acceptances(after position: UInt64, limit: Int)

@@ -10,6 +10,11 @@ struct ErasurePages: Sendable {
     let erasures: Erasures
     /// A dry-run version of the erasure service, used to preview what would be erased.
     let dryRun: Erasures
+    private let longErasures: LongErasures = LongErasures()
+
+    init(erasures: Erasures, dryRun: Erasures) {
+        (self.erasures, self.dryRun) = (erasures, dryRun)
+    }
 
     private enum Kind: String, CaseIterable {
         case number
@@ -47,7 +52,8 @@ struct ErasurePages: Sendable {
 
     private func review(_ request: PageRequest) async throws -> Response {
         try await request.failing({ try await page(request, problem: $0) }) {
-            let (kind, record, report) = try await Self.erase(request, with: dryRun)
+            let (kind, record, erase) = try await Self.erasure(request, with: dryRun)
+            let report = try await erase { _ in false }.value(request.site)
             let customer = kind == .customer ? CustomerID(record) : nil
             let known = try customer.flatMap { request.site.customers.known($0, caller: try request.person()) }
             let heading = known.flatMap { $0.isErased ? nil : $0.choice } ?? record
@@ -63,11 +69,23 @@ struct ErasurePages: Sendable {
 
     private func confirm(_ request: PageRequest) async throws -> Response {
         try await request.failing({ try await page(request, problem: $0) }) {
-            let (_, _, report) = try await Self.erase(request, with: erasures)
-            let notice =
-                report.subjects.isEmpty
-                ? "There was nothing left to erase." : "Erased data from \(Self.counts(report))."
-            return request.redirect("/erase", notice: notice)
+            let erase = try await Self.erasure(request, with: erasures).erase
+            guard let answer = await longErasures.run(for: try request.person(), erase) else {
+                return request.redirect("/erase")
+            }
+            return request.redirect("/erase", notice: Self.outcome(try answer.value(request.site)))
+        }
+    }
+
+    private func model(of progress: LongErasures.Progress, _ site: Site) -> Model {
+        switch progress {
+        case .searched(let versions): return ["searched": CountWords.grouped(versions)]
+        case .ended(let answer):
+            do {
+                return ["outcome": Self.outcome(try answer.value(site))]
+            } catch {
+                return ["failure": AlertModel.make(error)]
+            }
         }
     }
 
@@ -84,8 +102,12 @@ struct ErasurePages: Sendable {
         if let review {
             model["review"] = review
         } else {
+            model["long"] = longErasures.progress(for: try request.person()).map { self.model(of: $0, request.site) }
             model["erasable"] = try await ErasableRecords(erasures: erasures, request: request).model()
-            if case .done(let held, _) = await erasures.holds.list(caller: try request.person()), !held.isEmpty {
+            model["isIndexing"] = erasures.holds.isIndexing
+            if !erasures.holds.isIndexing,
+                case .done(let held, _) = await erasures.holds.list(caller: try request.person()), !held.isEmpty
+            {
                 model["holds"] =
                     [
                         "size": CountWords.counted(held.count, "number"),
@@ -98,36 +120,37 @@ struct ErasurePages: Sendable {
     }
 
     /// `record` names what was erased. For a customer it is the ID, so that a confirmation erases what was reviewed.
-    private static func erase(_ request: PageRequest, with erasures: Erasures) async throws -> (
-        Kind, record: String, ErasureReport
+    private static func erasure(_ request: PageRequest, with erasures: Erasures) async throws -> (
+        Kind, record: String, erase: LongErasures.Erase
     ) {
-        guard let kind = request.form["kind"].flatMap(Kind.init(rawValue:)), var text = request.form["record"] else {
+        guard let kind = request.form["kind"].flatMap(Kind.init(rawValue:)), let text = request.form["record"] else {
             throw Explanation.field("record", "is required")
         }
         var command = try request.command()
         command.overridesHold = request.form.flag("overrideHold")
-        let answer: Answer<ErasureReport>
         switch kind {
         case .number:
             request.country.reading = NationalReading([text], request)
             guard let number = try? request.site.configuration.api.number(text) else {
                 throw Explanation.field("record", "must be a telephone number")
             }
-            answer = await erasures.erase(number, command)
+            return (kind, text, { [command] _ in await erasures.erase(number, command) })
         case .customer:
             let name = try await ErasableRecords(erasures: erasures, request: request).customer(named: text)
-            text = name.text
-            answer = await erasures.erase(name, command)
+            return (kind, name.text, { [command] in await erasures.erase(name, command, watcher: $0) })
         case .portOrder:
             guard let id = Identifier(uuid: text) else {
                 throw Explanation.field("record", "must be a port order's ID")
             }
-            answer = await erasures.erase(portOrder: id, command)
+            return (kind, text, { [command] _ in await erasures.erase(portOrder: id, command) })
         case .account:
             guard let mail = MailAddress(text) else { throw Explanation.field("record", "must be an email address") }
-            answer = await erasures.erase(account: mail, command)
+            return (kind, text, { [command] in await erasures.erase(account: mail, command, watcher: $0) })
         }
-        return (kind, text, try answer.value(request.site))
+    }
+
+    private static func outcome(_ report: ErasureReport) -> String {
+        report.subjects.isEmpty ? "There was nothing left to erase." : "Erased data from \(counts(report))."
     }
 
     /// Summarizes what an erasure affects, such as "3 versions, 1 account, 12 other records".
@@ -135,7 +158,8 @@ struct ErasurePages: Sendable {
         var counts = [(report.versions, "version")]
         if report.accounts > 0 { counts.append((report.accounts, "account")) }
         if report.otherRecords > 0 { counts.append((report.otherRecords, "other record")) }
-        return counts.map { count, noun in "\(count) \(noun)\(count == 1 ? "" : "s")" }.joined(separator: ", ")
+        return counts.map(CountWords.counted).joined(separator: ", ")
+            + (report.lacksOtherRecords ? ", and any other records with the email address" : "")
     }
 }
 

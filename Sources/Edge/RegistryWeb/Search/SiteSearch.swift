@@ -41,7 +41,9 @@ struct SiteSearch: Sendable {
             Group(title: "Blocks", results: blocks(text, request)),
             Group(title: "Ports", results: await ports(text, request), all: "/ports" + query + "&view=all"),
         ]
-        guard groups.contains(where: { !$0.results.isEmpty || !$0.isComplete }) else { return nil }
+        // Digits are meant as a number, whose own page or error says more than a search that stopped early.
+        let isName = text.count(where: \.isLetter) > text.count(where: \.isNumber)
+        guard groups.contains(where: { !$0.results.isEmpty || isName && !$0.isComplete }) else { return nil }
         let (numbers, areAll) = await holdings(text, request).outcome
         groups.append(Group(title: "Numbers", results: numbers, all: "/numbers" + query, isComplete: areAll))
         return [

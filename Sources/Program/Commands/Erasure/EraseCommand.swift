@@ -36,8 +36,14 @@ struct EraseOptions: ParsableArguments {
                 $0.overridesHold = overrideHold
             }
             let question = "Erase \(what)\(overrideHold ? ", despite any legal hold" : "")? This can't be undone."
-            try await confirmation.review(resultOf: erase.request(key, id: request.id), client, asking: question)
-            let report = try await erase(key, id: request.id)
+            let delay = isSlow ? "The node is still searching its records for email addresses" : nil
+            try await confirmation.review(
+                resultOf: erase.request(key, id: request.id),
+                client,
+                asking: question,
+                delay: delay
+            )
+            let report = try await Terminal.explaining(delay: delay) { try await erase(key, id: request.id) }
             RecordPrinter("versions", columns: [], output).show(report)
             if report.erased.isEmpty { Terminal.say("There is nothing left for you to erase.") }
             if report.remainingVersions > 0 {

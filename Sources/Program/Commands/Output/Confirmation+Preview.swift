@@ -52,6 +52,7 @@ extension Confirmation {
         resultOf request: ClientRequest,
         _ client: RegistryClient,
         asking question: String,
+        delay: String? = nil,
         more: () async throws -> [String] = { [] }
     ) async throws {
         try await review(question, isDryRun: client.configuration.isDryRun) {
@@ -59,7 +60,8 @@ extension Confirmation {
             guard !client.configuration.isDryRun else { return try await more() }
             var request = request
             request.askForDryRun()
-            return try await LossReport.lines(ofDryRun: client.value(request)) + more()
+            let result = try await Terminal.explaining(delay: delay) { try await client.value(request) }
+            return try await LossReport.lines(ofDryRun: result) + more()
         }
     }
 }

@@ -28,6 +28,21 @@ package enum Terminal {
     /// Writes to standard error as it is. A reader that has left, such as `head`, must not crash the command.
     package static func show(_ text: String) { try? FileHandle.standardError.write(contentsOf: Data(text.utf8)) }
 
+    /// Says every five seconds what `work` is waiting for.
+    package static func explaining<Value>(delay reason: String?, _ work: () async throws -> Value) async rethrows
+        -> Value
+    {
+        let reports = Task {
+            guard let reason else { return }
+            for seconds in stride(from: 5, to: .max, by: 5) {
+                try await Task.sleep(for: .seconds(5))
+                say("\(reason) (\(seconds) s).")
+            }
+        }
+        defer { reports.cancel() }
+        return try await work()
+    }
+
     package static func complain(_ text: String) {
         say("e164: \(text)")
     }

@@ -21,18 +21,8 @@ final class ErasureSweeper: Sendable {
     private struct State {
         var isRunning = false
         var isStopped = false
-        var nextPurge = ContinuousClock.now
-        /// Whether the listed erasures have waited their turn. After a restart, they may have done so many times.
-        var hasWaited = true
+        var schedule = PurgeSchedule()
     }
-
-    /// The maximum number of records that one purge removes from the store's files.
-    private static let purgeLimit = 100_000
-    /// The wait after a purge, as a multiple of how long the purge took. This limits purging to a few percent of the
-    /// node's time.
-    private static let restFactor = 20
-    /// A purge rewrites the whole index. So a store of more bytes than this collects a day's erasures for one purge.
-    private static let largeStore: UInt64 = 256 << 20
 
     private let store: Store
     private let logger: Logger
@@ -47,7 +37,7 @@ final class ErasureSweeper: Sendable {
     /// Starts a pass in the background, unless one is running or the last purge was too recent.
     func wake() {
         let mustStart = state.withLock { state in
-            guard !state.isRunning, !state.isStopped, state.nextPurge <= .now else { return false }
+            guard !state.isRunning, !state.isStopped, !state.schedule.isResting(at: .now) else { return false }
             state.isRunning = true
             return true
         }
@@ -80,10 +70,11 @@ final class ErasureSweeper: Sendable {
     private func sweep() {
         guard !isStopped, !store.isDiskNearlyFull else { return }
         let jobs = rewriteHistories()
-        guard isDue(jobs), !isStopped, !store.hasCheckpoint else { return }
+        let isDue = state.withLock { $0.schedule.isDue(records: jobs.count, storeBytes: store.fileBytes, at: .now) }
+        guard isDue, !isStopped, !store.hasCheckpoint else { return }
         guard store.hasRoomToPurge else {
             logger.warning("erased data remains in this node's files until there is enough disk space to rewrite them")
-            state.withLock { $0.nextPurge = .now + .seconds(60) }
+            state.withLock { $0.schedule.rest(until: .now + .seconds(60)) }
             return
         }
         let start = ContinuousClock.now
@@ -103,25 +94,8 @@ final class ErasureSweeper: Sendable {
         guard !done.isEmpty, store.markPurged(done.map { ($0.key, $0.version) }) else { return }
         store.forgetIndex(done.map(\.row))
         let duration = ContinuousClock.now - start
-        state.withLock { state in
-            state.nextPurge = .now + min(duration * Self.restFactor, .seconds(3_600))
-            // A full list has left erasures behind that have waited too.
-            state.hasWaited = jobs.count >= Self.purgeLimit
-        }
+        state.withLock { $0.schedule.notePurge(of: jobs.count, lasting: duration, at: .now) }
         logger.notice("erased data was purged from this node's files", metadata: ["record.count": "\(done.count)"])
-    }
-
-    private func isDue(_ jobs: [Job]) -> Bool {
-        let isLarge = !jobs.isEmpty && store.fileBytes > Self.largeStore
-        return state.withLock { state in
-            guard !jobs.isEmpty else {
-                state.hasWaited = false
-                return false
-            }
-            guard isLarge, !state.hasWaited, jobs.count < Self.purgeLimit else { return true }
-            (state.hasWaited, state.nextPurge) = (true, .now + .seconds(86_400))
-            return false
-        }
     }
 
     /// Rewrites the history of each listed record, and returns the records whose files still need a purge.
@@ -147,7 +121,7 @@ final class ErasureSweeper: Sendable {
             }
             store.forgetIndex(finished)
             last = rows.count == 256 ? rows.last : nil
-        } while last != nil && jobs.count < Self.purgeLimit && !isStopped
+        } while last != nil && jobs.count < PurgeSchedule.limit && !isStopped
         return jobs
     }
 
