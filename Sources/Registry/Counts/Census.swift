@@ -16,20 +16,32 @@ struct Census: Sendable {
         }
     }
 
-    /// Calls `body` with the first value and the entries of each part in ranges that the census was taken for. A part
-    /// has numbers of only one block.
-    func forEachPart(in ranges: [ClosedRange<UInt64>], _ body: (UInt64, ArraySlice<ThousandCount.Entry>) -> Void) {
-        for range in ranges {
-            for counts in table.counts(in: range) {
-                for count in counts {
-                    var rest = count.entries[...]
-                    while let part = rest.first?.part {
-                        let entries = count.cuts.isEmpty ? rest : rest.prefix { $0.part == part }
-                        let first = count.values.lowerBound + UInt64(part)
-                        if range.contains(first) { body(first, entries) }
-                        rest = rest[entries.endIndex...]
-                    }
+    /// Adds up ranges that the census was taken for, and returns a sum for each stretch of them.
+    ///
+    /// `add` gets the first value and the entries of each part, which has numbers of only one block. An `edition` lets
+    /// sums be kept, so `add` must then be the same for every caller with that type of sum.
+    func sums<Sum: Sendable>(
+        in ranges: [ClosedRange<UInt64>],
+        edition: Int?,
+        from zero: Sum,
+        _ add: (inout Sum, UInt64, ArraySlice<ThousandCount.Entry>) -> Void
+    ) -> [Sum] {
+        func sum(of stretch: ThousandTable.Stretch, in range: ClosedRange<UInt64>) -> Sum {
+            var sum = zero
+            for count in stretch.counts {
+                var rest = count.entries[...]
+                while let part = rest.first?.part {
+                    let entries = count.cuts.isEmpty ? rest : rest.prefix { $0.part == part }
+                    let first = count.values.lowerBound + UInt64(part)
+                    if range.contains(first) { add(&sum, first, entries) }
+                    rest = rest[entries.endIndex...]
                 }
+            }
+            return sum
+        }
+        return ranges.flatMap { range in
+            table.stretches(in: range).map { stretch in
+                edition.map { stretch.sum(edition: $0) { sum(of: stretch, in: range) } } ?? sum(of: stretch, in: range)
             }
         }
     }

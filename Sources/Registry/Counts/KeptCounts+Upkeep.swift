@@ -50,10 +50,13 @@ extension KeptCounts {
             let (now, position) = (records.now, state.withLock { $0.position })
             let (due, unsaved) = await records.stored.reading { [self] _ in
                 let table = state.withLock { $0.table }
-                let unsaved = table.counts(in: Census.everything).joined().filter {
-                    !$0.isSaved && $0.isCurrent(at: now)
-                }
-                return (self.due(in: [Census.everything], of: table, unsettled: [], at: now), unsaved.map(\.thousand))
+                let unsaved = table.stretches(in: Census.everything).filter { !$0.standing(at: now).isSaved }.lazy
+                    .flatMap(\.counts).filter {
+                        !$0.isSaved && $0.isCurrent(at: now)
+                    }
+                return (
+                    self.due(in: [Census.everything], of: table, unsettled: [], at: now), Array(unsaved.map(\.thousand))
+                )
             }
             for part in unsaved.parts(of: 500) { try await save(part) }
             for try await counts in recounts(of: due, at: { [records] in records.now }).within(rows: .max) {

@@ -28,8 +28,8 @@ package final class KeptCounts: Sendable {
 
     /// Brings the counts of some ranges up to date. Work that is cut short is not lost, and the next call goes on.
     ///
-    /// - Parameter carrier: The only carrier whose counts must be right, so that the others' changes cost it little.
-    /// - Throws: `ScanStop` if the log or the records have more than `budget` rows to read, or the client has left.
+    /// With a `carrier`, only that one's counts are right, so that the others' changes cost it little. This throws
+    /// if the log or the records have more than `budget` rows to read, or the client has left.
     func census(of ranges: [ClosedRange<UInt64>], carrier: OCN?, budget: Int) async throws(ScanStop) -> Census {
         var unsettled: Set<UInt64> = []
         for try await thousands in changes.within(rows: budget) { unsettled.formUnion(thousands) }
@@ -55,14 +55,17 @@ package final class KeptCounts: Sendable {
         in ranges: [ClosedRange<UInt64>],
         carrier: OCN?,
         budget: Int,
-        where isWanted: @escaping @Sendable (ThousandCount.Entry) -> Bool = { _ in true }
+        where isWanted: @escaping @Sendable (OCN?, NumberState) -> Bool = { _, _ in true }
     ) async throws(ScanStop) -> Int {
         let census = try await census(of: ranges, carrier: carrier, budget: budget)
         return await records.stored.reading { _ in
+            let sums = census.sums(in: ranges, edition: 0, from: [OCN?: [NumberState: Int]]()) { sum, _, entries in
+                for entry in entries { sum[entry.ocn, default: [:]][entry.state, default: 0] += Int(entry.count) }
+            }
             var total = 0
-            census.forEachPart(in: ranges) { _, entries in
-                for entry in entries where carrier ?? entry.ocn == entry.ocn && isWanted(entry) {
-                    total += Int(entry.count)
+            for sum in sums {
+                for (ocn, states) in carrier.map({ [$0: sum[$0] ?? [:]] }) ?? sum {
+                    for (state, count) in states where isWanted(ocn, state) { total += count }
                 }
             }
             return total
@@ -72,7 +75,7 @@ package final class KeptCounts: Sendable {
     /// The share of the known thousands whose counts are up to date, in percent.
     package func progress() async -> Int {
         await records.stored.reading { [self, now = records.now] _ in
-            let counts = state.withLock { $0.table }.counts(in: Census.everything).joined()
+            let counts = state.withLock { $0.table }.stretches(in: Census.everything).lazy.flatMap(\.counts)
             return counts.count { $0.isCurrent(at: now) } * 100 / (counts.count + 1)
         }
     }
@@ -105,10 +108,14 @@ package final class KeptCounts: Sendable {
     {
         let edges = Self.edges(of: ranges)
         var due: [UInt64: ThousandCount] = [:]
-        for counts in ranges.flatMap(table.counts) {
+        let doubtful = Set((Array(edges.keys) + unsettled).map { $0 / 1_000 })
+        for stretch in ranges.flatMap(table.stretches) {
             // Under +1, every block is whole thousands, and the directory has none of them.
-            let blocks = self.blocks(among: counts)
-            for var count in counts {
+            let blocks = self.blocks(among: stretch.counts)
+            guard let million = stretch.counts.first.map({ $0.thousand / 1_000 }),
+                !blocks.isEmpty || doubtful.contains(million) || !stretch.standing(at: now).isCurrent
+            else { continue }
+            for var count in stretch.counts {
                 let needed =
                     edges.isEmpty && blocks.isEmpty
                     ? [] : (edges[count.thousand] ?? []) + (blocks[count.thousand] ?? [])

@@ -37,9 +37,9 @@ extension Numbers {
             ranges = ranges.filter { $0.overlaps(bounds) }.map { $0.clamped(to: bounds) }
         }
         let (state, isBounded) = (query.state, query.carriers != nil || !query.hidden.isEmpty)
-        let total = try? await counts.total(in: ranges, carrier: query.ocn, budget: 5 * ListTotal.limit) { entry in
-            state ?? entry.state == entry.state
-                && (!isBounded || query.covers(entry.ocn))
+        let total = try? await counts.total(in: ranges, carrier: query.ocn, budget: 5 * ListTotal.limit) { ocn, found in
+            state ?? found == found
+                && (!isBounded || query.covers(ocn))
         }
         return total.map { ListTotal(count: $0) }
     }

@@ -46,6 +46,19 @@ public struct Utilization: Hashable, Sendable {
         }
     }
 
+    /// Adds the counts of other numbers. Neither has been closed yet.
+    func adding(_ other: Utilization) -> Utilization {
+        var sum = self
+        sum.assigned += other.assigned
+        sum.intermediate += other.intermediate
+        sum.reserved += other.reserved
+        sum.aging += other.aging
+        sum.administrative += other.administrative
+        sum.outsideBlocks += other.outsideBlocks
+        sum.assignedInBlocks += other.assignedInBlocks
+        return sum
+    }
+
     /// Sets the capacity and computes how many numbers are available.
     mutating func close(capacity: Int) {
         self.capacity = capacity

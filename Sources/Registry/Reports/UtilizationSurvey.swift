@@ -7,6 +7,10 @@ struct UtilizationSurvey: Sendable {
         var utilization = Utilization()
         var added = 0
 
+        fileprivate static func + (one: Count, other: Count) -> Count {
+            Count(utilization: one.utilization.adding(other.utilization), added: one.added + other.added)
+        }
+
         fileprivate mutating func add(_ entry: ThousandCount.Entry, isInBlock: Bool) {
             utilization.add(Int(entry.count), in: entry.state, isInBlock: isInBlock)
             if entry.isGrowth { added += Int(entry.count) }
@@ -18,30 +22,28 @@ struct UtilizationSurvey: Sendable {
 
     /// Counts each carrier's numbers in some ranges, or only those of one carrier.
     func byCarrier(in ranges: [ClosedRange<UInt64>], only wanted: OCN?) -> [OCN: Count] {
-        var counts: [OCN: Count] = [:]
-        census.forEachPart(in: ranges) { first, entries in
+        let sums = census.sums(in: ranges, edition: holders.edition, from: [OCN: Count]()) { counts, first, entries in
             let holder = holders.holder(ofValue: first)
             for entry in entries {
-                guard let ocn = entry.ocn, ocn == wanted ?? ocn else { continue }
-                counts[ocn, default: Count()].add(entry, isInBlock: holder == ocn)
+                if let ocn = entry.ocn { counts[ocn, default: Count()].add(entry, isInBlock: holder == ocn) }
             }
         }
-        return counts
+        if let wanted { return [wanted: sums.compactMap { $0[wanted] }.reduce(Count(), +)] }
+        return sums.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
     }
 
     /// Counts the numbers in some ranges, except those of some carriers and in some parts.
     func all(in ranges: [ClosedRange<UInt64>], besides hidden: Set<OCN> = [], outside parts: [BlockPrefix] = [])
         -> Count
     {
-        var count = Count()
-        census.forEachPart(in: ranges) { first, entries in
+        let edition = hidden.isEmpty && parts.isEmpty ? holders.edition : nil
+        return census.sums(in: ranges, edition: edition, from: Count()) { count, first, entries in
             guard !parts.contains(where: { $0.numbers.values.contains(first) }) else { return }
             let isInBlock = holders.holder(ofValue: first).map(hidden.contains) == false
             for entry in entries where hidden.isEmpty || entry.ocn.map(hidden.contains) != true {
                 count.add(entry, isInBlock: isInBlock)
             }
-        }
-        return count
+        }.reduce(Count(), +)
     }
 }
 

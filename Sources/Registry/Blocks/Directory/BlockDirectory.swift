@@ -17,9 +17,14 @@ final class BlockDirectory: Sendable {
     private let replaced = Mutex(ReplacedBlocks())
     /// The carriers whose ranges have each LRN.
     let lrnUsers = LRNUsers()
+    private let changes: Atomic<Int> = Atomic(0)
+
+    /// It grows after each change of any block, so what is derived from the blocks can be kept until then.
+    var edition: Int { changes.load(ordering: .acquiring) }
 
     /// Applies a chosen version, unless a newer one is present.
     func note(_ block: BlockListing, version: UInt64) {
+        defer { changes.add(1, ordering: .releasing) }
         guard block.prefix.isRange else { return coCodes.note(block, version: version) }
         map.withLock { map in
             let former = map.entries[block.prefix]

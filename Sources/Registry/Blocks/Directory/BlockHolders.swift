@@ -3,6 +3,8 @@ import Wire
 
 /// Who holds the blocks of any country. It needs no store, so a reader's thread can use it.
 struct BlockHolders: Sendable {
+    /// These holders have every change through this edition of the directory.
+    let edition: Int
     private let directory: BlockDirectory
     /// The +1 area codes, by their three digits.
     private var areas: [COCodeHolders.Area?] = Array(repeating: nil, count: 1_000)
@@ -10,6 +12,7 @@ struct BlockHolders: Sendable {
     /// Loads the blocks of the +1 area codes that share numbers with some ranges.
     init(_ records: Records, in ranges: [ClosedRange<UInt64>]) async {
         directory = records.tables.blocks
+        edition = directory.edition
         for range in ranges where range.overlaps(12_000_000_000...19_999_999_999) {
             let values = range.clamped(to: 12_000_000_000...19_999_999_999)
             for code in Int(values.lowerBound / 10_000_000 % 1_000)...Int(values.upperBound / 10_000_000 % 1_000)
