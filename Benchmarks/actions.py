@@ -86,6 +86,15 @@ def processor_seconds(pid: int) -> float:
     return time.clock_gettime(~pid << 3 | 2)
 
 
+def wait_for_rest(pid: int) -> None:
+    """Waits until the node has counted its new numbers, which it starts within ten seconds."""
+    while True:
+        before = processor_seconds(pid)
+        time.sleep(12)
+        if processor_seconds(pid) - before < 0.6:
+            return
+
+
 def reads(visitor: Visitor, more: list[str]) -> Iterator[tuple[str, Cost]]:
     """Every page that the visitor's navigation offers, and then the searches and lists."""
     sidebar = visitor.send("GET", "/help").partition('<li class="entry')[2].partition("</nav>")[0]

@@ -67,9 +67,9 @@ struct SampleRecords {
     }
 
     /// Half of the CO codes belong to a single carrier. The others are split among ten carriers, one thousands-block
-    /// each.
+    /// each, and the first of those carriers holds the code.
     private func blocks(_ areaCode: UInt16, _ exchange: UInt16) -> [(RegisterKey, Version)] {
-        let digits: [UInt8?] = exchange.isMultiple(of: 2) ? [nil] : (0...9).map { $0 }
+        let digits: [UInt8?] = exchange.isMultiple(of: 2) ? [nil] : [nil] + (0...9).map { $0 }
         return digits.compactMap { digit in
             guard
                 let prefix = BlockPrefix(
