@@ -101,10 +101,8 @@ struct NodeMetrics: Sendable {
     }
 
     private var storeBytes: UInt64? {
-        let files = FileManager.default
-        return (try? files.subpathsOfDirectory(atPath: data))?.reduce(0) { sum, file in
-            let size = (try? files.attributesOfItem(atPath: data + "/" + file))?[.size] as? NSNumber
-            return sum + (size?.uint64Value ?? 0)
+        (try? FileManager.default.subpathsOfDirectory(atPath: data))?.reduce(0) { sum, file in
+            sum + (Directory.size(ofEntry: data + "/" + file) ?? 0)
         }
     }
 

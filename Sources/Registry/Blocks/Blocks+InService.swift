@@ -36,6 +36,7 @@ extension Blocks {
         where isWanted: (TelephoneNumber) -> Bool = { _ in true }
     ) async -> TelephoneNumber? {
         for await rows in records.registers.scan(index: RegistryIndex.holdings(of: carrier, digits: range.commonDigits))
+            .inSteps(of: 32)
             .whole
         {
             let numbers = rows.compactMap { RegistryIndex.read($0)?.number }.filter { range.contains($0) }

@@ -2,6 +2,12 @@ import Glibc
 
 /// Directory operations for a store.
 package enum Directory {
+    /// Foundation's attributes are far slower, because they include the name of the file's owner.
+    package static func size(ofEntry path: String) -> UInt64? {
+        var status = stat()
+        return lstat(path, &status) == 0 ? UInt64(status.st_size) : nil
+    }
+
     /// Syncs a directory, so that a file that was created or renamed in it survives a crash (safety rule 25).
     static func sync(_ path: String) throws(StoreError) {
         let directory = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)

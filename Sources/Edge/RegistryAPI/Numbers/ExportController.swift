@@ -17,7 +17,7 @@ struct ExportController: Controller {
         _ query: Model<API.NumberExportQuery>
     ) async throws(Problem) -> Reply<API.Unparsed> {
         let caller = try call.identifiedCaller()
-        var holdings = try HoldingsQuery(query.filters, call.configuration, limit: records.limits.pageSize)
+        var holdings = try HoldingsQuery(query.filters, call.configuration, limit: records.limits.exportStep)
         holdings.asOf = query.asOf
         let wantsLines = call.request.headers[.accept]?.contains("application/x-ndjson") ?? false
         let format = query.format ?? (wantsLines ? .ndjson : .csv)

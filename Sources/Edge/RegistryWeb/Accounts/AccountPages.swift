@@ -32,7 +32,10 @@ struct AccountPages: Sendable {
             guard !words.isEmpty else { return true }
             let texts = [account.name, account.mail.text, account.role.label, account.ocn.map(site.carrier) ?? ""]
             let text = texts.joined(separator: " ").lowercased()
-            return words.allSatisfy { text.contains($0) }
+            // Only letters outside ASCII can be written in several ways, and comparing characters is far slower.
+            return words.allSatisfy {
+                $0.utf8.allSatisfy { $0 < 0x80 } ? Array(text.utf8).contains(run: Array($0.utf8)) : text.contains($0)
+            }
         }
         let filter: (@Sendable (AccountRecord) -> Bool)? = words.isEmpty ? nil : matches
         let read: SortedList<Versioned<AccountRecord>>.Reader = { cursor, limit, _ in

@@ -186,7 +186,7 @@ struct HoldingsPages: Sendable {
             from: String?.none
         ) {
             cursor in
-            let (entries, next) = try await read(cursor, site.records.limits.pageSize, false)
+            let (entries, next) = try await read(cursor, site.records.limits.exportStep, false)
             let rows = entries.map { entry in
                 names.map { columns.stored($0, of: entry) }
             }
