@@ -8,6 +8,8 @@ struct HoldingsFilters {
     private let beginning: [UInt8]
     private let text: SearchText?
     private var lists: [NumberRows]
+    /// After this many rounds through the lists, the caller gets to check its budget.
+    private static let mostRounds: Int = 32
 
     /// Creates the filters for a query. Indexed filters other than the one that drives the scan are read from `view`,
     /// and the number of rows read is added to `cost`.
@@ -46,11 +48,17 @@ struct HoldingsFilters {
             let next = text.next(from: digits)
             guard next == digits else { return next }
         }
-        for place in lists.indices {
-            let next = lists[place].first(from: digits, &cost)
-            guard next == digits else { return next }
+        // The caller's rows can be all of a carrier's numbers, so the sparser lists first look for a number that they share.
+        var candidate = digits
+        for _ in 0..<Self.mostRounds {
+            let start = candidate
+            for list in lists {
+                guard let next = list.first(from: candidate, &cost) else { return nil }
+                candidate = next
+            }
+            if candidate == start { break }
         }
-        return digits
+        return candidate
     }
 }
 
