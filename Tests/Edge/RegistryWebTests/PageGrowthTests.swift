@@ -51,7 +51,7 @@ struct PageGrowthTests {
         )
         _ = try await registry.customers.remove(user, RegistryFixture.request("remove", caller)).done()
         let review = try await web.post("/erase/review", as: .ocnManager, ["kind": "account", "record": mail.text]).text
-        #expect(review.contains("and any other records with the email address"), "\(review)")
+        #expect(review.contains("will also be removed from any other record"), "\(review)")
 
         let form = try #require(PageForm.all(in: review, at: "").first { $0.action == "/erase" })
         #expect(try await web.post("/erase", as: .ocnManager, form.values).status == 303)
@@ -62,6 +62,28 @@ struct PageGrowthTests {
         #expect(page.contains("Your last erasure") && page.contains("Erased data from 2 versions"), "\(page)")
         #expect(!page.contains(mail.text))
         #expect(try await !web.ask(.get, "/erase", as: .systemAdministrator).text.contains("Your last erasure"))
+    }
+
+    @Test("An administrator's search for two words reads the rows of those words, not of every number")
+    func twoWords() async throws {
+        var limits = RegistryFixture.limits
+        limits.examinedRows = 1_000
+        let web = try await WebFixture(limits: limits)
+        let (numbers, caller) = (web.core.registry.numbers, web.core.verizonCaller)
+        let first = RegistryFixture.number("+14153000000")
+        let order = Order(operation: .allocate, selection: .range(first: first, count: 1_200))
+        _ = try await web.core.registry.orders.place(order, RegistryFixture.request("all", caller))
+        for step in 0..<400 {
+            let changes = try NumberChanges(["cnam": step == 399 ? "RED FOX" : ["RED HEN", "OLD FOX"][step % 2]])
+            let number = try #require(first.advanced(by: 3 * step))
+            _ = try await numbers.update(number, changes: changes, RegistryFixture.request("name-\(step)", caller))
+                .done()
+        }
+        #expect(
+            try await web.ask(.get, "/numbers?q=red+fox", as: .systemAdministrator).text.contains(
+                "/numbers/+14153001197"
+            )
+        )
     }
 
     @Test("A search that stops early finds what an index knows, and never says that nothing matches")
@@ -80,7 +102,15 @@ struct PageGrowthTests {
         #expect(!inside.contains("No customers match") && inside.contains("Not all customers have been searched"))
         let next = try #require(inside.firstMatch(of: /href="([^"]*)" rel="next"/)?.1)
         #expect(try await page(PageForm.unescaped(String(next))).contains("Customer 1238"))
-        #expect(try await page("/lookup?q=tomer+1238").contains("too many to search them all"))
+        // What the index finds comes first, so the list that follows must start over instead of repeating it.
+        var (path, found) = (String?.some("/people?q=user9"), [[Substring]]())
+        while let current = path {
+            let text = try await page(current, as: .ocnManager)
+            found.append(Set(text.matches(of: /user9\d*@customer/).map(\.output)).sorted())
+            path = text.firstMatch(of: /href="([^"]*)" rel="next"/).map { PageForm.unescaped(String($0.1)) }
+        }
+        #expect(found.count == 2 && found[0].count == 5 && found[1] == found[0], "\(found)")
+        #expect(try await page("/lookup?q=omer+1238").contains("too many to search them all"))
         #expect(try await !page("/lookup?q=012-555-0123").contains("too many to search them all"))
 
         let (last, caller) = (RegistryFixture.number("+14153000479"), web.core.verizonCaller)

@@ -122,7 +122,7 @@ struct CommandLineTests {
         let command = Process()
         command.executableURL = URL(fileURLWithPath: TestCluster.binary)
         command.arguments = ["number", "import", "/nonexistent"]
-        command.standardError = try #require(FileHandle(forWritingAtPath: "/dev/full"))
+        command.standardError = try FileHandle(forWritingTo: URL(fileURLWithPath: "/dev/full"))
         try command.run()
         command.waitUntilExit()
         #expect(command.terminationReason == .exit && command.terminationStatus == 1)

@@ -62,6 +62,7 @@ struct ErasurePages: Sendable {
                 "kind": kind.rawValue, "record": record, "heading": heading, "kept": kind.kept,
                 "version": "\(report.baseVersion)", "hasData": !subjects.isEmpty, "counts": Self.counts(report),
                 "items": subjects.map { ["text": $0.details] as Model }, "hasRemaining": report.remainingVersions > 0,
+                "lacksOthers": report.lacksOtherRecords,
             ]
             return try await page(request, review: review)
         }
@@ -159,7 +160,6 @@ struct ErasurePages: Sendable {
         if report.accounts > 0 { counts.append((report.accounts, "account")) }
         if report.otherRecords > 0 { counts.append((report.otherRecords, "other record")) }
         return counts.map(CountWords.counted).joined(separator: ", ")
-            + (report.lacksOtherRecords ? ", and any other records with the email address" : "")
     }
 }
 

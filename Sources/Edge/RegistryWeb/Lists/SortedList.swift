@@ -27,6 +27,9 @@ struct SortedList<Item: Sendable>: Sendable {
     /// The most entries that a page loads from the store in order to sort them.
     static var sortLimit: Int { 1_000 }
 
+    /// How long a thorough search tries to fill one page.
+    private static var thoroughTime: Duration { .seconds(2) }
+
     /// The query parameters that say where in the list a page is.
     static var place: Set<String> { ["cursor", "back", "page"] }
 
@@ -58,7 +61,8 @@ struct SortedList<Item: Sendable>: Sendable {
 
     /// One page of a stored list, and the model around its rows. `count` is called only for a list of several pages.
     ///
-    /// If a search stops before its first page is full, `likely` adds what an index finds further on.
+    /// A search starts with a quick look. If that stops before the page is full, `likely` adds what an index finds
+    /// further on, and the page offers a thorough search, which starts over and lists each match in its place.
     func page(
         _ request: PageRequest,
         isReversible: Bool = false,
@@ -78,15 +82,23 @@ struct SortedList<Item: Sendable>: Sendable {
             return page(of: items, request)
         }
         let cursor = request.query["cursor"]
-        var (items, next) = try await read(cursor, pageSize, isReversible && request.query["sort"] == "-" + natural)
+        let isReversed = isReversible && request.query["sort"] == "-" + natural
+        let isQuick = cursor == nil && request.query["thorough"] == nil
+        var (items, next) = try await read(cursor, pageSize, isReversed)
+        let end = ContinuousClock.now + Self.thoroughTime
+        while !isQuick, let start = next, items.count < pageSize, .now < end, !Reading.isAbandoned {
+            let more = try await read(start, pageSize - items.count, isReversed)
+            (items, next) = (items + more.items, more.next)
+        }
         let isSearch = !request.query.query(without: Self.place.union(["sort"])).isEmpty
         let isCutShort = isSearch && next != nil && items.count < pageSize
-        if isCutShort, cursor == nil { items += await likely(items).prefix(pageSize - items.count) }
+        if isCutShort, isQuick { items += await likely(items).prefix(pageSize - items.count) }
         if total == nil, cursor != nil || next != nil { total = try await count() }
         var known = total ?? ListTotal(count: items.count)
         if !known.isExact { known.count = max(known.count, items.count) }
         var model = frame(known, shown: items.count, next: next, isReversible: isReversible, request)
         model["stoppedAmong"] = isCutShort ? noun + "s" : ""
+        if isCutShort, isQuick { (model["more"], model["thorough"]) = ("", address(request, adding: "thorough=1")) }
         // Only a search that has looked everywhere may say that nothing matches.
         model["hasNone"] = items.isEmpty && next == nil && cursor == nil
         model["hasNoMore"] = items.isEmpty && next == nil && cursor != nil
@@ -160,7 +172,7 @@ struct SortedList<Item: Sendable>: Sendable {
         return [
             "heads": heads, "total": total.words(noun), "shown": "\(shown)", "position": "",
             "isPartial": shown < total.count, "hasEntries": shown > 0,
-            "hasNone": shown == 0, "hasNoMore": false, "stoppedAmong": "",
+            "hasNone": shown == 0, "hasNoMore": false, "stoppedAmong": "", "thorough": "",
             "sortLimit": isRefused ? CountWords.grouped(Self.sortLimit) : "", "first": "", "previous": "", "more": "",
             "csv": address(request, adding: "format=csv"), "xlsx": address(request, adding: "format=xlsx"),
         ]
@@ -185,6 +197,6 @@ extension ListTotal {
     func words(_ noun: String) -> String {
         if isExact { return CountWords.counted(count, noun) }
         if count > Self.limit { return "More than " + CountWords.counted(shownCount, noun) }
-        return count == 0 ? "Not counted" : "At least " + CountWords.counted(count, noun)
+        return count == 0 ? "None found yet" : "At least " + CountWords.counted(count, noun)
     }
 }

@@ -30,7 +30,8 @@ struct LookUpPages: Sendable {
             let isDoubtful = NationalReading([text], request)?.isDoubtful ?? false
             return request.redirect("/numbers/\(number)" + (isDoubtful ? "?typed=" + text.percentEncoded : ""))
         } catch {
-            if let results = await search.results(for: text, request) {
+            let isName = text.contains(where: \.isLetter) && !isMeantAsNumber(text)
+            if let results = await search.results(for: text, isName: isName, request) {
                 return request.page("search", title: "Search results", results)
             }
             // Text that names nothing else is used to search the caller's inventory or the available vanity numbers.

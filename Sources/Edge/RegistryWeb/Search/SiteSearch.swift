@@ -29,7 +29,9 @@ struct SiteSearch: Sendable {
     }
 
     /// Returns the model of the results page, or `nil` if the text matches nothing, or only numbers.
-    func results(for text: String, _ request: PageRequest) async -> Model? {
+    ///
+    /// Unless the text `isName`, the number's own page or error says more than a search that stopped early.
+    func results(for text: String, isName: Bool, _ request: PageRequest) async -> Model? {
         guard (2...100).contains(text.count), text.contains(where: { $0.isLetter || $0.isNumber }) else { return nil }
         let query = "?q=" + text.percentEncoded
         let carriers = carriers(text, request)
@@ -41,8 +43,6 @@ struct SiteSearch: Sendable {
             Group(title: "Blocks", results: blocks(text, request)),
             Group(title: "Ports", results: await ports(text, request), all: "/ports" + query + "&view=all"),
         ]
-        // Digits are meant as a number, whose own page or error says more than a search that stopped early.
-        let isName = text.count(where: \.isLetter) > text.count(where: \.isNumber)
         guard groups.contains(where: { !$0.results.isEmpty || isName && !$0.isComplete }) else { return nil }
         let (numbers, areAll) = await holdings(text, request).outcome
         groups.append(Group(title: "Numbers", results: numbers, all: "/numbers" + query, isComplete: areAll))
