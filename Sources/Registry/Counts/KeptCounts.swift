@@ -156,8 +156,9 @@ package final class KeptCounts: Sendable {
         Scan(records.stored, from: due[...]) { [self] view, due, limit in
             var (rest, results, rows) = (due, [ThousandCount](), 0)
             let (position, now) = (state.withLock { $0.position }, time())
+            var holdings = carrier.map { HeldThousands(of: $0, in: view) }
             while rows < limit, var count = rest.popFirst() {
-                rows += ThousandCount.seekCost
+                rows += 1
                 // The upkeep or another request may have been here since.
                 if let known = state.withLock({ [thousand = count.thousand] in $0.table[thousand] }),
                     known.isCurrent(at: now),
@@ -167,7 +168,7 @@ package final class KeptCounts: Sendable {
                     continue
                 }
                 count.position = position
-                if let carrier, !count.hasNumbers(of: carrier, in: view) {
+                if holdings?.hasNumber(startingWith: count.digits, cost: &rows) == false {
                     count.entries = []
                 } else {
                     rows += count.count(in: view, at: now)

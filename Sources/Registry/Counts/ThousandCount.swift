@@ -21,7 +21,7 @@ struct ThousandCount: Sendable {
     /// Numbers allocated within this many days (six months) count as growth.
     private static let growthDays: Int = 182
     /// The cost of finding the first record, as a number of rows.
-    static let seekCost: Int = 50
+    private static let seekCost: Int = 50
 
     /// The numbers' value, without the last three digits.
     let thousand: UInt64
@@ -40,12 +40,7 @@ struct ThousandCount: Sendable {
     var values: ClosedRange<UInt64> { thousand * 1_000...thousand * 1_000 + 999 }
 
     /// What the numbers start with.
-    private var digits: String { thousand == 0 ? "" : "\(thousand)" }
-
-    func hasNumbers(of carrier: OCN, in view: any LocalView) -> Bool {
-        let prefix = RegistryIndex.holdings(of: carrier, digits: digits)
-        return view.index(prefix: prefix, from: prefix).row != nil
-    }
+    var digits: String { thousand == 0 ? "" : "\(thousand)" }
 
     func isCurrent(at now: Timestamp) -> Bool { changedAt <= position && period.contains(now) }
 
@@ -54,7 +49,7 @@ struct ThousandCount: Sendable {
         var counted = self
         (counted.entries, counted.period, counted.isSaved) = ([], .epoch ..< .latest, false)
         let (empty, prefix) = (counted, RegisterKeys.numberPrefix(digits))
-        var rows = 0
+        var rows = Self.seekCost
         let rest = view.skim(prefix: prefix, after: RegisterKey(prefix), limit: 2_000) { _, content in
             rows += 1
             counted.add(content, at: now)
