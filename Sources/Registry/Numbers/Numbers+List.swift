@@ -57,6 +57,15 @@ extension Numbers {
         }
     }
 
+    /// How many numbers an export should list at a time.
+    ///
+    /// A step should be short, because a thread with a lookup to answer may wait for a processor until it ends. But a
+    /// search of several carriers has much to do at the start of each step.
+    package func exportStep(for query: HoldingsQuery, caller: Caller) -> Int {
+        let isPlain = caller.enforcedBoundary == nil && query.carriers == nil && query.text == nil && query.tag == nil
+        return (query.ocn ?? caller.ocn) != nil || isPlain ? 32 : records.limits.pageSize
+    }
+
     /// Checks a query as `refusalOfListing` does, and replaces a customer's reference with the customer's ID.
     func refusalOfSearch(_ query: inout HoldingsQuery, caller: Caller) async -> Refusal? {
         if let refusal = refusalOfListing(&query, caller: caller) { return refusal }

@@ -21,9 +21,6 @@ public struct RegistryLimits: Hashable, Sendable {
     public var lookUpSize = 10_000
     /// The maximum number of entries on a page of a list.
     public var pageSize = 1_000
-    /// The numbers that an export reads and writes in one step. A step must be short, because a thread that has a lookup
-    /// to answer waits for a processor until the step ends.
-    package var exportStep: Int = 32
     /// The maximum size of an order that runs while the client waits.
     public var orderSize = 10_000
     /// The maximum size of an order that runs as a job.

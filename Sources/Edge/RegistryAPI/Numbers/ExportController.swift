@@ -17,7 +17,8 @@ struct ExportController: Controller {
         _ query: Model<API.NumberExportQuery>
     ) async throws(Problem) -> Reply<API.Unparsed> {
         let caller = try call.identifiedCaller()
-        var holdings = try HoldingsQuery(query.filters, call.configuration, limit: records.limits.exportStep)
+        var holdings = try HoldingsQuery(query.filters, call.configuration, limit: 1)
+        holdings.limit = numbers.exportStep(for: holdings, caller: caller)
         holdings.asOf = query.asOf
         let wantsLines = call.request.headers[.accept]?.contains("application/x-ndjson") ?? false
         let format = query.format ?? (wantsLines ? .ndjson : .csv)

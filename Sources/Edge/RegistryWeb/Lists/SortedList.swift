@@ -90,6 +90,7 @@ struct SortedList<Item: Sendable>: Sendable {
             let more = try await read(start, pageSize - items.count, isReversed)
             (items, next) = (items + more.items, more.next)
         }
+        if !isQuick, cursor == nil, next == nil, !isReversed { return page(of: items, request) }
         let isSearch = !request.query.query(without: Self.place.union(["sort"])).isEmpty
         let isCutShort = isSearch && next != nil && items.count < pageSize
         if isCutShort, isQuick { items += await likely(items).prefix(pageSize - items.count) }

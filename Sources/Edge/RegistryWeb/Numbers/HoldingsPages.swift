@@ -109,7 +109,7 @@ struct HoldingsPages: Sendable {
     }
 
     /// All query parameters that the page accepts.
-    static let address = filterNames.union(Table.place).union(["sort", HoldingsColumns.parameter])
+    static let address = filterNames.union(Table.place).union(["sort", "thorough", HoldingsColumns.parameter])
 
     private typealias Table = SortedList<Versioned<NumberRecord>>
 
@@ -177,7 +177,8 @@ struct HoldingsPages: Sendable {
     /// Streams every field or the shown columns of the matching numbers, in the format that imports accept.
     private func export(_ request: PageRequest, isWhole: Bool) async throws -> Response {
         let (site, caller) = (request.site, try request.person())
-        let read = reader(try await Self.filters(request.query, request, limit: 1), caller, site)
+        let filters = try await Self.filters(request.query, request, limit: 1)
+        let (read, step) = (reader(filters, caller, site), numbers.exportStep(for: filters, caller: caller))
         // Report a refusal as a page, before the download starts.
         _ = try await read(nil, 1, false)
         let columns = HoldingsColumns(request)
@@ -186,7 +187,7 @@ struct HoldingsPages: Sendable {
             from: String?.none
         ) {
             cursor in
-            let (entries, next) = try await read(cursor, site.records.limits.exportStep, false)
+            let (entries, next) = try await read(cursor, step, false)
             let rows = entries.map { entry in
                 names.map { columns.stored($0, of: entry) }
             }
