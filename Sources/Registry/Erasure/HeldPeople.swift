@@ -14,6 +14,7 @@ final class HeldPeople {
 
     init(_ holds: LegalHolds) async throws(RequestFailure) {
         self.holds = holds
+        try await holds.backfill.finish()
         guard await addNewHolds() else { throw .unavailable(.overloaded) }
     }
 

@@ -61,7 +61,8 @@ package final class IndexBackfill: Sendable {
         guard await catchUp(pausing: { try await Task.sleep(for: .milliseconds(5)) }) else { return }
         var nextPruning = records.now
         while (try? await Task.sleep(for: .seconds(10))) != nil {
-            // The store itself has indexed everything since.
+            // The store itself has indexed everything since, whatever a request that helped has last seen.
+            isIncomplete.store(false, ordering: .relaxed)
             let position = await records.stored.changes(after: marked.load(ordering: .relaxed), limit: 1).head
             await save([], through: position)
             if records.now >= nextPruning {
@@ -102,7 +103,8 @@ package final class IndexBackfill: Sendable {
             }
             await save(rows, through: page.next)
             // A full disk takes no mark, but most pages need no rows either.
-            if await marked.load(ordering: .relaxed) >= page.next ? true : hasAll(rows) { position = page.next }
+            let stored = marked.load(ordering: .relaxed)
+            if await stored >= page.next ? true : hasAll(rows) { position = max(page.next, stored) }
             if !page.hasMore { end = end ?? page.head }
             isIncomplete.store(position < end ?? .max, ordering: .relaxed)
             guard position < end ?? .max else {

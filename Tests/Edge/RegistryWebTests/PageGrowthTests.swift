@@ -51,7 +51,7 @@ struct PageGrowthTests {
         )
         _ = try await registry.customers.remove(user, RegistryFixture.request("remove", caller)).done()
         let review = try await web.post("/erase/review", as: .ocnManager, ["kind": "account", "record": mail.text]).text
-        #expect(review.contains("will also be removed from any other record"), "\(review)")
+        #expect(review.contains("will be removed from any other record"), "\(review)")
 
         let form = try #require(PageForm.all(in: review, at: "").first { $0.action == "/erase" })
         #expect(try await web.post("/erase", as: .ocnManager, form.values).status == 303)
@@ -61,6 +61,9 @@ struct PageGrowthTests {
         } while page.contains("versions searched")
         #expect(page.contains("Your last erasure") && page.contains("Erased data from 2 versions"), "\(page)")
         #expect(!page.contains(mail.text))
+        // Another node may have records that this one lacked, so the erasure can be repeated.
+        let again = try await web.post("/erase/review", as: .ocnManager, ["kind": "account", "record": mail.text]).text
+        #expect(again.contains("Erase this data"), "\(again)")
         #expect(try await !web.ask(.get, "/erase", as: .systemAdministrator).text.contains("Your last erasure"))
     }
 
@@ -110,6 +113,9 @@ struct PageGrowthTests {
             path = text.firstMatch(of: /href="([^"]*)" rel="next"/).map { PageForm.unescaped(String($0.1)) }
         }
         #expect(found.count == 2 && found[0].count == 5 && found[1] == found[0], "\(found)")
+        #expect(
+            try await !page("/people?q=user9&thorough=1&sort=-name", as: .ocnManager).contains("too long for that sort")
+        )
         #expect(try await page("/lookup?q=omer+1238").contains("too many to search them all"))
         #expect(try await !page("/lookup?q=012-555-0123").contains("too many to search them all"))
 

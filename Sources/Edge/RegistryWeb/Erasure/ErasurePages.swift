@@ -60,7 +60,8 @@ struct ErasurePages: Sendable {
             let subjects = ErasureRule.Subject.allCases.filter(report.subjects.contains)
             let review: Model = [
                 "kind": kind.rawValue, "record": record, "heading": heading, "kept": kind.kept,
-                "version": "\(report.baseVersion)", "hasData": !subjects.isEmpty, "counts": Self.counts(report),
+                "version": "\(report.baseVersion)", "hasData": !subjects.isEmpty || report.lacksOtherRecords,
+                "hasItems": !subjects.isEmpty, "counts": Self.counts(report),
                 "items": subjects.map { ["text": $0.details] as Model }, "hasRemaining": report.remainingVersions > 0,
                 "lacksOthers": report.lacksOtherRecords,
             ]

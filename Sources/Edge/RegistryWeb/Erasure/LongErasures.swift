@@ -20,7 +20,8 @@ final class LongErasures: Sendable {
     /// Returns an erasure's answer, or `nil` as soon as it turns out to be long.
     func run(for caller: Caller, _ erase: @escaping Erase) async -> Answer<ErasureReport>? {
         let (answers, sink) = AsyncStream<Answer<ErasureReport>>.makeStream()
-        latest.withLock { if case .ended = $0[caller.actor] { $0[caller.actor] = nil } }
+        // A failure stays, because the user may not have seen it yet.
+        latest.withLock { if case .ended(.done) = $0[caller.actor] { $0[caller.actor] = nil } }
         Task {
             let answer = await Reading.withoutClient {
                 await erase { [self] versions in
