@@ -29,7 +29,7 @@ struct ModelTests {
 
     @Test("So it does in the worlds that once failed", .deep)
     func pastFailuresInService() async throws {
-        try await runInService([1001, 1292, 2002, 4115, 4129, 71_112_039, 93_310_000, 415_668_026])
+        try await runInService([1001, 1292, 2002, 4115, 4129, 71_112_039, 93_310_000, 367_968_012, 415_668_026])
     }
 
     @Test("A freed number returns as it was, and only to its carrier", arguments: Budget.seeds(brief: 1, deep: 10))

@@ -19,6 +19,8 @@ struct PortModel {
     var holdUntil = Timestamp.epoch
     /// The earliest time at which silence counts as approval; `nil` if the losing carrier was not asked.
     var autoApproval: Timestamp?
+    /// The same once Port now has started an order, which it can on the morning of the day that the notice ends.
+    var earlyAutoApproval: Timestamp?
     var stop: Stop?
     /// Whether the carrier was told that its lock leaves this port pending.
     var outlastsLock = false
@@ -113,6 +115,7 @@ extension Oracle {
             }
         } else {
             port.autoApproval = now.adding(milliseconds: order == nil ? Self.oneBusinessDay : Self.fourBusinessDays)
+            if order != nil { port.earlyAutoApproval = now.adding(milliseconds: Self.fourBusinessDays - Time.day) }
         }
         numbers[number]?.port = port
     }
@@ -176,6 +179,10 @@ extension Oracle {
                 stop(number, by: exchange.party)
             } else if exchange.request.route.hasSuffix("/approve"), named?.contains(number) ?? true {
                 approve(number, exchange)
+            } else if exchange.request.route.hasSuffix("/now"), exchange.reply.isSuccess,
+                let early = numbers[number]?.port?.earlyAutoApproval
+            {
+                numbers[number]?.port?.autoApproval = early
             }
         }
     }
