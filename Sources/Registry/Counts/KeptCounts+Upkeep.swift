@@ -25,7 +25,7 @@ extension KeptCounts {
         state.withLock { [position] in $0.position = position }
     }
 
-    /// Runs until the task is canceled. It takes about a quarter of a core at most, and a hundredth on a busy node.
+    /// Runs until the task is canceled. It takes about a quarter of a core at most, and far less on a busy node.
     func run() async {
         var saved = await mark.load()
         repeat {
@@ -36,7 +36,7 @@ extension KeptCounts {
                 let seconds = max(0.05, (now - last.time) / .seconds(1))
                 let isBusy = Double(position) - Double(last.position) > Self.busyRate * seconds
                 last = (position, now)
-                try await Task.sleep(for: .milliseconds(isBusy ? 500 : 15))
+                try await Task.sleep(for: .milliseconds(isBusy ? 2_000 : 15))
             }
         } while (try? await Task.sleep(for: .seconds(10))) != nil
     }
