@@ -53,6 +53,9 @@ public final class AccountTable: Sendable {
 
     func users(of customer: CustomerID) -> [AccountRecord] { all(in: .users(customer)).map(\.record) }
 
+    /// The same without those that a merger has only linked to the customer.
+    func ownUsers(of customer: CustomerID) -> [AccountRecord] { users(of: customer).filter { $0.customer == customer } }
+
     /// Applies a chosen version unless a newer one is present.
     func note(_ record: AccountRecord, version: UInt64) {
         state.withLock { state in

@@ -57,8 +57,7 @@ package final class Restores: Sendable {
     }
 
     func load(from registers: any Registers) async {
-        var found: [ScannedRegister] = []
-        for await page in registers.scan(records: RegisterKeys.restorePrefix).whole { found += page }
+        let found = await registers.scan(records: RegisterKeys.restorePrefix).whole.collected()
         let prefix = RegisterKeys.restoreSourcePrefix
         let sources = found.map(\.key.text).filter { $0.hasPrefix(prefix) }.map { String($0.dropFirst(prefix.count)) }
         all.withLock { [found] in $0 = found.compactMap(Restore.init) }

@@ -64,8 +64,8 @@ extension Customers {
             for row in rows {
                 guard let id = CustomerID(String(decoding: row.dropFirst(start.count), as: UTF8.self)) else { continue }
                 // An account that has changed since the removal may have been enabled on purpose.
-                var isDoubtful = records.tables.accounts.users(of: id).contains {
-                    !$0.isDisabled && $0.customer == id && $0.updatedAt < local(id)?.record.updatedAt ?? .epoch
+                var isDoubtful = records.tables.accounts.ownUsers(of: id).contains {
+                    !$0.isDisabled && $0.updatedAt < local(id)?.record.updatedAt ?? .epoch
                 }
                 if !isDoubtful, recent.lexicographicallyPrecedes(row) {
                     isDoubtful = (try? await obstacle(toRemoving: id)) != nil
@@ -81,7 +81,7 @@ extension Customers {
         let refusal = try await obstacle(toRemoving: removed.id)
         // This ID marks the accounts that the removal has disabled.
         let mark = RequestID("removal-\(removed.updatedAt.millisecondsSinceEpoch)") ?? removed.provenance.requestID
-        let users = records.tables.accounts.users(of: removed.id).filter { $0.customer == removed.id }
+        let users = records.tables.accounts.ownUsers(of: removed.id)
         if refusal == nil {
             try await change(
                 users.filter { !$0.isDisabled },

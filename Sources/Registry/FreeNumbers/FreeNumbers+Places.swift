@@ -42,7 +42,7 @@ extension FreeNumbers {
             var origins: [TelephoneNumber: NumberOrigin] = [:]
             for number in numbers {
                 let code = records.tables.block(of: number)?.wholeCode
-                if let code, centers[code] == nil { centers[code] = Self.rateCenter(of: code, in: view) }
+                if let code, centers[code] == nil { centers[code] = .some(Self.rateCenter(of: code, in: view)) }
                 origins[number] = NumberOrigin(place: place(of: number), rateCenter: centers[code] ?? nil)
             }
             return origins
@@ -50,7 +50,7 @@ extension FreeNumbers {
     }
 
     /// All blocks of a CO code are in the same rate center, so any of them can tell.
-    private static func rateCenter(of code: BlockPrefix, in view: any LocalView) -> RateCenter?? {
+    private static func rateCenter(of code: BlockPrefix, in view: any LocalView) -> RateCenter? {
         for blocks in [[code], code.parts] {
             for case let accepted? in view.registers(blocks.map { RegisterKeys.key($0) }) {
                 if let center = (try? RecordCodec.decodeBlockListing(accepted.version.content))?.rateCenter {
@@ -58,7 +58,7 @@ extension FreeNumbers {
                 }
             }
         }
-        return .some(nil)
+        return nil
     }
 
     /// Returns the town of a number's CO code or, if that is unknown, the region of its area code.

@@ -45,10 +45,7 @@ extension MergerInventory {
         records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record
     }
 
-    /// The accounts of one of the old carrier's customers, without those that are only linked to it.
-    func users(of id: CustomerID) -> [AccountRecord] {
-        records.tables.accounts.users(of: id).filter { $0.customer == id }
-    }
+    func users(of id: CustomerID) -> [AccountRecord] { records.tables.accounts.ownUsers(of: id) }
 
     /// Whether one of the old carrier's customers has an enabled user who is not linked to the receiving carrier.
     func hasUnlinkedUser(_ id: CustomerID) -> Bool {

@@ -105,7 +105,7 @@ public struct ReportQuery: Hashable, Sendable {
     /// The `key` of the last row on the previous page.
     public var after: String?
     public var limit: Int
-    /// Whether to give up if the node has much left to count, as after an upgrade. The answer is then `overloaded`.
+    /// Whether to take the last counts if the node has much left to count. If it has none, the answer is `overloaded`.
     package var isImpatient = false
 
     public init(grouping: ReportGrouping, limit: Int) {
