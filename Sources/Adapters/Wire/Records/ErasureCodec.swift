@@ -117,11 +117,6 @@ extension ErasureRule.Subject: WireCoded {
         case .carrierNotes: 6
         }
     }
-
-    init?(wireCode: UInt64) {
-        guard let subject = Self.allCases.first(where: { $0.wireCode == wireCode }) else { return nil }
-        self = subject
-    }
 }
 
 extension ProtobufWriter {

@@ -87,16 +87,6 @@ extension BlockRequestRecord.State: WireCoded {
         case .withdrawn: 3
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .open
-        case 1: self = .granted
-        case 2: self = .refused
-        case 3: self = .withdrawn
-        default: return nil
-        }
-    }
 }
 
 extension RecordCodec {

@@ -75,9 +75,4 @@ extension BlockAvailability: WireCoded {
         case .withheld: 2
         }
     }
-
-    init?(wireCode: UInt64) {
-        guard let found = Self.allCases.first(where: { $0.wireCode == wireCode }) else { return nil }
-        self = found
-    }
 }

@@ -9,16 +9,6 @@ extension HookState: WireCoded {
         case .removed: 3
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .active
-        case 1: self = .paused
-        case 2: self = .gone
-        case 3: self = .removed
-        default: return nil
-        }
-    }
 }
 
 extension NumberEvent.Kind: WireCoded {
@@ -28,16 +18,6 @@ extension NumberEvent.Kind: WireCoded {
         case .release: 1
         case .port: 2
         case .update: 3
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .allocate
-        case 1: self = .release
-        case 2: self = .port
-        case 3: self = .update
-        default: return nil
         }
     }
 }

@@ -7,14 +7,6 @@ extension PortingPIN.Kind: WireCoded {
         case .chosen: 1
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .generated
-        case 1: self = .chosen
-        default: return nil
-        }
-    }
 }
 
 extension PortState: WireCoded {
@@ -31,21 +23,6 @@ extension PortState: WireCoded {
         case .expired: 8
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .idle
-        case 1: self = .cooling
-        case 2: self = .requested
-        case 3: self = .approved
-        case 4: self = .conflict
-        case 5: self = .completed
-        case 6: self = .rejected
-        case 7: self = .cancelled
-        case 8: self = .expired
-        default: return nil
-        }
-    }
 }
 
 extension PortSilence: WireCoded {
@@ -53,14 +30,6 @@ extension PortSilence: WireCoded {
         switch self {
         case .approves: 0
         case .refuses: 1
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .approves
-        case 1: self = .refuses
-        default: return nil
         }
     }
 }
@@ -72,16 +41,6 @@ extension PortParty: WireCoded {
         case .losing: 2
         case .subscriber: 3
         case .registry: 4
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 1: self = .gaining
-        case 2: self = .losing
-        case 3: self = .subscriber
-        case 4: self = .registry
-        default: return nil
         }
     }
 }
@@ -101,22 +60,6 @@ extension PortCause: WireCoded {
         case .gainingCarrierInactive: 10
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 1: self = .numberNotServed
-        case 2: self = .accountNumberMismatch
-        case 3: self = .postalCodeMismatch
-        case 4: self = .passcodeMismatch
-        case 5: self = .notAuthorised
-        case 6: self = .requestNotReceived
-        case 7: self = .notConfirmed
-        case 8: self = .dueDateMismatch
-        case 9: self = .general
-        case 10: self = .gainingCarrierInactive
-        default: return nil
-        }
-    }
 }
 
 extension PortOrderState: WireCoded {
@@ -130,20 +73,6 @@ extension PortOrderState: WireCoded {
         case .rejected: 5
         case .cancelled: 6
         case .expired: 7
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .placing
-        case 1: self = .requested
-        case 2: self = .approved
-        case 3: self = .moving
-        case 4: self = .completed
-        case 5: self = .rejected
-        case 6: self = .cancelled
-        case 7: self = .expired
-        default: return nil
         }
     }
 }

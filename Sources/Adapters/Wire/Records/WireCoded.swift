@@ -3,10 +3,17 @@ import Numbering
 /// Maps an enumeration's cases to their numbers in `proto/records.proto`.
 ///
 /// The wire codes never change, even if a case is renamed or reordered.
-protocol WireCoded {
+protocol WireCoded: CaseIterable, Sendable {
     var wireCode: UInt64 { get }
     /// Decodes a value, or returns `nil` for a code that only a newer release recognizes.
     init?(wireCode: UInt64)
+}
+
+extension WireCoded {
+    init?(wireCode: UInt64) {
+        guard let value = Self.allCases.first(where: { $0.wireCode == wireCode }) else { return nil }
+        self = value
+    }
 }
 
 extension Operation: WireCoded {
@@ -80,75 +87,12 @@ extension Operation: WireCoded {
         }
     }
 
+    /// Every record names several operations, and there are too many to search. A stored scope has one byte.
+    private static let byCode: [Operation?] = (0..<128).map { code in allCases.first { $0.wireCode == code } }
+
     init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .allocateNumber
-        case 1: self = .updateNumber
-        case 2: self = .releaseNumber
-        case 3: self = .importNumbers
-        case 4: self = .showNumber
-        case 5: self = .findNumbers
-        case 6: self = .readHistory
-        case 7: self = .listHoldings
-        case 8: self = .manageBlocks
-        case 9: self = .manageAreaCodes
-        case 10: self = .manageOCNs
-        case 11: self = .manageAPIKeys
-        case 12: self = .showCluster
-        case 13: self = .readChanges
-        case 14: self = .reserveNumber
-        case 15: self = .reclaimNumber
-        case 16: self = .suspendNumber
-        case 17: self = .resumeNumber
-        case 18: self = .lockNumber
-        case 19: self = .unlockNumber
-        case 20: self = .setIntermediate
-        case 21: self = .setAdministrative
-        case 22: self = .quarantineNumber
-        case 23: self = .takeOverNumber
-        case 24: self = .setRouting
-        case 25: self = .manageCertificates
-        case 26: self = .mergeCarriers
-        case 40: self = .manageAccounts
-        case 41: self = .inviteSubscriber
-        case 42: self = .logIn
-        case 43: self = .setPassword
-        case 44: self = .manageSessions
-        case 45: self = .readOutbox
-        case 46: self = .setContact
-        case 47: self = .verifyContact
-        case 48: self = .removeContact
-        case 49: self = .setPasskey
-        case 60: self = .setPIN
-        case 61: self = .clearPIN
-        case 62: self = .requestPort
-        case 63: self = .refusePIN
-        case 64: self = .handOverNumber
-        case 65: self = .approvePort
-        case 66: self = .rejectPort
-        case 67: self = .disputePort
-        case 68: self = .cancelPort
-        case 69: self = .restorePort
-        case 70: self = .resubmitPort
-        case 71: self = .completePort
-        case 72: self = .listPorts
-        case 73: self = .reversePort
-        case 76: self = .backUpCluster
-        case 80: self = .changeMembership
-        case 81: self = .manageHooks
-        case 100: self = .manageCustomers
-        case 101: self = .inviteCustomer
-        case 102: self = .listOwnNumbers
-        case 103: self = .setCustomerPIN
-        case 104: self = .requestBlock
-        case 120: self = .manageIdentityProvider
-        case 121: self = .assignMailDomains
-        case 122: self = .eraseData
-        case 123: self = .readRoutes
-        case 124: self = .managePolicy
-        case 125: self = .resolveFork
-        default: return nil
-        }
+        guard wireCode < Self.byCode.count, let operation = Self.byCode[Int(wireCode)] else { return nil }
+        self = operation
     }
 }
 
@@ -161,18 +105,6 @@ extension Role: WireCoded {
         case .systemAdministrator: 3
         case .customer: 4
         case .auditor: 5
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .carrier
-        case 1: self = .subscriber
-        case 2: self = .ocnManager
-        case 3: self = .systemAdministrator
-        case 4: self = .customer
-        case 5: self = .auditor
-        default: return nil
         }
     }
 }
@@ -190,20 +122,6 @@ extension NumberState: WireCoded {
         case .quarantined: 7
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .assigned
-        case 1: self = .available
-        case 2: self = .reserved
-        case 3: self = .suspended
-        case 4: self = .aging
-        case 5: self = .intermediate
-        case 6: self = .administrative
-        case 7: self = .quarantined
-        default: return nil
-        }
-    }
 }
 
 extension LineType: WireCoded {
@@ -216,17 +134,6 @@ extension LineType: WireCoded {
         case .nongeographic: 5
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 1: self = .mobile
-        case 2: self = .landline
-        case 3: self = .voip
-        case 4: self = .tollfree
-        case 5: self = .nongeographic
-        default: return nil
-        }
-    }
 }
 
 extension CollectCalls: WireCoded {
@@ -234,14 +141,6 @@ extension CollectCalls: WireCoded {
         switch self {
         case .allow: 1
         case .deny: 2
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 1: self = .allow
-        case 2: self = .deny
-        default: return nil
         }
     }
 }
@@ -266,27 +165,6 @@ extension ServiceIndicator: WireCoded {
         case .privateVirtualNetwork: 15
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 1: self = .ordinary
-        case 2: self = .hotel
-        case 3: self = .specialOperatorHandling
-        case 4: self = .pbxStation
-        case 5: self = .coinOrUnknown
-        case 6: self = .coin
-        case 7: self = .inmate
-        case 8: self = .relay
-        case 9: self = .cellularType1
-        case 10: self = .cellularType2
-        case 11: self = .cellularRoaming
-        case 12: self = .relayHotel
-        case 13: self = .relayRestricted
-        case 14: self = .privatePayStation
-        case 15: self = .privateVirtualNetwork
-        default: return nil
-        }
-    }
 }
 
 extension BusinessClass: WireCoded {
@@ -294,14 +172,6 @@ extension BusinessClass: WireCoded {
         switch self {
         case .residential: 1
         case .business: 2
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 1: self = .residential
-        case 2: self = .business
-        default: return nil
         }
     }
 }
@@ -323,24 +193,6 @@ extension CompanyType: WireCoded {
         case .unknown: 12
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 1: self = .rboc
-        case 2: self = .ico
-        case 3: self = .clec
-        case 4: self = .ulec
-        case 5: self = .cap
-        case 6: self = .wireless
-        case 7: self = .pcs
-        case 8: self = .ipes
-        case 9: self = .localReseller
-        case 10: self = .wirelessReseller
-        case 11: self = .general
-        case 12: self = .unknown
-        default: return nil
-        }
-    }
 }
 
 extension AreaCodeStatus: WireCoded {
@@ -348,14 +200,6 @@ extension AreaCodeStatus: WireCoded {
         switch self {
         case .open: 0
         case .closed: 1
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .open
-        case 1: self = .closed
-        default: return nil
         }
     }
 }
@@ -367,14 +211,6 @@ extension AreaCodeKind: WireCoded {
         case .nongeographic: 1
         }
     }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .geographic
-        case 1: self = .nongeographic
-        default: return nil
-        }
-    }
 }
 
 extension OneTimeCode.Purpose: WireCoded {
@@ -383,15 +219,6 @@ extension OneTimeCode.Purpose: WireCoded {
         case .invitation: 0
         case .passwordReset: 1
         case .contact: 2
-        }
-    }
-
-    init?(wireCode: UInt64) {
-        switch wireCode {
-        case 0: self = .invitation
-        case 1: self = .passwordReset
-        case 2: self = .contact
-        default: return nil
         }
     }
 }
