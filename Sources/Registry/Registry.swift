@@ -253,7 +253,7 @@ public final class Registry: Sendable {
         registers.observe(kinds: NewerData.tableKinds) { [newerData = records.newerData] key, accepted in
             newerData.check(key, accepted.version)
         }
-        registers.observe(kinds: [RegisterKind.block.rawValue]) {
+        registers.observe(kinds: [RegisterKind.block.letter]) {
             [weak deactivations, newerData = records.newerData] key, accepted in
             guard let block = newerData.noting(try? RecordCodec.decodeBlockListing(accepted.version.content)) else {
                 return
@@ -269,7 +269,9 @@ public final class Registry: Sendable {
         await numbers.counts.load()
         if let firstKey { await establish(firstKey, firstAccount) }
         tables.markLoaded()
-        for key in await deactivations.deactivating() where !RegisterKeys.isMerger(key) { deactivations.note(key) }
+        for key in await deactivations.deactivating() where RegisterKeys.kind(of: key) != .merger {
+            deactivations.note(key)
+        }
     }
 
     private func loadTables() async {

@@ -2,8 +2,8 @@ import Numbering
 import Paxos
 import Replication
 
-/// The kind of record that a register holds. The raw value is the first letter of the register's key.
-public enum RegisterKind: Character, CaseIterable, Sendable {
+/// The kind of record that a register holds. The raw value is the prefix of the register's key.
+public enum RegisterKind: String, CaseIterable, Sendable {
     case number = "n"
     case block = "b"
     case areaCode = "a"
@@ -23,6 +23,11 @@ public enum RegisterKind: Character, CaseIterable, Sendable {
     case charter = "h"
     case proposal = "t"
     case membershipAuthor = "l"
+    case portOrder = "qp"
+    case merger = "qm"
+    case portReversal = "qv"
+
+    package var letter: Character { rawValue[rawValue.startIndex] }
 }
 
 /// Converts between a record's own key and its register key. No other code knows the format of register keys.
@@ -102,13 +107,15 @@ public enum RegisterKeys {
     }
 
     public static func key(portOrder id: Identifier) -> RegisterKey {
-        RegisterKey(portOrderPrefix + id.base32.lowercased())
+        RegisterKey(prefix(.portOrder) + id.base32.lowercased())
     }
 
-    public static func key(merger id: Identifier) -> RegisterKey { RegisterKey(mergerPrefix + id.base32.lowercased()) }
+    public static func key(merger id: Identifier) -> RegisterKey {
+        RegisterKey(prefix(.merger) + id.base32.lowercased())
+    }
 
     public static func key(portReversal id: Identifier) -> RegisterKey {
-        RegisterKey(portReversalPrefix + id.base32.lowercased())
+        RegisterKey(prefix(.portReversal) + id.base32.lowercased())
     }
 
     public static func key(_ customer: CustomerID) -> RegisterKey { RegisterKey("f" + customer.description) }
@@ -149,15 +156,20 @@ public enum RegisterKeys {
 
     // MARK: - From keys
 
-    /// Returns the kind of record that a register key refers to, or `nil` if the key's first letter is unknown. The
-    /// rest of the key is not checked.
+    /// Returns the kind of record that a register key refers to, or `nil` if it holds none or one of a newer release. The
+    /// key is not checked beyond its prefix.
     public static func kind(of key: RegisterKey) -> RegisterKind? {
-        kinds[Int(key.kindByte)]
+        switch key.kindByte {
+        case UInt8(ascii: "q"): RegisterKind(rawValue: String(key.text.prefix(2)))
+        case UInt8(ascii: "w"): key == secretSeal ? nil : .hook
+        case UInt8(ascii: "p"): key == policy ? .policy : nil
+        default: kinds[Int(key.kindByte)]
+        }
     }
 
     /// A table of record kinds, indexed by a key's first byte. The lookup must be fast, because every node performs
     /// this lookup for every change.
-    private static let kinds = (0...UInt8.max).map { RegisterKind(rawValue: Character(Unicode.Scalar($0))) }
+    private static let kinds = (0...UInt8.max).map { RegisterKind(rawValue: String(Unicode.Scalar($0))) }
 
     /// Returns the telephone number in a register key, or `nil` for any other kind of key.
     public static func number(_ key: RegisterKey) -> TelephoneNumber? {
@@ -210,17 +222,16 @@ public enum RegisterKeys {
 
     /// Returns the port order ID in a register key, or `nil` for any other kind of key.
     public static func portOrder(_ key: RegisterKey) -> Identifier? {
-        guard key.text.hasPrefix(portOrderPrefix),
-            let id = Identifier(base32: key.text.dropFirst(portOrderPrefix.count)), self.key(portOrder: id) == key
-        else { return nil }
-        return id
+        read(key, .portOrder, { Identifier(base32: $0) }, { RegisterKeys.key(portOrder: $0) })
     }
 
     package static func isAuthorities(_ key: RegisterKey) -> Bool { key.kind == "v" && key.text.hasPrefix("v-") }
 
-    public static func isMerger(_ key: RegisterKey) -> Bool { key.text.hasPrefix(mergerPrefix) }
-
-    public static func isPortReversal(_ key: RegisterKey) -> Bool { key.text.hasPrefix(portReversalPrefix) }
+    /// Whether a register that holds no record is left out of backups. Memberships and nodes apply only to this cluster.
+    /// The key that encrypts webhook secrets must not be stored together with those secrets.
+    package static func staysInCluster(_ key: RegisterKey) -> Bool {
+        key.kind == "e" || key.kind == "v" && !isAuthorities(key) || key == secretSeal
+    }
 
     /// Returns the customer ID in a register key, or `nil` for any other kind of key.
     public static func customer(_ key: RegisterKey) -> CustomerID? {
@@ -229,17 +240,13 @@ public enum RegisterKeys {
 
     // MARK: - Prefixes, for scans
 
-    /// The key prefix of all port orders.
-    public static let portOrderPrefix = "qp"
-    public static let mergerPrefix = "qm"
-    public static let portReversalPrefix = "qv"
     public static let displacedPrefix = "x"
     public static let restorePrefix = "z"
     package static let restoreSourcePrefix: String = "z-"
     package static let routeClaimPrefix = "yr"
 
     /// The key prefix of all records of a kind.
-    public static func prefix(_ kind: RegisterKind) -> String { String(kind.rawValue) }
+    public static func prefix(_ kind: RegisterKind) -> String { kind.rawValue }
 
     /// The key prefix of all numbers that start with these digits, country code first.
     public static func numberPrefix(_ digits: some StringProtocol) -> String { "n" + digits }
@@ -252,14 +259,16 @@ public enum RegisterKeys {
 
     // MARK: - Details
 
-    /// Parses the text after a register key's first letter and checks that it is in canonical form.
+    /// Parses the text after a register key's prefix and checks that it is in canonical form.
     private static func read<Value>(
         _ key: RegisterKey,
         _ kind: RegisterKind,
         _ parse: (Substring) -> Value?,
         _ write: (Value) -> RegisterKey
     ) -> Value? {
-        guard self.kind(of: key) == kind, let value = parse(key.text.dropFirst()), write(value) == key else {
+        guard self.kind(of: key) == kind, let value = parse(key.text.dropFirst(kind.rawValue.count)),
+            write(value) == key
+        else {
             return nil
         }
         return value

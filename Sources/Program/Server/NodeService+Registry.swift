@@ -18,7 +18,7 @@ extension NodeService {
         }
         return try MessageDispatcher(configuration, logger: logger) { number in
             let content = replica.local(RegisterKeys.key(number))?.version.content
-            return content.flatMap { try? RecordCodec.decodeNumber($0) }?.type == .landline
+            return content.flatMap { try? NumberRecord(decoding: $0) }?.type == .landline
         }
     }
 

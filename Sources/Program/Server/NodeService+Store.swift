@@ -46,7 +46,7 @@ extension NodeService {
             )
         }
         if let version = store.chosenVersion(RegisterKeys.charter)?.version,
-            let charter = try? RecordCodec.decodeCharter(version.content)
+            let charter = try? Charter(decoding: version.content)
         {
             let company = recovered.membership?.member(configuration.nodeID)?.owner?.company
             try neededKeys.file.check(keyring, has: charter.keyNames(of: company))

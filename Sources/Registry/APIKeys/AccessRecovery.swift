@@ -95,7 +95,7 @@ extension APIKeys {
     ///
     /// Call this method before `Registry.start`, so that the tables don't have the key yet when it is reported.
     public func observeRecoveries(_ handler: @escaping @Sendable (APIKeyRecord) -> Void) {
-        records.registers.observe(kinds: [RegisterKind.apiKey.rawValue]) { [tables = records.tables] key, accepted in
+        records.registers.observe(kinds: [RegisterKind.apiKey.letter]) { [tables = records.tables] key, accepted in
             guard let id = RegisterKeys.apiKey(key), AccessRecovery.isRecovered(id),
                 // The node that takes the request may enter the key into its tables first.
                 accepted.version.number == 1 || tables.apiKey(id) == nil,

@@ -45,7 +45,7 @@ extension Accounts {
     ///
     /// Call this method before `Registry.start`, so that the tables don't have the reset yet when it is reported.
     package func observeAdministratorResets(_ handler: @escaping @Sendable (AccountRecord) -> Void) {
-        records.registers.observe(kinds: [RegisterKind.account.rawValue]) { [tables = records.tables] _, accepted in
+        records.registers.observe(kinds: [RegisterKind.account.letter]) { [tables = records.tables] _, accepted in
             guard let account = AccountRecord(content: accepted.version.content), account.role == .systemAdministrator,
                 let time = account.passwordResetAt
             else { return }

@@ -165,7 +165,7 @@ struct ActSearch {
         -> (old: (any StoredRecord)?, new: any StoredRecord)?
     {
         let number = row.version
-        guard let current = registers.local(key)?.version, let type = Redaction.recordType(of: key),
+        guard let current = registers.local(key)?.version, let type = RegisterKeys.recordType(of: key),
             current.number > number || row.lists(key, current)
         else { return nil }
         spent += 1

@@ -23,8 +23,10 @@ public struct FeaturesInUse: Hashable, Sendable {
             ("the policy", Self.level(under: RegisterKeys.policy.text, in: view) { (_: PolicyRecord) in true })
         )
         // A merger or a reversal is recorded before it changes any other record.
-        if has(RegisterKeys.mergerPrefix) { found.append(("carrier mergers", .third)) }
-        let reversals = Self.level(under: RegisterKeys.portReversalPrefix, in: view) { (_: PortReversalRecord) in true }
+        if has(RegisterKeys.prefix(.merger)) { found.append(("carrier mergers", .third)) }
+        let reversals = Self.level(under: RegisterKeys.prefix(.portReversal), in: view) { (_: PortReversalRecord) in
+            true
+        }
         found.append(("port reversals", reversals))
         if view.hasErasures { found.append(("erasure", .third)) }
         let plans = Self.level(under: RegisterKeys.prefix(.country), in: view) { (_: CountryRecord) in true }

@@ -1,6 +1,5 @@
 import Numbering
 import Synchronization
-import Wire
 
 /// The newest charter and proposals that this node has seen.
 final class CompanyTables: Sendable {
@@ -33,8 +32,7 @@ final class CompanyTables: Sendable {
 
     func proposal(_ id: String) -> Versioned<Proposal>? { knownProposals.withLock { $0[id] } }
 
-    func note(_ record: Charter?, _ version: UInt64) {
-        guard let record else { return }
+    func note(_ record: Charter, _ version: UInt64) {
         hasCharter.store(true, ordering: .releasing)
         knownCharter.withLock {
             guard $0?.entry.version ?? 0 < version else { return }
@@ -43,24 +41,12 @@ final class CompanyTables: Sendable {
         }
     }
 
-    func note(_ record: Proposal?, _ version: UInt64) {
-        guard let record else { return }
-        knownProposals.withLock {
-            if $0[record.id]?.version ?? 0 < version { $0[record.id] = Versioned(record, version: version) }
-        }
+    func note(_ record: Proposal, _ version: UInt64) {
+        knownProposals.withLock { _ = $0[record.id].keep(record, version) }
     }
 }
 
 extension Charter: AuditedRecord, PreviewedRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeCharter(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.companies.note(self, version) }
-
     var previewName: String { "member companies" }
 
     var auditedFields: [(name: String, value: String?)] {
@@ -73,26 +59,6 @@ extension Charter: AuditedRecord, PreviewedRecord {
             RecordFact(name: "carriers", items: companies.flatMap(\.carriers).map(\.description)),
         ]
     }
-}
-
-extension Proposal: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeProposal(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.companies.note(self, version) }
-}
-
-extension MembershipAuthor: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeMembershipAuthor(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
 }
 
 extension Sequence where Element: CustomStringConvertible {

@@ -1,6 +1,5 @@
 import Numbering
 import Synchronization
-import Wire
 
 /// The newest catalogs that this node has seen.
 final class FieldCatalogs: Sendable {
@@ -12,24 +11,12 @@ final class FieldCatalogs: Sendable {
         catalogs.withLock { $0.filter { $0.key != nil }.flatMap(\.value.record.fields) }
     }
 
-    func note(_ record: FieldCatalog?, _ version: UInt64) {
-        guard let record else { return }
-        catalogs.withLock {
-            if $0[record.ocn]?.version ?? 0 < version { $0[record.ocn] = Versioned(record, version: version) }
-        }
+    func note(_ record: FieldCatalog, _ version: UInt64) {
+        catalogs.withLock { _ = $0[record.ocn].keep(record, version) }
     }
 }
 
-extension FieldCatalog: StoredRecord, PreviewedRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeFieldCatalog(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.fields.note(self, version) }
-
+extension FieldCatalog: PreviewedRecord {
     var previewName: String { "custom fields" }
 
     func facts(for caller: Caller, at now: Timestamp) -> [RecordFact] {

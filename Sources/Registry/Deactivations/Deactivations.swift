@@ -106,7 +106,7 @@ public final class Deactivations: Sendable {
         if let version = records.registers.local(key)?.version { records.tables.note(key, version) }
         if open.step == .confirm {
             // A merger changes other records, which this node must know of before it waits for its older commands.
-            if RegisterKeys.isMerger(key) { try await mergers.sweep(after: key) }
+            if RegisterKeys.kind(of: key) == .merger { try await mergers.sweep(after: key) }
             await records.inFlight.drained()
         }
         let round = open.step == .fence ? open.round : 0

@@ -45,7 +45,7 @@ extension Erasures {
         total.lacksOtherRecords = !isComplete
         let own = Set(addresses.map { RegisterKeys.key($0) })
         let others = keys.filter { !own.contains($0) }
-        let kinds = Dictionary(grouping: others) { Redaction.recordType(of: $0).map { ObjectIdentifier($0) } }
+        let kinds = Dictionary(grouping: others) { RegisterKeys.recordType(of: $0).map { ObjectIdentifier($0) } }
         for batch in kinds.values.sorted(by: { $0[0] < $1[0] }).flatMap({ $0.parts(of: Records.batchSize) }) {
             // The search can also find a value that was accepted but never chosen. A value that was never chosen has no
             // record to erase, so the resulting refusal is ignored.
@@ -110,14 +110,14 @@ extension Erasures {
             ErasureReport
         >]
     {
-        if let type = Redaction.recordType(of: keys[0]) {
+        if let type = RegisterKeys.recordType(of: keys[0]) {
             return await remove(addresses, from: keys, type, check, caller)
         }
         let erased = await eraseJobs(keys, unlessHeld: check) { job in addresses.contains { $0.text == job.actor } }
         return erased.map { $0.answer.map { _ in ErasureReport(subjects: [.emailAddress]) } }
     }
 
-    private func remove<Record: StoredRecord & ErasableRecord>(
+    private func remove<Record: StoredRecord>(
         _ addresses: [MailAddress],
         from keys: [RegisterKey],
         _ type: Record.Type,

@@ -74,7 +74,7 @@ extension Erasures {
         return Array(zip(keys, await erase(keys, holdCheck(on: numbers))))
     }
 
-    private func isNeeded<Record: StoredRecord & ErasableRecord>(
+    private func isNeeded<Record: StoredRecord>(
         _ rules: [ErasureRule],
         _ key: RegisterKey,
         _ current: Version,

@@ -48,7 +48,7 @@ extension Erasures {
     ///   - check: Finds legal holds on other records, just before the write.
     ///   - scope: Chooses the erasure rules based on the current record and version, or refuses the erasure.
     /// - Returns: What was erased. If there was nothing to erase, nothing is written.
-    func eraseRecord<Record: StoredRecord & ErasableRecord>(
+    func eraseRecord<Record: StoredRecord>(
         _ key: RegisterKey,
         _ request: RegistryRequest,
         unlessHeld check: HoldCheck?,
@@ -58,7 +58,7 @@ extension Erasures {
     }
 
     /// Erases data from many records together, and returns the answers in the same order.
-    func eraseRecords<Record: StoredRecord & ErasableRecord>(
+    func eraseRecords<Record: StoredRecord>(
         _ keys: [RegisterKey],
         _ request: RegistryRequest,
         unlessHeld check: HoldCheck?,
@@ -100,7 +100,7 @@ extension Erasures {
         return answers.map { $0 ?? .unavailable(.overloaded) }
     }
 
-    private func erasure<Record: StoredRecord & ErasableRecord>(
+    private func erasure<Record: StoredRecord>(
         of key: RegisterKey,
         _ current: Version,
         isPrepared: inout Bool,
@@ -169,7 +169,7 @@ extension Erasures {
     }
 
     /// Determines what data the erasure rules would remove, and which of the rules have any effect.
-    func survey<Record: StoredRecord & ErasableRecord>(
+    func survey<Record: StoredRecord>(
         _ key: RegisterKey,
         _ current: Version,
         _ scope: ErasureScope,

@@ -14,7 +14,7 @@ extension Erasures {
     package func retention(period: @escaping @Sendable () -> Int?) -> BackgroundTask {
         let days: @Sendable () -> Int? = { [records] in records.upgradeNeeded(for: .third) == nil ? period() : nil }
         let prefixes = [
-            RegisterKeys.prefix(.number), RegisterKeys.portOrderPrefix, RegisterKeys.prefix(.customer),
+            RegisterKeys.prefix(.number), RegisterKeys.prefix(.portOrder), RegisterKeys.prefix(.customer),
             RegisterKeys.prefix(.session), RegisterKeys.prefix(.account),
         ]
         // Stagger the first pass by the node's place, so that the later nodes find nothing left to erase.

@@ -14,13 +14,13 @@ public struct Redaction: Sendable {
 
     public let rules: [ErasureRule]
     /// The type of the record. The value is `nil` after `erasedContent`, when earlier versions keep only their hashes.
-    private let type: (any (StoredRecord & ErasableRecord).Type)?
+    private let type: (any StoredRecord.Type)?
 
     /// Reads the erasure rules from a version that is known to be chosen.
     public init(_ key: RegisterKey, current: Version?) {
         // A record's first version has no earlier versions to erase, so a new allocation skips the search for erasure
         // rules.
-        type = current?.number ?? 0 > 1 ? Self.recordType(of: key) : nil
+        type = current?.number ?? 0 > 1 ? RegisterKeys.recordType(of: key) : nil
         if type != nil {
             rules = ErasureCodec.rules(in: current?.content ?? [])
         } else if let current, current.number > 1, current.content == Self.erasedContent {
@@ -67,35 +67,5 @@ public struct Redaction: Sendable {
     /// Returns the versions with the rules applied.
     public func applied(to versions: [Version]) -> [Version] {
         rules.isEmpty ? versions : versions.map { replacement(for: $0) ?? $0 }
-    }
-
-    /// Returns the type of the record stored under a key. Returns `nil` for jobs, order plans, message marks and
-    /// memberships, which store no erasure rules.
-    static func recordType(of key: RegisterKey) -> (any (StoredRecord & ErasableRecord).Type)? {
-        guard let kind = RegisterKeys.kind(of: key) else {
-            if RegisterKeys.isMerger(key) { return MergerRecord.self }
-            if RegisterKeys.isPortReversal(key) { return PortReversalRecord.self }
-            return RegisterKeys.portOrder(key) == nil ? nil : PortOrderRecord.self
-        }
-        switch kind {
-        case .number: return NumberRecord.self
-        case .block: return BlockRecord.self
-        case .areaCode: return AreaCodeRecord.self
-        case .ocn: return OCNRecord.self
-        case .apiKey: return APIKeyRecord.self
-        case .account: return AccountRecord.self
-        case .session: return SessionRecord.self
-        case .hook: return key == RegisterKeys.secretSeal ? nil : HookRecord.self
-        case .certificate: return CarrierCertificate.self
-        case .customer: return CustomerRecord.self
-        case .blockRequest: return BlockRequestRecord.self
-        case .identityProvider: return IdentityProviderRecord.self
-        case .policy: return PolicyRecord.self
-        case .country: return CountryRecord.self
-        case .fieldCatalog: return FieldCatalog.self
-        case .charter: return Charter.self
-        case .proposal: return Proposal.self
-        case .membershipAuthor: return MembershipAuthor.self
-        }
     }
 }

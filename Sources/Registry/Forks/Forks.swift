@@ -57,7 +57,7 @@ package final class Forks: Sendable {
 
     private func report(_ value: DisplacedValue) async throws {
         // Nobody could choose between two values of a job or of the nodes' own bookkeeping, or would for a session.
-        if Redaction.recordType(of: value.key) != nil {
+        if RegisterKeys.recordType(of: value.key) != nil {
             if RegisterKeys.kind(of: value.key) != .session {
                 let content = value.content
                 guard content.count <= RecordCodec.byteLimit else {
@@ -127,7 +127,7 @@ package final class Forks: Sendable {
     private func keep(_ id: String, _ request: RegistryRequest) async -> Answer<UInt64> {
         await .of {
             for key in records.forks.records where id.hasPrefix(Fork.id(of: key)) {
-                guard let type = Redaction.recordType(of: key),
+                guard let type = RegisterKeys.recordType(of: key),
                     let version = try await resolve(key, as: type, keeping: id, request)
                 else { continue }
                 return .done(version, isReplay: false)

@@ -65,7 +65,7 @@ extension Hooks {
 
     /// Returns the events of a port order or a reversal.
     private func deskEvents(of register: ScannedRegister, since time: Timestamp) async -> [PortDeskEvent]? {
-        if register.key.text.hasPrefix(RegisterKeys.portReversalPrefix) {
+        if register.key.text.hasPrefix(RegisterKeys.prefix(.portReversal)) {
             return await steps(of: register, while: { (record: PortReversalRecord) in record.provenance.time >= time })?
                 .compactMap { PortDeskEvent($0.record, after: $0.former, version: $0.version) }
         }

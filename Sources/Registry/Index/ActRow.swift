@@ -22,7 +22,7 @@ struct ActRow {
             case .block: self = .block
             case .areaCode: self = .areaCode
             case .ocn: self = .carrier
-            case .hook where key != RegisterKeys.secretSeal: self = .hook
+            case .hook: self = .hook
             case .certificate: self = .certificate
             case .customer: self = .customer
             case .identityProvider: self = .identityProvider
@@ -33,10 +33,10 @@ struct ActRow {
             case .apiKey: self = .apiKey
             case .account: self = .account
             // Nodes change the numbers of these three, so the numbers' histories don't name the administrator.
-            case nil where RegisterKeys.isMerger(key): self = .merger
-            case nil where RegisterKeys.portOrder(key) != nil: self = .portOrder
-            case nil where RegisterKeys.isPortReversal(key): self = .reversal
-            case .hook, .session, .blockRequest, .proposal, .membershipAuthor, nil: return nil
+            case .merger: self = .merger
+            case .portOrder: self = .portOrder
+            case .portReversal: self = .reversal
+            case .session, .blockRequest, .proposal, .membershipAuthor, nil: return nil
             }
         }
     }

@@ -140,7 +140,7 @@ package final class IndexBackfill: Sendable {
 
     private func rows(of register: ScannedRegister) async -> [[UInt8]]? {
         let key = register.key
-        guard ActRow.Kind(key) != nil, let type = Redaction.recordType(of: key) else { return [] }
+        guard ActRow.Kind(key) != nil, let type = RegisterKeys.recordType(of: key) else { return [] }
         let (current, number) = (register.accepted.version, RegisterKeys.number(key))
         var rows: [[UInt8]] = []
         records.keyring.forEachWordRow(of: key, current) { if WordIndex.isMarker($0) { rows.append($0) } }

@@ -43,12 +43,12 @@ public enum RegistryIndex {
             return [jobRow(job, key)] + (job.step.isEnd ? [] : [unfinishedJobs + key.text.utf8])
         case nil where key.text.hasPrefix(RegisterKeys.displacedPrefix):
             return version.number > 1 ? [IndexPrefix.resolvedFork.bytes] : []
-        case nil where RegisterKeys.isMerger(key):
+        case .merger:
             return MergerRecord(content: version.content).map(mergerRows) ?? []
-        case nil where RegisterKeys.isPortReversal(key):
+        case .portReversal:
             return PortReversalRecord(content: version.content).map { reversalRows(of: $0, version: version.number) }
                 ?? []
-        case nil where RegisterKeys.portOrder(key) != nil:
+        case .portOrder:
             guard let order = PortOrderRecord(content: version.content) else { return [] }
             return portOrderRows(of: order) + [noticeRow(of: order, version: version.number)]
         default:

@@ -224,12 +224,3 @@ extension Versioned<MergerRecord> {
 extension MergerRecord {
     var due: Due? { state == .running ? Due(since: updatedAt, by: .owner(provenance.node)) : nil }
 }
-
-extension MergerRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeMerger(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-}

@@ -37,18 +37,15 @@ public final class PolicyInForce: Sendable {
     func country(_ code: UInt16) -> Versioned<CountryRecord>? { countries.withLock { $0[code] } }
 
     /// Applies a chosen version of a numbering plan unless a newer one is in force.
-    func note(_ record: CountryRecord?, _ version: UInt64) {
-        guard let record else { return }
+    func note(_ record: CountryRecord, _ version: UInt64) {
         countries.withLock { countries in
-            guard countries[record.plan.code]?.version ?? 0 < version else { return }
-            countries[record.plan.code] = Versioned(record, version: version)
+            guard countries[record.plan.code].keep(record, version) else { return }
             state.withLock { $0.policy.numbering.adopt(record.plan) }
         }
     }
 
     /// Applies a chosen version unless a newer one is in force.
-    func note(_ record: PolicyRecord?, _ version: UInt64) {
-        guard let record else { return }
+    func note(_ record: PolicyRecord, _ version: UInt64) {
         var policy = record.policy
         state.withLock { state in
             guard state.record.map({ $0.version < version }) ?? true else { return }

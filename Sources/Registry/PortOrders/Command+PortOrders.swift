@@ -32,14 +32,7 @@ extension Command<NumberRecord> {
     }
 }
 
-extension PortOrderRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodePortOrder(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
+extension PortOrderRecord {
     func isOvertaken(by time: Timestamp) -> Bool { nextEventAt.map { $0 <= time } ?? false }
 
     /// Returns an order from a quorum read. Any time-based transitions that are due are written first, because they

@@ -356,12 +356,3 @@ public final class PortReversals: Sendable {
         records.denial(of: .reversePort, caller: caller, resource: .init(ocn: caller.ocn))
     }
 }
-
-extension PortReversalRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodePortReversal(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-}

@@ -107,7 +107,7 @@ package struct Proposals: Sendable {
 
     /// Calls `handler` when this node learns of a new proposal that waits for answers.
     package func observeNew(_ handler: @escaping @Sendable (Proposal) -> Void) {
-        records.registers.observe(kinds: [RegisterKind.proposal.rawValue]) { _, accepted in
+        records.registers.observe(kinds: [RegisterKind.proposal.letter]) { _, accepted in
             guard accepted.version.number == 1, let proposal = Proposal(content: accepted.version.content),
                 proposal.state == .open
             else { return }

@@ -118,3 +118,15 @@ extension AccountRecord: AuditedRecord {
         [("password", password), ("accesscode", accessCode?.hash)]
     }
 }
+
+extension CountryRecord: AuditedRecord, PreviewedRecord {
+    var auditedFields: [(name: String, value: String?)] {
+        NumberingPlan.keys.map { ($0, plan.document[$0]?.description) }
+    }
+
+    var previewName: String { "numbering plan of \(plan.country)" }
+}
+
+extension PolicyRecord: AuditedRecord {
+    var auditedFields: [(name: String, value: String?)] { PolicySetting.all.map { ($0.name, settings[$0.name]) } }
+}

@@ -11,13 +11,7 @@ import Wire
 /// node knows to be chosen and can be briefly stale, like any local read.
 public final class ReferenceData: Sendable {
     /// The first letters of the record keys for the kinds of records in these tables.
-    static let kinds: Set<Character> = [
-        RegisterKind.areaCode.rawValue, RegisterKind.ocn.rawValue, RegisterKind.apiKey.rawValue,
-        RegisterKind.account.rawValue, RegisterKind.session.rawValue, RegisterKind.hook.rawValue,
-        RegisterKind.certificate.rawValue, RegisterKind.identityProvider.rawValue, RegisterKind.policy.rawValue,
-        RegisterKind.country.rawValue, RegisterKind.fieldCatalog.rawValue, RegisterKind.charter.rawValue,
-        RegisterKind.proposal.rawValue,
-    ]
+    static let kinds: Set<Character> = RegisterKind.letters(where: \.isInTables)
 
     public let policy: PolicyInForce
     package let accounts = AccountTable()
@@ -210,91 +204,52 @@ public final class ReferenceData: Sendable {
 
     /// Applies a chosen version unless a newer one is present. Unreadable versions are ignored.
     func note(_ key: RegisterKey, _ version: Version) {
-        switch RegisterKeys.kind(of: key) {
-        case .areaCode: note(AreaCodeRecord(content: version.content), version.number)
-        case .ocn: note(OCNRecord(content: version.content), version.number)
-        case .apiKey: note(APIKeyRecord(content: version.content), version.number)
-        case .account: note(AccountRecord(content: version.content), version.number)
-        case .session: note(SessionRecord(content: version.content), version.number)
-        case .hook where RegisterKeys.hook(key) != nil: note(HookRecord(content: version.content), version.number)
-        case .certificate: note(CarrierCertificate(content: version.content), version.number)
-        case .identityProvider: note(IdentityProviderRecord(content: version.content), version.number)
-        case .country: policy.note(CountryRecord(content: version.content), version.number)
-        case .block:
-            (try? RecordCodec.decodeBlockListing(version.content)).map {
-                blocks.note($0, version: version.number)
-            }
-        case .fieldCatalog: fields.note(FieldCatalog(content: version.content), version.number)
-        case .charter: companies.note(Charter(content: version.content), version.number)
-        case .proposal: companies.note(Proposal(content: version.content), version.number)
-        case .policy: policy.note(PolicyRecord(content: version.content), version.number)
-        default: break
+        guard let kind = RegisterKeys.kind(of: key) else { return }
+        if kind.declaration.isInTables {
+            kind.declaration.type.init(content: version.content)?.enter(self, version: version.number)
+        } else if kind == .block, let block = try? RecordCodec.decodeBlockListing(version.content) {
+            blocks.note(block, version: version.number)
         }
     }
 
-    func note(_ record: AreaCodeRecord?, _ version: UInt64) {
-        guard let record else { return }
+    func note(_ record: AreaCodeRecord, _ version: UInt64) {
+        tables.withLock { _ = $0.areaCodes[record.areaCode].keep(record, version) }
+    }
+
+    func note(_ record: OCNRecord, _ version: UInt64) {
         tables.withLock { tables in
-            guard tables.areaCodes[record.areaCode].map({ $0.version < version }) ?? true else { return }
-            tables.areaCodes[record.areaCode] = Versioned(record, version: version)
+            let former = tables.ocns[record.ocn]?.record
+            guard tables.ocns[record.ocn].keep(record, version) else { return }
+            defaultLRNUsers.replace(former?.lrnUses ?? [], with: record.lrnUses)
         }
     }
 
-    func note(_ record: OCNRecord?, _ version: UInt64) {
-        guard let record else { return }
-        tables.withLock { tables in
-            guard tables.ocns[record.ocn].map({ $0.version < version }) ?? true else { return }
-            defaultLRNUsers.replace(tables.ocns[record.ocn]?.record.lrnUses ?? [], with: record.lrnUses)
-            tables.ocns[record.ocn] = Versioned(record, version: version)
-        }
-    }
-
-    func note(_ record: CarrierCertificate?, _ version: UInt64) {
-        guard let record else { return }
+    func note(_ record: CarrierCertificate, _ version: UInt64) {
         let fingerprint = record.certificate.fingerprint
-        tables.withLock { tables in
-            let known = tables.certificates[record.ocn]?[fingerprint]
-            guard known.map({ $0.version < version }) ?? true else { return }
-            tables.certificates[record.ocn, default: [:]][fingerprint] = Versioned(record, version: version)
-        }
+        tables.withLock { _ = $0.certificates[record.ocn, default: [:]][fingerprint].keep(record, version) }
     }
 
-    func note(_ record: AccountRecord?, _ version: UInt64) {
-        if let record { accounts.note(record, version: version) }
-    }
-
-    func note(_ record: SessionRecord?, _ version: UInt64) {
-        guard let record else { return }
+    func note(_ record: SessionRecord, _ version: UInt64) {
         tables.withLock { tables in
-            guard tables.sessions[record.id].map({ $0.version < version }) ?? true else { return }
-            tables.sessions[record.id] = Versioned(record, version: version)
-            guard tables.sessions.count > tables.sessionLimit else { return }
+            guard tables.sessions[record.id].keep(record, version), tables.sessions.count > tables.sessionLimit
+            else { return }
             let now = record.updatedAt
             tables.sessions = tables.sessions.filter { now < $0.value.record.expiresAt }
             tables.sessionLimit = max(1_024, 2 * tables.sessions.count)
         }
     }
 
-    func note(_ record: HookRecord?, _ version: UInt64) {
-        guard let record else { return }
-        tables.withLock { tables in
-            guard tables.hooks[record.id].map({ $0.version < version }) ?? true else { return }
-            tables.hooks[record.id] = Versioned(record, version: version)
-        }
+    func note(_ record: HookRecord, _ version: UInt64) {
+        tables.withLock { _ = $0.hooks[record.id].keep(record, version) }
     }
 
-    func note(_ record: IdentityProviderRecord?, _ version: UInt64) {
-        guard let record else { return }
-        tables.withLock { tables in
-            guard tables.identityProviders[record.ocn].map({ $0.version < version }) ?? true else { return }
-            tables.identityProviders[record.ocn] = Versioned(record, version: version)
-        }
+    func note(_ record: IdentityProviderRecord, _ version: UInt64) {
+        tables.withLock { _ = $0.identityProviders[record.ocn].keep(record, version) }
     }
 
-    func note(_ record: APIKeyRecord?, _ version: UInt64) {
-        guard let record else { return }
+    func note(_ record: APIKeyRecord, _ version: UInt64) {
         tables.withLock { tables in
-            guard tables.apiKeys[record.id].map({ $0.key.version < version }) ?? true else { return }
+            guard tables.apiKeys[record.id]?.key.version ?? 0 < version else { return }
             tables.apiKeys[record.id] = KnownAPIKey(key: Versioned(record, version: version), caller: record.caller)
         }
     }

@@ -1,15 +1,10 @@
 import Numbering
 import Wire
 
-/// A record that can be stored as the content of a version.
-protocol StoredRecord: RegistryRecord {
-    /// Decodes a record. Returns `nil` if this node cannot read it, for example because other nodes run a newer
-    /// release.
-    init?(content: [UInt8])
-
-    /// Encodes the record, preserving any fields that newer nodes wrote to `base`, the content that the change started
-    /// from.
-    func content(over base: [UInt8]?) -> [UInt8]
+/// A record that can be stored as the content of a version. `RecordKinds.swift` lists them all.
+protocol StoredRecord: WireRecord, ErasableRecord {
+    /// The level that a node needs to read the record's kind and fields.
+    var contentLevel: FeatureLevel { get }
 
     /// Adds the record to the reference data tables, if they hold records of its kind.
     func enter(_ tables: ReferenceData, version: UInt64)
@@ -42,6 +37,20 @@ protocol StoredRecord: RegistryRecord {
 }
 
 extension StoredRecord {
+    /// Decodes a record. Returns `nil` if this node cannot read it, for example because other nodes run a newer
+    /// release.
+    init?(content: [UInt8]) { try? self.init(decoding: content) }
+
+    /// Encodes the record, preserving any fields that newer nodes wrote to `base`, the content that the change started
+    /// from.
+    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
+
+    /// The level that a node needs to read this record.
+    var featureLevel: FeatureLevel {
+        let operations = requests.entries.map(\.operation) + [provenance.operation]
+        return operations.map(\.featureLevel).reduce(max(contentLevel, provenance.role.featureLevel), max)
+    }
+
     func enter(_ tables: ReferenceData, version: UInt64) {}
     func isOvertaken(by time: Timestamp) -> Bool { false }
     func isOutdated(replacing former: Self, version: UInt64, clock: () -> Timestamp) -> Bool { false }
@@ -54,132 +63,4 @@ extension StoredRecord {
 
     static var affectsRoutes: Bool { false }
     func routeWrite(replacing old: Self?) -> RouteWrite? { nil }
-}
-
-extension NumberRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeNumber(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-}
-
-extension BlockRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeBlock(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) {
-        tables.blocks.note(BlockListing(self), version: version)
-    }
-}
-
-extension AreaCodeRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeAreaCode(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
-}
-
-extension CustomerRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeCustomer(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-}
-
-extension BlockRequestRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeBlockRequest(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-}
-
-extension OCNRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeOCN(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
-}
-
-extension CarrierCertificate: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeCarrierCertificate(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
-}
-
-extension AccountRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeAccount(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
-}
-
-extension SessionRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeSession(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
-}
-
-extension APIKeyRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeAPIKey(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
-}
-
-extension HookRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeHook(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
-}
-
-extension IdentityProviderRecord: StoredRecord {
-    init?(content: [UInt8]) {
-        guard let record = try? RecordCodec.decodeIdentityProvider(content) else { return nil }
-        self = record
-    }
-
-    func content(over base: [UInt8]?) -> [UInt8] { RecordCodec.encode(self, over: base) }
-
-    func enter(_ tables: ReferenceData, version: UInt64) { tables.note(self, version) }
 }

@@ -20,3 +20,12 @@ extension Versioned where Record: ClassifiedRecord {
         Versioned(record.visible(to: caller), version: version)
     }
 }
+
+extension Optional {
+    /// Takes a version of a record unless it has that one or a newer one. Returns whether it did.
+    mutating func keep<Record>(_ record: Record, _ version: UInt64) -> Bool where Wrapped == Versioned<Record> {
+        guard self?.version ?? 0 < version else { return false }
+        self = Versioned(record, version: version)
+        return true
+    }
+}

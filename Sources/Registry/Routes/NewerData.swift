@@ -10,7 +10,7 @@ import Wire
 /// the node stops serving routes until it is restarted.
 final class NewerData: Sendable {
     /// The kinds of records that routes take from `ReferenceData`, which ignores unreadable versions.
-    static let tableKinds = Set([RegisterKind.areaCode, .ocn, .policy, .country].map(\.rawValue))
+    static let tableKinds: Set<Character> = RegisterKind.letters(where: \.isReadByRoutes)
 
     private let flag = Atomic(false)
 
@@ -30,14 +30,9 @@ final class NewerData: Sendable {
 
     /// Checks a version, if it has one of the `tableKinds` or is a block's.
     func check(_ key: RegisterKey, _ version: Version) {
-        switch RegisterKeys.kind(of: key) {
-        case .areaCode: _ = read(version, as: AreaCodeRecord.self)
-        case .block: _ = noting(try? RecordCodec.decodeBlockListing(version.content))
-        case .ocn: _ = read(version, as: OCNRecord.self)
-        case .country: _ = read(version, as: CountryRecord.self)
-        case .policy where key == RegisterKeys.policy: _ = read(version, as: PolicyRecord.self)
-        default: break
-        }
+        guard let kind = RegisterKeys.kind(of: key) else { return }
+        if kind == .block { _ = noting(try? RecordCodec.decodeBlockListing(version.content)) }
+        if kind.declaration.isReadByRoutes { _ = noting(kind.declaration.type.init(content: version.content)) }
     }
 }
 

@@ -97,7 +97,7 @@ final class Handover: Sendable {
     private static func resealing(_ seen: ScannedRegister) -> Change {
         Change(remembered: nil) { base in
             guard let base, base.hash == seen.accepted.version.hash,
-                var record = Redaction.recordType(of: seen.key)?.init(content: base.content)
+                var record = RegisterKeys.recordType(of: seen.key)?.init(content: base.content)
             else { return nil }
             record.provenance.isResealed = true
             record.provenance.trailingAttempts += 1
@@ -107,7 +107,7 @@ final class Handover: Sendable {
 
     /// Puts back a buyer's edits of a split customer where the seller's record only repeats a value that they replaced.
     private func restoreEdits(_ key: RegisterKey, _ version: Version) async throws {
-        guard version.number > 2, Redaction.recordType(of: key) == CustomerRecord.self, !records.forks.freezes(key),
+        guard version.number > 2, RegisterKeys.recordType(of: key) == CustomerRecord.self, !records.forks.freezes(key),
             let seen = CustomerRecord(content: records.keyring.opened(key, version).content), !seen.isRemoved,
             !seen.name.isSealed,
             // Without the buyer's key, the result would be stored in plain text.
@@ -160,7 +160,7 @@ extension Sealer {
     /// Whether a write at this node would reseal one of a stored version's values.
     fileprivate func handsOver(_ register: RegisterKey, _ version: Version) -> Bool {
         guard version.mayHaveSealedValues, let layout = PrivateLayout.of(register),
-            let parties = Redaction.recordType(of: register)?.init(content: version.content)?.parties
+            let parties = RegisterKeys.recordType(of: register)?.init(content: version.content)?.parties
         else { return false }
         return layout.values(in: version.content).contains {
             key(for: $0, of: parties) != nil && keyring.opened($0) != nil

@@ -19,8 +19,8 @@ final class SealedRegisters: Registers {
     init(_ stored: any Registers, keyring: Keyring, companies: CompanyTables) {
         (self.stored, self.keyring, self.companies) = (stored, keyring, companies)
         // Nothing may be written in plain text while the other tables load.
-        if let version = stored.local(RegisterKeys.charter)?.version {
-            companies.note(Charter(content: version.content), version.number)
+        if let version = stored.local(RegisterKeys.charter)?.version, let charter = Charter(content: version.content) {
+            companies.note(charter, version.number)
         }
     }
 

@@ -38,7 +38,7 @@ struct Sealer: Sendable {
     ) -> [UInt8]? {
         var (decoded, position): ((any StoredRecord)?, Int) = (nil, 0)
         func record() -> (any StoredRecord)? {
-            decoded = decoded ?? Redaction.recordType(of: key)?.init(content: content)
+            decoded = decoded ?? RegisterKeys.recordType(of: key)?.init(content: content)
             return decoded
         }
         // A number's own values need only its carrier, and decoding the rest would take as long as sealing them.

@@ -15,12 +15,12 @@ struct CompanyCodecTests {
         ]
         let charter = Charter(founder: "gone", companies: companies, provenance: provenance, requests: requests)
         #expect(
-            try RecordCodec.decodeCharter(rewrittenByTwin(WireCharter.self, RecordCodec.encode(charter))) == charter
+            try Charter(decoding: rewrittenByTwin(WireCharter.self, RecordCodec.encode(charter))) == charter
         )
 
         let author = MembershipAuthor(provenance: provenance, requests: requests)
         let authorBytes = try rewrittenByTwin(WireMembershipAuthor.self, RecordCodec.encode(author))
-        #expect(try RecordCodec.decodeMembershipAuthor(authorBytes) == author)
+        #expect(try MembershipAuthor(decoding: authorBytes) == author)
 
         let preview: [Proposal.Difference] = [.init("role", new: "auditor"), .init("name", old: "", new: nil)]
         var proposal = Proposal(
@@ -41,7 +41,7 @@ struct CompanyCodecTests {
         (proposal.approvals, proposal.rejections) = (["alpha", "gamma"], ["beta"])
         (proposal.state, proposal.failure) = (maker.element(ProposalState.allCases), maker.element([nil, "Refused."]))
         #expect(
-            try RecordCodec.decodeProposal(rewrittenByTwin(WireProposal.self, RecordCodec.encode(proposal))) == proposal
+            try Proposal(decoding: rewrittenByTwin(WireProposal.self, RecordCodec.encode(proposal))) == proposal
         )
 
         var node = maker.nodeRecord()

@@ -9,7 +9,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.numberRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeNumber(bytes) == record)
+        #expect(try NumberRecord(decoding: bytes) == record)
         #expect(try RecordCodec.decodeListing(bytes) == NumberListing(record))
         let routing = try bytes.withUnsafeBytes { try RecordCodec.decodeRouting($0) }
         #expect(routing.number == record.number && routing.hasOpenPort == record.portState.isOpen)
@@ -30,7 +30,7 @@ struct RecordCodecTests {
         record.succession =
             maker.chance() ? BlockSuccession(route: route, successors: [.init(part, version: seed)]) : nil
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeBlock(bytes) == record)
+        #expect(try BlockRecord(decoding: bytes) == record)
         #expect(try RecordCodec.decodeBlockListing(bytes) == BlockListing(record))
         #expect(try rewrittenByTwin(WireBlock.self, bytes) == bytes)
     }
@@ -40,7 +40,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.areaCodeRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeAreaCode(bytes) == record)
+        #expect(try AreaCodeRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireAreaCode.self, bytes) == bytes)
     }
 
@@ -49,7 +49,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.ocnRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeOCN(bytes) == record)
+        #expect(try OCNRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireOCN.self, bytes) == bytes)
     }
 
@@ -61,7 +61,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.carrierCertificate()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeCarrierCertificate(bytes) == record)
+        #expect(try CarrierCertificate(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireCarrierCertificate.self, bytes) == bytes)
     }
 
@@ -70,11 +70,11 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.portOrderRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodePortOrder(bytes) == record)
+        #expect(try PortOrderRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WirePortOrder.self, bytes) == bytes)
         let spoilt = spoil(bytes, using: &maker.random)
-        guard let record = try? RecordCodec.decodePortOrder(spoilt) else { return }
-        #expect((try? RecordCodec.decodePortOrder(RecordCodec.encode(record, over: spoilt))) == record)
+        guard let record = try? PortOrderRecord(decoding: spoilt) else { return }
+        #expect((try? PortOrderRecord(decoding: RecordCodec.encode(record, over: spoilt))) == record)
     }
 
     @Test("API keys round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
@@ -82,7 +82,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.apiKeyRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeAPIKey(bytes) == record)
+        #expect(try APIKeyRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireAPIKey.self, bytes) == bytes)
     }
 
@@ -91,7 +91,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.accountRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeAccount(bytes) == record)
+        #expect(try AccountRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireAccount.self, bytes) == bytes)
     }
 
@@ -100,7 +100,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.sessionRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeSession(bytes) == record)
+        #expect(try SessionRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireSession.self, bytes) == bytes)
     }
 
@@ -109,7 +109,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.hookRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeHook(bytes) == record)
+        #expect(try HookRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireHook.self, bytes) == bytes)
     }
 
@@ -118,7 +118,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.customerRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeCustomer(bytes) == record)
+        #expect(try CustomerRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireCustomer.self, bytes) == bytes)
     }
 
@@ -127,7 +127,7 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.blockRequestRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeBlockRequest(bytes) == record)
+        #expect(try BlockRequestRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireBlockRequest.self, bytes) == bytes)
     }
 
@@ -136,11 +136,11 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.identityProviderRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeIdentityProvider(bytes) == record)
+        #expect(try IdentityProviderRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireIdentityProvider.self, bytes) == bytes)
         let spoilt = spoil(bytes, using: &maker.random)
-        guard let record = try? RecordCodec.decodeIdentityProvider(spoilt) else { return }
-        #expect((try? RecordCodec.decodeIdentityProvider(RecordCodec.encode(record, over: spoilt))) == record)
+        guard let record = try? IdentityProviderRecord(decoding: spoilt) else { return }
+        #expect((try? IdentityProviderRecord(decoding: RecordCodec.encode(record, over: spoilt))) == record)
     }
 
     @Test("Mergers round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
@@ -148,12 +148,12 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.mergerRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodeMerger(bytes) == record)
+        #expect(try MergerRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WireMerger.self, bytes) == bytes)
         #expect(RecordCodec.encode(record, over: bytes) == bytes)
         let spoilt = spoil(bytes, using: &maker.random)
-        guard let record = try? RecordCodec.decodeMerger(spoilt) else { return }
-        #expect((try? RecordCodec.decodeMerger(RecordCodec.encode(record, over: spoilt))) == record)
+        guard let record = try? MergerRecord(decoding: spoilt) else { return }
+        #expect((try? MergerRecord(decoding: RecordCodec.encode(record, over: spoilt))) == record)
     }
 
     @Test("Port reversals round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
@@ -161,12 +161,12 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.portReversalRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodePortReversal(bytes) == record)
+        #expect(try PortReversalRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WirePortReversal.self, bytes) == bytes)
         #expect(RecordCodec.encode(record, over: bytes) == bytes)
         let spoilt = spoil(bytes, using: &maker.random)
-        guard let record = try? RecordCodec.decodePortReversal(spoilt) else { return }
-        #expect((try? RecordCodec.decodePortReversal(RecordCodec.encode(record, over: spoilt))) == record)
+        guard let record = try? PortReversalRecord(decoding: spoilt) else { return }
+        #expect((try? PortReversalRecord(decoding: RecordCodec.encode(record, over: spoilt))) == record)
     }
 
     @Test("Policies round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
@@ -174,12 +174,12 @@ struct RecordCodecTests {
         var maker = Maker(seed: seed)
         let record = maker.policyRecord()
         let bytes = RecordCodec.encode(record)
-        #expect(try RecordCodec.decodePolicy(bytes) == record)
+        #expect(try PolicyRecord(decoding: bytes) == record)
         #expect(try rewrittenByTwin(WirePolicy.self, bytes) == bytes)
         #expect(RecordCodec.encode(record, over: bytes) == bytes)
         let spoilt = spoil(bytes, using: &maker.random)
-        guard let record = try? RecordCodec.decodePolicy(spoilt) else { return }
-        #expect((try? RecordCodec.decodePolicy(RecordCodec.encode(record, over: spoilt))) == record)
+        guard let record = try? PolicyRecord(decoding: spoilt) else { return }
+        #expect((try? PolicyRecord(decoding: RecordCodec.encode(record, over: spoilt))) == record)
     }
 
     @Test(
@@ -209,7 +209,7 @@ struct RecordCodecTests {
             requests: block.requests
         )
         #expect(
-            try RecordCodec.decodeFieldCatalog(rewrittenByTwin(WireFieldCatalog.self, RecordCodec.encode(catalog)))
+            try FieldCatalog(decoding: rewrittenByTwin(WireFieldCatalog.self, RecordCodec.encode(catalog)))
                 == catalog
         )
         request.area = try #require(AreaCode("39-06"))
@@ -217,18 +217,18 @@ struct RecordCodecTests {
             RecordCodec.encode(country), RecordCodec.encode(block), RecordCodec.encode(carrier),
             RecordCodec.encode(request),
         ]
-        #expect(try RecordCodec.decodeCountry(rewrittenByTwin(WireCountry.self, bytes[0])) == country)
-        #expect(try RecordCodec.decodeBlock(rewrittenByTwin(WireBlock.self, bytes[1])) == block)
+        #expect(try CountryRecord(decoding: rewrittenByTwin(WireCountry.self, bytes[0])) == country)
+        #expect(try BlockRecord(decoding: rewrittenByTwin(WireBlock.self, bytes[1])) == block)
         #expect(try RecordCodec.decodeBlockListing(bytes[1]) == BlockListing(block))
-        #expect(try RecordCodec.decodeOCN(rewrittenByTwin(WireOCN.self, bytes[2])) == carrier)
-        #expect(try RecordCodec.decodeBlockRequest(rewrittenByTwin(WireBlockRequest.self, bytes[3])) == request)
+        #expect(try OCNRecord(decoding: rewrittenByTwin(WireOCN.self, bytes[2])) == carrier)
+        #expect(try BlockRequestRecord(decoding: rewrittenByTwin(WireBlockRequest.self, bytes[3])) == request)
         #expect(
             RecordCodec.encode(block, over: bytes[1]) == bytes[1]
                 && RecordCodec.encode(carrier, over: bytes[2]) == bytes[2]
         )
         let spoilt = spoil(bytes[0], using: &maker.random)
-        guard let record = try? RecordCodec.decodeCountry(spoilt) else { return }
-        #expect((try? RecordCodec.decodeCountry(RecordCodec.encode(record, over: spoilt))) == record)
+        guard let record = try? CountryRecord(decoding: spoilt) else { return }
+        #expect((try? CountryRecord(decoding: RecordCodec.encode(record, over: spoilt))) == record)
     }
 
     @Test("Nodes round-trip and match the proto encoding", arguments: 0..<100 as Range<UInt64>)
@@ -252,36 +252,36 @@ struct RecordCodecTests {
         switch seed % 8 {
         case 0:
             let bytes = spoil(RecordCodec.encode(maker.numberRecord()), using: &maker.random)
-            guard let record = try? RecordCodec.decodeNumber(bytes) else { return }
-            #expect((try? RecordCodec.decodeNumber(RecordCodec.encode(record, over: bytes))) == record)
+            guard let record = try? NumberRecord(decoding: bytes) else { return }
+            #expect((try? NumberRecord(decoding: RecordCodec.encode(record, over: bytes))) == record)
         case 1:
             let bytes = spoil(RecordCodec.encode(maker.blockRecord()), using: &maker.random)
-            guard let record = try? RecordCodec.decodeBlock(bytes) else { return }
-            #expect((try? RecordCodec.decodeBlock(RecordCodec.encode(record, over: bytes))) == record)
+            guard let record = try? BlockRecord(decoding: bytes) else { return }
+            #expect((try? BlockRecord(decoding: RecordCodec.encode(record, over: bytes))) == record)
         case 2:
             let bytes = spoil(RecordCodec.encode(maker.areaCodeRecord()), using: &maker.random)
-            guard let record = try? RecordCodec.decodeAreaCode(bytes) else { return }
-            #expect((try? RecordCodec.decodeAreaCode(RecordCodec.encode(record, over: bytes))) == record)
+            guard let record = try? AreaCodeRecord(decoding: bytes) else { return }
+            #expect((try? AreaCodeRecord(decoding: RecordCodec.encode(record, over: bytes))) == record)
         case 3:
             let bytes = spoil(RecordCodec.encode(maker.ocnRecord()), using: &maker.random)
-            guard let record = try? RecordCodec.decodeOCN(bytes) else { return }
-            #expect((try? RecordCodec.decodeOCN(RecordCodec.encode(record, over: bytes))) == record)
+            guard let record = try? OCNRecord(decoding: bytes) else { return }
+            #expect((try? OCNRecord(decoding: RecordCodec.encode(record, over: bytes))) == record)
         case 4:
             let bytes = spoil(RecordCodec.encode(maker.accountRecord()), using: &maker.random)
-            guard let record = try? RecordCodec.decodeAccount(bytes) else { return }
-            #expect((try? RecordCodec.decodeAccount(RecordCodec.encode(record, over: bytes))) == record)
+            guard let record = try? AccountRecord(decoding: bytes) else { return }
+            #expect((try? AccountRecord(decoding: RecordCodec.encode(record, over: bytes))) == record)
         case 5:
             let bytes = spoil(RecordCodec.encode(maker.sessionRecord()), using: &maker.random)
-            guard let record = try? RecordCodec.decodeSession(bytes) else { return }
-            #expect((try? RecordCodec.decodeSession(RecordCodec.encode(record, over: bytes))) == record)
+            guard let record = try? SessionRecord(decoding: bytes) else { return }
+            #expect((try? SessionRecord(decoding: RecordCodec.encode(record, over: bytes))) == record)
         case 6:
             let bytes = spoil(RecordCodec.encode(maker.hookRecord()), using: &maker.random)
-            guard let record = try? RecordCodec.decodeHook(bytes) else { return }
-            #expect((try? RecordCodec.decodeHook(RecordCodec.encode(record, over: bytes))) == record)
+            guard let record = try? HookRecord(decoding: bytes) else { return }
+            #expect((try? HookRecord(decoding: RecordCodec.encode(record, over: bytes))) == record)
         default:
             let bytes = spoil(RecordCodec.encode(maker.apiKeyRecord()), using: &maker.random)
-            guard let record = try? RecordCodec.decodeAPIKey(bytes) else { return }
-            #expect((try? RecordCodec.decodeAPIKey(RecordCodec.encode(record, over: bytes))) == record)
+            guard let record = try? APIKeyRecord(decoding: bytes) else { return }
+            #expect((try? APIKeyRecord(decoding: RecordCodec.encode(record, over: bytes))) == record)
         }
     }
 
@@ -289,15 +289,15 @@ struct RecordCodecTests {
     func chance(seed: UInt64) {
         var maker = Maker(seed: seed)
         let bytes = maker.bytes()
-        _ = try? RecordCodec.decodeNumber(bytes)
-        _ = try? RecordCodec.decodeBlock(bytes)
-        _ = try? RecordCodec.decodeAreaCode(bytes)
-        _ = try? RecordCodec.decodeOCN(bytes)
-        _ = try? RecordCodec.decodeAPIKey(bytes)
-        _ = try? RecordCodec.decodeAccount(bytes)
-        _ = try? RecordCodec.decodeSession(bytes)
-        _ = try? RecordCodec.decodeHook(bytes)
-        _ = try? RecordCodec.decodeCustomer(bytes)
+        _ = try? NumberRecord(decoding: bytes)
+        _ = try? BlockRecord(decoding: bytes)
+        _ = try? AreaCodeRecord(decoding: bytes)
+        _ = try? OCNRecord(decoding: bytes)
+        _ = try? APIKeyRecord(decoding: bytes)
+        _ = try? AccountRecord(decoding: bytes)
+        _ = try? SessionRecord(decoding: bytes)
+        _ = try? HookRecord(decoding: bytes)
+        _ = try? CustomerRecord(decoding: bytes)
     }
 
     // MARK: - Newer nodes
@@ -308,11 +308,11 @@ struct RecordCodecTests {
         // Field 257, a string; field 264, a varint; field 1000, 4 bytes.
         let newer: [UInt8] = [0x8a, 0x10, 0x03, 0x61, 0x62, 0x63, 0xc0, 0x10, 0x96, 0x01, 0xc5, 0x3e, 1, 2, 3, 4]
         let base = RecordCodec.encode(maker.numberRecord()) + newer
-        var record = try RecordCodec.decodeNumber(base)
+        var record = try NumberRecord(decoding: base)
         record.cnam = "JANE DOE"
         let changed = RecordCodec.encode(record, over: base)
         #expect(changed == RecordCodec.encode(record) + newer)
-        #expect(try RecordCodec.decodeNumber(changed) == record)
+        #expect(try NumberRecord(decoding: changed) == record)
         // A second change preserves them too, without duplicating them.
         #expect(RecordCodec.encode(record, over: changed) == changed)
     }
@@ -321,29 +321,29 @@ struct RecordCodecTests {
     func newerState() {
         var maker = Maker(seed: 1)
         let bytes = RecordCodec.encode(maker.numberRecord()) + [0x30, 0x63]
-        #expect(throws: WireError.invalid("number.state")) { try RecordCodec.decodeNumber(bytes) }
+        #expect(throws: WireError.invalid("number.state")) { try NumberRecord(decoding: bytes) }
     }
 
     // MARK: - What is refused
 
     @Test("An empty record lacks its first required field")
     func empty() {
-        #expect(throws: WireError.missing("number.id")) { try RecordCodec.decodeNumber([]) }
-        #expect(throws: WireError.invalid("block.code")) { try RecordCodec.decodeBlock([]) }
-        #expect(throws: WireError.invalid("area_code.digits")) { try RecordCodec.decodeAreaCode([]) }
-        #expect(throws: WireError.missing("ocn.ocn")) { try RecordCodec.decodeOCN([]) }
-        #expect(throws: WireError.missing("api_key.id")) { try RecordCodec.decodeAPIKey([]) }
-        #expect(throws: WireError.missing("carrier_certificate.ocn")) { try RecordCodec.decodeCarrierCertificate([]) }
-        #expect(throws: WireError.missing("account.mail")) { try RecordCodec.decodeAccount([]) }
-        #expect(throws: WireError.missing("session.id")) { try RecordCodec.decodeSession([]) }
-        #expect(throws: WireError.missing("hook.id")) { try RecordCodec.decodeHook([]) }
+        #expect(throws: WireError.missing("number.id")) { try NumberRecord(decoding: []) }
+        #expect(throws: WireError.invalid("block.code")) { try BlockRecord(decoding: []) }
+        #expect(throws: WireError.invalid("area_code.digits")) { try AreaCodeRecord(decoding: []) }
+        #expect(throws: WireError.missing("ocn.ocn")) { try OCNRecord(decoding: []) }
+        #expect(throws: WireError.missing("api_key.id")) { try APIKeyRecord(decoding: []) }
+        #expect(throws: WireError.missing("carrier_certificate.ocn")) { try CarrierCertificate(decoding: []) }
+        #expect(throws: WireError.missing("account.mail")) { try AccountRecord(decoding: []) }
+        #expect(throws: WireError.missing("session.id")) { try SessionRecord(decoding: []) }
+        #expect(throws: WireError.missing("hook.id")) { try HookRecord(decoding: []) }
     }
 
     @Test("A record above the limit is refused")
     func byteLimit() {
         let limit = RecordCodec.byteLimit
         #expect(throws: WireError.tooLarge("number.bytes", count: limit + 1, limit: limit)) {
-            try RecordCodec.decodeNumber([UInt8](repeating: 0, count: limit + 1))
+            try NumberRecord(decoding: [UInt8](repeating: 0, count: limit + 1))
         }
     }
 
@@ -393,6 +393,6 @@ struct RecordCodecTests {
         let start = try #require(bytes.indices.first { bytes[$0...].starts(with: mail) })
         var spoilt = bytes
         spoilt[start] = UInt8(ascii: "J")
-        #expect(throws: WireError.invalid("account.mail")) { try RecordCodec.decodeAccount(spoilt) }
+        #expect(throws: WireError.invalid("account.mail")) { try AccountRecord(decoding: spoilt) }
     }
 }

@@ -96,15 +96,15 @@ extension ClassificationTests {
                 }
             }
         }
-        try compare(records.number) { try RecordCodec.decodeNumber($0) }
-        try compare(records.number) { try RecordCodec.decodeNumber($0).custom.first }
-        try compare(records.number) { try RecordCodec.decodeNumber($0).port }
-        try compare(records.number) { try RecordCodec.decodeNumber($0).port?.details }
-        try compare(records.number) { try RecordCodec.decodeNumber($0).port?.details.conversation.first }
-        try compare(records.portOrder) { try RecordCodec.decodePortOrder($0) }
-        try compare(records.customer) { try RecordCodec.decodeCustomer($0) }
-        try compare(records.hook) { try RecordCodec.decodeHook($0) }
-        try compare(records.identityProvider) { try RecordCodec.decodeIdentityProvider($0) }
+        try compare(records.number) { try NumberRecord(decoding: $0) }
+        try compare(records.number) { try NumberRecord(decoding: $0).custom.first }
+        try compare(records.number) { try NumberRecord(decoding: $0).port }
+        try compare(records.number) { try NumberRecord(decoding: $0).port?.details }
+        try compare(records.number) { try NumberRecord(decoding: $0).port?.details.conversation.first }
+        try compare(records.portOrder) { try PortOrderRecord(decoding: $0) }
+        try compare(records.customer) { try CustomerRecord(decoding: $0) }
+        try compare(records.hook) { try HookRecord(decoding: $0) }
+        try compare(records.identityProvider) { try IdentityProviderRecord(decoding: $0) }
         return sealed
     }
 }

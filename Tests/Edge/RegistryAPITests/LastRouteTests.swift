@@ -250,7 +250,7 @@ struct LastRouteTests {
     @Test("A reversal that is left to the background says that its routes are unchecked")
     func backgroundReversal() async throws {
         api.core.registers.leaveUnannounced {
-            (try? RecordCodec.decodeNumber($0.content))?.provenance.operation == .reversePort
+            (try? NumberRecord(decoding: $0.content))?.provenance.operation == .reversePort
         }
         #expect(warnings(try await api.must(.post, path + "/port/reverse", as: root, "{}")) == ["routes-unchecked"])
     }

@@ -60,7 +60,7 @@ struct MergerExclusionTests: MergerFixture {
         let id = try #require(Identifier(uuid: try await merge()["id"]?.string ?? ""))
         func fence() throws -> Deactivation? {
             let stored = try #require(api.core.registers.local(RegisterKeys.key(merger: id)))
-            return try RecordCodec.decodeMerger(stored.version.content).deactivation
+            return try MergerRecord(decoding: stored.version.content).deactivation
         }
         await api.core.registry.deactivations.workOnce()
         #expect(try fence()?.confirmed == [1])
@@ -111,7 +111,7 @@ struct MergerExclusionTests: MergerFixture {
         await restarted.start()
         await restarted.deactivations.workOnce()
         let stored = try #require(registers.local(RegisterKeys.key(merger: id)))
-        #expect(try RecordCodec.decodeMerger(stored.version.content).deactivation == nil)
+        #expect(try MergerRecord(decoding: stored.version.content).deactivation == nil)
     }
 
     @Test("A stopped merger keeps what it has moved, frees its carriers, and can be repeated")

@@ -46,6 +46,6 @@ extension MergerFixture {
 
     func record(_ number: String) throws -> NumberRecord {
         let key = RegisterKeys.key(RegistryFixture.number(number))
-        return try RecordCodec.decodeNumber(try #require(api.core.registers.local(key)).version.content)
+        return try NumberRecord(decoding: try #require(api.core.registers.local(key)).version.content)
     }
 }

@@ -24,7 +24,7 @@ struct PortReversalTests {
 
     private func record(_ number: String = OwnedNumber.number) throws -> NumberRecord {
         let key = RegisterKeys.key(RegistryFixture.number(number))
-        return try RecordCodec.decodeNumber(try #require(api.core.registers.local(key)).version.content)
+        return try NumberRecord(decoding: try #require(api.core.registers.local(key)).version.content)
     }
 
     private func handOver() async throws {

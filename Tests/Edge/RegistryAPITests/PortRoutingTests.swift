@@ -417,7 +417,7 @@ struct PortRoutingTests: MergerFixture {
         let customer = kind == 0 ? zenith : "6529" + zenith.dropFirst(4)
         try expectRouted(number, to: customer)
         let stored = api.core.registers.local(RegisterKeys.key(try #require(CustomerID(customer))))
-        #expect(try RecordCodec.decodeCustomer(try #require(stored).version.content).isRemoved == false)
+        #expect(try CustomerRecord(decoding: try #require(stored).version.content).isRemoved == false)
     }
 
     @Test("The port's customer starts a new tenure, even if a merger stored the port")
@@ -428,7 +428,7 @@ struct PortRoutingTests: MergerFixture {
         try await api.must(.post, "/v1/mergers", as: root, #"{"from": "073H", "to": "6529"}"#)
         await api.core.registry.mergers.workOnce()
         let versions = try await api.core.registers.history(RegisterKeys.key(RegistryFixture.number(number)), 1...3)
-            .map { try RecordCodec.decodeNumber($0.content) }
+            .map { try NumberRecord(decoding: $0.content) }
         try #require(versions.map(\.provenance.operation) == [.allocateNumber, .requestPort, .mergeCarriers])
         var tenures = Tenures(erasures: [])
         for (index, version) in versions.enumerated() { tenures.read(version, version: UInt64(index + 1)) }

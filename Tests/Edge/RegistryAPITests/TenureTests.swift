@@ -20,7 +20,7 @@ struct TenureTests {
     }
 
     private func record() throws -> NumberRecord {
-        try RecordCodec.decodeNumber(try #require(api.core.registers.local(key)).version.content)
+        try NumberRecord(decoding: try #require(api.core.registers.local(key)).version.content)
     }
 
     private func mail(_ text: String) throws -> ContactAddress { .mail(try #require(MailAddress(text))) }

@@ -42,7 +42,7 @@ struct BlindedDigestTests {
         row.customer = ListedCustomer(name: "Globex", reference: "A2")
         _ = try await node.orders.importNumbers([row], ask("import")).done()
         let stored = try #require(fixture.registers.local(RegisterKeys.key(numbers[2]))).version.content
-        return digests.map { "\($0)" } + [try #require(try RecordCodec.decodeNumber(stored).customer).description]
+        return digests.map { "\($0)" } + [try #require(try NumberRecord(decoding: stored).customer).description]
     }
 
     @Test("They depend on the company's key")

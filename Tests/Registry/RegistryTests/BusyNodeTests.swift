@@ -73,7 +73,7 @@ struct BusyNodeTests {
         let peer = await fixture.peer(NodeID(2)).registry
         let isRemoved: @Sendable () -> Bool? = {
             fixture.registers.local(RegisterKeys.key(world.bolt)).flatMap {
-                try? RecordCodec.decodeCustomer($0.version.content).isRemoved
+                try? CustomerRecord(decoding: $0.version.content).isRemoved
             }
         }
         fixture.registers.beforeNextWrite(prefix: RegisterKeys.prefix(.number)) {

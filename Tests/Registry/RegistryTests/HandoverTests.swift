@@ -86,7 +86,7 @@ struct HandoverTests {
         for key in [key, RegisterKeys.key(merger.scope.successor(of: customer))] {
             #expect(try readers(of: key) == (hasKey ? ["alpha", "beta"] : ["alpha"]))
         }
-        #expect(try RecordCodec.decodeCustomer(content(RegisterKeys.key(customer), at: alpha)).isErased)
+        #expect(try CustomerRecord(decoding: content(RegisterKeys.key(customer), at: alpha)).isErased)
         let count = versions.count
         await work()
         #expect(versions.count == count && !leaks)
@@ -96,8 +96,8 @@ struct HandoverTests {
     func splitCustomer(isSealedLater: Bool) throws {
         let key = RegisterKeys.key(customer)
         let scope = MergerScope(source: seller, target: buyer)
-        let first = try RecordCodec.decodeCustomer(content(key, at: alpha))
-        var (renamed, sealed) = (first, try RecordCodec.decodeCustomer(content(key, at: gamma)))
+        let first = try CustomerRecord(decoding: content(key, at: alpha))
+        var (renamed, sealed) = (first, try CustomerRecord(decoding: content(key, at: gamma)))
         (renamed.name, renamed.provenance.time) = ("Renamed", first.updatedAt.adding(days: 2))
         (sealed.id, sealed.provenance.time) = (
             scope.successor(of: customer), first.updatedAt.adding(days: isSealedLater ? 3 : 1)
@@ -293,7 +293,7 @@ struct HandoverTests {
     }
 
     private func expectMoved(to target: OCN, readers names: [String]) throws {
-        let record = try RecordCodec.decodeNumber(content(key, at: alpha))
+        let record = try NumberRecord(decoding: content(key, at: alpha))
         let owner = try #require(record.customer)
         #expect(record.ocn == target && owner.ocn == target && !leaks)
         for key in [key, RegisterKeys.key(owner)] { #expect(try readers(of: key) == names) }
@@ -337,7 +337,7 @@ struct HandoverTests {
         #expect(beta.registry.customers.known(scope.successor(of: id), caller: staff(buyer).caller)?.name == "Open")
         changes = try NumberChanges(anywhere: ["reference": "SECRET"])
         _ = try await beta.registry.numbers.update(other, changes: changes, staff(buyer)).done()
-        #expect(try RecordCodec.decodeNumber(content(RegisterKeys.key(other), at: beta)).notes == "open")
+        #expect(try NumberRecord(decoding: content(RegisterKeys.key(other), at: beta)).notes == "open")
         #expect(try readers(of: RegisterKeys.key(other)) == ["beta"] && !leaks)
     }
 
@@ -367,7 +367,7 @@ struct HandoverTests {
         _ = try await alpha.registry.numbers.lock(number, .carrierPort, staff(seller)).done()
         await work()
         #expect(await alpha.registers.scanIndex(prefix: IndexPrefix.handedOver.bytes, after: nil, limit: 1).isEmpty)
-        let before = try RecordCodec.decodeNumber(content(key, at: alpha))
+        let before = try NumberRecord(decoding: content(key, at: alpha))
         cluster.fixture.clock.advance(days: 1)
         try await give([], to: "alpha")
         await work()
@@ -375,7 +375,7 @@ struct HandoverTests {
         alpha.registers.prepare(.refused(.noQuorum))
         for _ in 0..<2 { await work() }
         #expect(try readers(of: RegisterKeys.key(customer)) == ["alpha", "gamma"])
-        var after = try RecordCodec.decodeNumber(content(key, at: gamma))
+        var after = try NumberRecord(decoding: content(key, at: gamma))
         #expect(before.causesNotices && !after.causesNotices && after.events(after: before).isEmpty)
         (after.provenance.isResealed, after.provenance.trailingAttempts) = (false, 0)
         #expect(after == before && versions.count == 3 && !leaks)
@@ -393,7 +393,7 @@ struct HandoverTests {
         await work()
         #expect(try readers(of: key) == ["alpha", "gamma"] && !leaks)
         var tenures = Tenures(erasures: [])
-        for version in versions { tenures.read(try RecordCodec.decodeNumber(version.content), version: version.number) }
+        for version in versions { tenures.read(try NumberRecord(decoding: version.content), version: version.number) }
         #expect(tenures.ports.count == 1)
     }
 

@@ -56,7 +56,7 @@ struct LateHoldTests {
         let numbers = try await world.allocate(unqueued + 2, to: world.acme)
         var keys: [RegisterKey] = []
         for number in numbers { keys.append(RegisterKeys.key(portOrder: try await canceledOrder(of: [number]))) }
-        await applyRetention(holding: numbers, atWriteOf: RegisterKeys.portOrderPrefix)
+        await applyRetention(holding: numbers, atWriteOf: RegisterKeys.prefix(.portOrder))
         #expect(erasedCount(keys) == unqueued)
     }
 

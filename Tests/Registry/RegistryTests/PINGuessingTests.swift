@@ -301,7 +301,7 @@ struct PINGuessingTests {
     }
 
     private func stored(_ number: TelephoneNumber) -> NumberRecord? {
-        fixture.registers.local(RegisterKeys.key(number)).flatMap { try? RecordCodec.decodeNumber($0.version.content) }
+        fixture.registers.local(RegisterKeys.key(number)).flatMap { try? NumberRecord(decoding: $0.version.content) }
     }
 
     @Test(

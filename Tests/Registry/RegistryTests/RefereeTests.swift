@@ -21,8 +21,8 @@ private struct Scene {
 
     var record: NumberRecord {
         get throws {
-            try RecordCodec.decodeNumber(
-                #require(cluster.alpha.registers.local(RegisterKeys.key(number))).version.content
+            try NumberRecord(
+                decoding: #require(cluster.alpha.registers.local(RegisterKeys.key(number))).version.content
             )
         }
     }

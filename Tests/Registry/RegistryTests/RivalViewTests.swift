@@ -63,7 +63,7 @@ struct RivalViewTests {
         let asked = try cluster.beta.request
         _ = try await registry.ports.request(of: numbers[0], to: RegistryFixture.telnyx, pin: nil, asked).done()
         let version = try #require(cluster.fixture.registers.local(RegisterKeys.key(numbers[0]))).version
-        let entry = Versioned(try RecordCodec.decodeNumber(version.content), version: version.number)
+        let entry = Versioned(try NumberRecord(decoding: version.content), version: version.number)
         #expect(
             await registry.portQueue.timeline(of: entry, caller: asked.caller).events.map(\.author) == [
                 asked.caller.actor

@@ -29,7 +29,7 @@ struct SealedValueTests {
         try #require(cluster.fixture.registers.local(key)).version
     }
 
-    private func stored() throws -> NumberRecord { try RecordCodec.decodeNumber(version(key).content) }
+    private func stored() throws -> NumberRecord { try NumberRecord(decoding: version(key).content) }
 
     private func update(_ values: [String: String], fields: [CustomField] = []) async throws -> Answer<
         Versioned<NumberRecord>
@@ -95,7 +95,7 @@ struct SealedValueTests {
             }
             let customer = try await registry.customers.add(draft, verizon).done().record
             let place = RegisterKeys.key(customer.id)
-            #expect(try RecordCodec.decodeCustomer(version(place).content).name.isSealed)
+            #expect(try CustomerRecord(decoding: version(place).content).name.isSealed)
             #expect(try keyring.opened(place, version(place)).content == RecordCodec.encode(customer, over: nil))
         }
     }
@@ -129,7 +129,7 @@ struct SealedValueTests {
         let values = ["notes": "same", "reference": "same"]
         let other = RegistryFixture.number("+12122200124")
         _ = try await registry.numbers.allocate(other, to: nil, changes: NumberChanges(values), verizon).done()
-        var records = [try RecordCodec.decodeNumber(version(RegisterKeys.key(other)).content)]
+        var records = [try NumberRecord(decoding: version(RegisterKeys.key(other)).content)]
         for _ in 0..<2 {
             _ = try await update(values).done()
             records.append(try stored())

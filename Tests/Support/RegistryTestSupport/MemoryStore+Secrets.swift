@@ -15,10 +15,10 @@ extension MemoryStore {
             for version in versions {
                 let (boxes, owner): ([[UInt8]?], String)
                 if let id = RegisterKeys.hook(key) {
-                    let hook = try RecordCodec.decodeHook(keyring.opened(key, version).content)
+                    let hook = try HookRecord(decoding: keyring.opened(key, version).content)
                     (boxes, owner) = ([hook.secret, hook.formerSecret?.sealed], id)
                 } else if RegisterKeys.kind(of: key) == .identityProvider {
-                    let provider = try RecordCodec.decodeIdentityProvider(keyring.opened(key, version).content)
+                    let provider = try IdentityProviderRecord(decoding: keyring.opened(key, version).content)
                     (boxes, owner) = ([provider.clientSecret], "identity provider \(provider.ocn)")
                 } else {
                     break

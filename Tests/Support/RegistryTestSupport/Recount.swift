@@ -13,10 +13,10 @@ package struct Recount {
     package init(_ registry: Registry, on registers: MemoryRegisters, for caller: Caller) {
         let (now, all) = (registry.records.now, registers.store.registers)
         let blocks = all.filter { RegisterKeys.kind(of: $0.key) == .block }
-            .compactMap { $0.value.last.flatMap { try? RecordCodec.decodeBlock($0.content) } }
+            .compactMap { $0.value.last.flatMap { try? BlockRecord(decoding: $0.content) } }
             .filter { $0.prefix.isNorthAmerican || $0.holder != nil }.sorted { $0.prefix.size < $1.prefix.size }
         held = all.filter { RegisterKeys.kind(of: $0.key) == .number }
-            .compactMap { $0.value.last.flatMap { try? RecordCodec.decodeNumber($0.content) } }
+            .compactMap { $0.value.last.flatMap { try? NumberRecord(decoding: $0.content) } }
             .map { record in
                 (record, record.effectiveState(at: now), blocks.first { $0.prefix.contains(record.number) }?.holder)
             }

@@ -11,7 +11,7 @@ extension RegistryFixture {
     public func addSecrets(to number: TelephoneNumber) async throws {
         let key = RegisterKeys.key(number)
         guard let base = registers.local(key)?.version else { throw FixtureError() }
-        var record = try RecordCodec.decodeNumber(base.content)
+        var record = try NumberRecord(decoding: base.content)
         record.pin = PortingPIN(
             hash: Array(Self.secrets[0].utf8),
             kind: .generated,

@@ -98,7 +98,7 @@ extension ProtobufReader {
             case .varint(13): type = try optionalCode("type")
             case .bytes(14): cnam = try string()
             case .bytes(16): location = try string()
-            case .bytes(19): certificate = try self.certificate()
+            case .bytes(19): certificate = try message("certificate", NumberCertificate.table)
             case .bytes(29): tags.append(try string())
             case .bytes(63): reference = try string()
             case .bytes(66): customer = try customerID("customer")

@@ -54,9 +54,9 @@ package struct PrivateLayout: Sendable {
         switch RegisterKeys.kind(of: key) {
         case .number: number
         case .customer: customer
-        case .hook: key == RegisterKeys.secretSeal ? nil : hook
+        case .hook: hook
         case .identityProvider: identityProvider
-        case nil: RegisterKeys.portOrder(key) == nil ? nil : portOrder
+        case .portOrder: portOrder
         default: nil
         }
     }

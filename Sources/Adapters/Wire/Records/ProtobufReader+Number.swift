@@ -30,28 +30,6 @@ extension ProtobufReader {
         return (state, hasOpenPort ? nil : until)
     }
 
-    mutating func certificate() throws(WireError) -> NumberCertificate {
-        var reader = try message()
-        var certificate = NumberCertificate(
-            pemChain: "",
-            fingerprint: [],
-            serialNumber: "",
-            notBefore: .epoch,
-            notAfter: .epoch
-        )
-        while let tag = try reader.tag() {
-            switch tag {
-            case .bytes(1): certificate.pemChain = try reader.string()
-            case .bytes(2): certificate.fingerprint = try reader.byteArray()
-            case .bytes(3): certificate.serialNumber = try reader.string()
-            case .varint(4): certificate.notBefore = try reader.time("certificate.not_before")
-            case .varint(5): certificate.notAfter = try reader.time("certificate.not_after")
-            default: try reader.skip(tag)
-            }
-        }
-        return certificate
-    }
-
     mutating func reachabilityEntry() throws(WireError) -> ReachabilityEntry {
         var reader = try message()
         var entry = ReachabilityEntry(service: "", uri: "", order: 0, preference: 0)
@@ -147,7 +125,7 @@ private struct NumberFields {
         case .bytes(16): location = try reader.string()
         case .varint(17): locks = NumberLocks(rawValue: try reader.number("locks"))
         case .fixed32(18): portedFrom = try reader.ocn("ported_from")
-        case .bytes(19): certificate = try reader.certificate()
+        case .bytes(19): certificate = try reader.message("certificate", NumberCertificate.table)
         case .bytes(20): otc = try reader.string()
         case .bytes(21): rao = try reader.string()
         case .bytes(22): bsp = try reader.string()
@@ -159,8 +137,8 @@ private struct NumberFields {
         case .bytes(28): notes = try reader.string()
         case .bytes(29): tags.append(try reader.string())
         case .bytes(31): password = try reader.byteArray()
-        case .bytes(48): accessCode = try reader.oneTimeCode()
-        case .bytes(49): passwordAttempts = try reader.attemptCounter()
+        case .bytes(48): accessCode = try reader.message("access_code", OneTimeCode.table)
+        case .bytes(49): passwordAttempts = try reader.message("password_attempts", AttemptCounter.table)
         case .varint(50): sessionGeneration = try reader.number("session_generation")
         case .bytes(51): contacts = try reader.subscriberContacts()
         case .bytes(60): pin = try reader.portingPIN()

@@ -204,6 +204,20 @@ extension ProtobufReader {
         return ocn
     }
 
+    mutating func mailAddress(_ name: String) throws(WireError) -> MailAddress {
+        let text = try string()
+        // Accept only the canonical form of an email address.
+        guard let mail = MailAddress(text), mail.text == text else { throw .invalid(name) }
+        return mail
+    }
+
+    mutating func customerID(_ name: String) throws(WireError) -> CustomerID {
+        let text = try string()
+        // Accept only the canonical form of the ID.
+        guard let id = CustomerID(text), id.description == text else { throw .invalid(name) }
+        return id
+    }
+
     mutating func telephoneNumber(_ name: String) throws(WireError) -> TelephoneNumber {
         guard let number = TelephoneNumber(value: try varint()) else { throw .invalid(name) }
         return number

@@ -21,7 +21,7 @@ extension ProtobufReader {
         var protection = PortProtection.none
         while let tag = try reader.tag() {
             switch tag {
-            case .bytes(1): protection.attempts = try reader.attemptCounter()
+            case .bytes(1): protection.attempts = try reader.message("password_attempts", AttemptCounter.table)
             case .varint(2): protection.pinChangedAt = try reader.time("port_protection.pin_changed_at")
             case .varint(3): protection.contactChangedAt = try reader.time("port_protection.contact_changed_at")
             case .varint(4): protection.passwordResetAt = try reader.time("port_protection.password_reset_at")
@@ -29,21 +29,6 @@ extension ProtobufReader {
             }
         }
         return protection
-    }
-
-    mutating func portAttempts() throws(WireError) -> PortAttempts {
-        var reader = try message()
-        var attempts = PortAttempts(since: .epoch)
-        while let tag = try reader.tag() {
-            switch tag {
-            case .varint(1): attempts.failures = try reader.number("port_attempts.failures")
-            case .varint(2): attempts.inFlight = try reader.number("port_attempts.in_flight")
-            case .varint(3): attempts.since = try reader.time("port_attempts.since")
-            case .varint(4): attempts.lockedUntil = try reader.time("port_attempts.locked_until")
-            default: try reader.skip(tag)
-            }
-        }
-        return attempts
     }
 
     mutating func port() throws(WireError) -> NumberPort {

@@ -98,12 +98,12 @@ extension ProtobufReader {
             case .bytes(5): state = try string()
             case .varint(6): companyType = try code("company_type")
             case .varint(7): isInactive = try flag()
-            case .bytes(8): contacts.append(try contact())
+            case .bytes(8): contacts.append(try message("contacts", OCNRecord.Contact.table))
             case .bytes(9): deactivation = try self.deactivation()
-            case .bytes(60): portAttempts = try self.portAttempts()
+            case .bytes(60): portAttempts = try message("port_attempts", PortAttempts.table)
             case .varint(61): standardRouting = try telephoneNumber("routing_number")
             case .bytes(62): areaRouting.append(try self.areaRouting())
-            case .bytes(90): poolUse = try self.poolUse()
+            case .bytes(90): poolUse = try message("pool_use", PoolUse.table)
             case .bytes(91): mergers.append(try identifier("mergers"))
             case .bytes(92): listedAs.append(try string())
             case .varint(93): declinesSubscriberPorts = try flag()
@@ -131,77 +131,7 @@ extension ProtobufReader {
         return record
     }
 
-    mutating func carrierCertificate() throws(WireError) -> CarrierCertificate {
-        var head = RecordHead()
-        var ocn: OCN?
-        var certificate: NumberCertificate?
-        var removedAt: Timestamp?
-        while let tag = try tag() {
-            if try head.read(tag, &self) { continue }
-            switch tag {
-            case .fixed32(3): ocn = try self.ocn("ocn")
-            case .bytes(4): certificate = try self.certificate()
-            case .varint(5): removedAt = try time("removed_at")
-            default: try skip(tag)
-            }
-        }
-        guard let ocn else { throw .missing("ocn") }
-        guard let certificate else { throw .missing("certificate") }
-        return CarrierCertificate(
-            ocn: ocn,
-            certificate: certificate,
-            removedAt: removedAt,
-            provenance: try head.resolvedProvenance(),
-            requests: try head.resolvedRequests()
-        )
-    }
-
-    mutating func apiKeyRecord() throws(WireError) -> APIKeyRecord {
-        var head = RecordHead()
-        var fields = APIKeyFields()
-        while let tag = try tag() {
-            if try head.read(tag, &self) { continue }
-            switch tag {
-            case .bytes(3): fields.id = try string()
-            case .bytes(4): fields.name = try string()
-            case .varint(5): fields.role = try code("role")
-            case .fixed32(6): fields.ocn = try ocn("ocn")
-            case .bytes(7): fields.salt = try byteArray()
-            case .bytes(8): fields.secretHash = try byteArray()
-            // Scopes are written as a packed array, but protobuf also allows the unpacked encoding.
-            case .bytes(9): try appendScopes(to: &fields.scopes)
-            case .varint(9): fields.scopes.append(try code("scopes"))
-            case .varint(10): fields.createdAt = try time("created_at")
-            case .varint(11): fields.expiresAt = try time("expires_at")
-            case .varint(12): fields.revokedAt = try time("revoked_at")
-            case .bytes(13): fields.owner = try mailAddress("owner")
-            case .varint(14): fields.lastUsedAt = try time("last_used_at")
-            case .bytes(15): fields.makers.append(try string())
-            case .bytes(16): try appendScopes(to: &fields.withheldScopes)
-            case .varint(16): fields.withheldScopes.append(try code("withheld_scopes"))
-            case .bytes(17): fields.company = try string()
-            case .bytes(18): fields.sponsor = try string()
-            default: try skip(tag)
-            }
-        }
-        return try fields.record(head)
-    }
-
     // MARK: - Parts
-
-    private mutating func poolUse() throws(WireError) -> PoolUse {
-        var reader = try message()
-        var use = PoolUse(month: 0)
-        while let tag = try reader.tag() {
-            switch tag {
-            case .varint(1): use.month = try reader.number("pool_use.month")
-            case .varint(2): use.leased = try reader.number("pool_use.leased")
-            case .varint(3): use.last = try reader.number("pool_use.last")
-            default: try reader.skip(tag)
-            }
-        }
-        return use
-    }
 
     /// The entry is complete only with its block, whose fields can come later.
     mutating func keptLRN() throws(WireError) -> (BlockPrefix) -> KeptLRN {
@@ -271,20 +201,6 @@ extension ProtobufReader {
         }
     }
 
-    mutating func contact() throws(WireError) -> OCNRecord.Contact {
-        var reader = try message()
-        var contact = OCNRecord.Contact(name: "")
-        while let tag = try reader.tag() {
-            switch tag {
-            case .bytes(1): contact.name = try reader.string()
-            case .bytes(2): contact.mail = try reader.string()
-            case .varint(3): contact.telephone = try reader.telephoneNumber("contacts.telephone")
-            default: try reader.skip(tag)
-            }
-        }
-        return contact
-    }
-
     private mutating func areaRouting() throws(WireError) -> CarrierRouting.Area {
         var reader = try message()
         var countryCode: UInt16 = 0
@@ -303,13 +219,6 @@ extension ProtobufReader {
         }
         guard let routingNumber else { throw .missing("area_routing.routing_number") }
         return CarrierRouting.Area(areaCode, routingNumber)
-    }
-
-    private mutating func appendScopes(to scopes: inout [Operation]) throws(WireError) {
-        var reader = try message()
-        while reader.position < reader.byteCount {
-            scopes.append(try reader.code("scopes"))
-        }
     }
 }
 
@@ -347,50 +256,5 @@ private struct AreaCodeFields {
             provenance: try head.resolvedProvenance(),
             requests: try head.resolvedRequests()
         )
-    }
-}
-
-/// The fields of an API key's record that have been decoded so far.
-private struct APIKeyFields {
-    var id = ""
-    var name = ""
-    var role = Role.carrier
-    var ocn: OCN?
-    var salt: [UInt8] = []
-    var secretHash: [UInt8] = []
-    var scopes: [Operation] = []
-    var createdAt = Timestamp.epoch
-    var expiresAt: Timestamp?
-    var revokedAt: Timestamp?
-    var owner: MailAddress?
-    var lastUsedAt: Timestamp?
-    var makers: [String] = []
-    var withheldScopes: [Operation] = []
-    var company: String?
-    var sponsor: String?
-
-    func record(_ head: RecordHead) throws(WireError) -> APIKeyRecord {
-        guard !id.isEmpty else { throw .missing("id") }
-        var record = APIKeyRecord(
-            id: id,
-            name: name,
-            role: role,
-            ocn: ocn,
-            salt: salt,
-            secretHash: secretHash,
-            scopes: scopes,
-            createdAt: createdAt,
-            expiresAt: expiresAt,
-            revokedAt: revokedAt,
-            owner: owner,
-            lastUsedAt: lastUsedAt,
-            provenance: try head.resolvedProvenance(),
-            requests: try head.resolvedRequests()
-        )
-        record.makers = makers
-        record.withheldScopes = withheldScopes
-        record.company = company
-        record.sponsor = sponsor
-        return record
     }
 }

@@ -1,8 +1,12 @@
 import Numbering
 
-extension ProtobufWriter {
-    static let lastPortOrderField: UInt32 = 32
+extension PortOrderRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "port_order", lastField: 32, write: { $0.write($1) }) {
+        try $0.portOrderRecord()
+    }
+}
 
+extension ProtobufWriter {
     mutating func write(_ record: PortOrderRecord) {
         write(record.provenance, record.requests)
         presentBytes(3, high: record.id.high, low: record.id.low)

@@ -9,7 +9,7 @@ extension ProtobufWriter {
     }
 
     mutating func write(_ protection: PortProtection) {
-        if protection.attempts != .none { message(1) { $0.write(protection.attempts) } }
+        if protection.attempts != .none { message(1, protection.attempts, AttemptCounter.table) }
         time(2, protection.pinChangedAt)
         time(3, protection.contactChangedAt)
         time(4, protection.passwordResetAt)
@@ -58,12 +58,5 @@ extension ProtobufWriter {
             }
         }
         varint(8, UInt64(details.corrections))
-    }
-
-    mutating func write(_ attempts: PortAttempts) {
-        varint(1, UInt64(attempts.failures))
-        varint(2, UInt64(attempts.inFlight))
-        varint(3, attempts.since.millisecondsSinceEpoch)
-        time(4, attempts.lockedUntil)
     }
 }

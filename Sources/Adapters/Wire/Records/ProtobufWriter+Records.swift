@@ -1,14 +1,30 @@
 import Numbering
 
-extension ProtobufWriter {
-    /// The highest known field number of each kind of record.
-    static let lastNumberField: UInt32 = 70
-    static let lastBlockField: UInt32 = 13
-    static let lastAreaCodeField: UInt32 = 14
-    static let lastOCNField: UInt32 = 93
-    static let lastAPIKeyField: UInt32 = 18
-    static let lastCarrierCertificateField: UInt32 = 5
+extension NumberRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "number", lastField: 70, write: { $0.write($1) }) {
+        try $0.numberRecord()
+    }
+}
 
+extension BlockRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "block", lastField: 13, write: { $0.write($1) }) {
+        try $0.blockRecord()
+    }
+}
+
+extension AreaCodeRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "area_code", lastField: 14, write: { $0.write($1) }) {
+        try $0.areaCodeRecord()
+    }
+}
+
+extension OCNRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "ocn", lastField: 93, write: { $0.write($1) }) {
+        try $0.ocnRecord()
+    }
+}
+
+extension ProtobufWriter {
     mutating func write(_ record: NumberRecord) {
         write(record.provenance, record.requests)
         presentBytes(3, high: record.id.high, low: record.id.low)
@@ -26,7 +42,7 @@ extension ProtobufWriter {
         optionalString(16, record.location)
         varint(17, UInt64(record.locks.rawValue))
         ocn(18, record.portedFrom)
-        if let certificate = record.certificate { message(19) { $0.write(certificate) } }
+        if let certificate = record.certificate { message(19, certificate, NumberCertificate.table) }
         optionalString(20, record.otc)
         optionalString(21, record.rao)
         optionalString(22, record.bsp)
@@ -38,8 +54,8 @@ extension ProtobufWriter {
         optionalString(28, record.notes)
         for tag in record.tags { presentString(29, tag) }
         if let password = record.password { presentBytes(31, password) }
-        if let accessCode = record.accessCode { message(48) { $0.write(accessCode) } }
-        if record.passwordAttempts != .none { message(49) { $0.write(record.passwordAttempts) } }
+        if let accessCode = record.accessCode { message(48, accessCode, OneTimeCode.table) }
+        if record.passwordAttempts != .none { message(49, record.passwordAttempts, AttemptCounter.table) }
         varint(50, UInt64(record.sessionGeneration))
         if !record.$contacts.isEmpty { message(51) { $0.write(record.contacts) } }
         if let pin = record.pin { message(60) { $0.write(pin) } }
@@ -108,49 +124,15 @@ extension ProtobufWriter {
         optionalString(5, record.state)
         code(6, record.companyType)
         flag(7, !record.isActive)
-        for contact in record.contacts { message(8) { $0.write(contact) } }
+        for contact in record.contacts { message(8, contact, OCNRecord.Contact.table) }
         if let deactivation = record.deactivation { message(9) { $0.write(deactivation) } }
-        if let attempts = record.portAttempts { message(60) { $0.write(attempts) } }
+        if let attempts = record.portAttempts { message(60, attempts, PortAttempts.table) }
         varint(61, record.routing.standard?.value ?? 0)
         for area in record.routing.areas { message(62) { $0.write(area) } }
-        if let use = record.poolUse {
-            message(90) {
-                $0.varint(1, UInt64(use.month))
-                $0.varint(2, UInt64(use.leased))
-                $0.varint(3, UInt64(use.last))
-            }
-        }
+        if let use = record.poolUse { message(90, use, PoolUse.table) }
         for merger in record.mergers { presentBytes(91, high: merger.high, low: merger.low) }
         for listing in record.listedAs { presentString(92, listing) }
         flag(93, record.declinesSubscriberPorts)
-    }
-
-    mutating func write(_ record: CarrierCertificate) {
-        write(record.provenance, record.requests)
-        ocn(3, record.ocn)
-        message(4) { $0.write(record.certificate) }
-        time(5, record.removedAt)
-    }
-
-    mutating func write(_ record: APIKeyRecord) {
-        write(record.provenance, record.requests)
-        string(3, record.id)
-        string(4, record.name)
-        code(5, record.role)
-        ocn(6, record.ocn)
-        bytes(7, record.salt)
-        bytes(8, record.secretHash)
-        // Every operation's code is below 128, so each code takes one byte.
-        bytes(9, record.scopes.map { UInt8($0.wireCode) })
-        varint(10, record.createdAt.millisecondsSinceEpoch)
-        time(11, record.expiresAt)
-        time(12, record.revokedAt)
-        optionalString(13, record.owner?.text)
-        time(14, record.lastUsedAt)
-        for maker in record.makers { presentString(15, maker) }
-        bytes(16, record.withheldScopes.map { UInt8($0.wireCode) })
-        optionalString(17, record.company)
-        optionalString(18, record.sponsor)
     }
 
     // MARK: - Change
@@ -211,14 +193,6 @@ extension ProtobufWriter {
 
     // MARK: - Parts
 
-    private mutating func write(_ certificate: NumberCertificate) {
-        string(1, certificate.pemChain)
-        bytes(2, certificate.fingerprint)
-        string(3, certificate.serialNumber)
-        varint(4, certificate.notBefore.millisecondsSinceEpoch)
-        varint(5, certificate.notAfter.millisecondsSinceEpoch)
-    }
-
     mutating func write(_ entry: ReachabilityEntry) {
         string(1, entry.service)
         string(2, entry.uri)
@@ -242,12 +216,6 @@ extension ProtobufWriter {
         varint(1, UInt64(area.areaCode.countryCode))
         string(2, area.areaCode.digits)
         varint(3, area.routingNumber.value)
-    }
-
-    mutating func write(_ contact: OCNRecord.Contact) {
-        string(1, contact.name)
-        string(2, contact.mail)
-        varint(3, contact.telephone?.value ?? 0)
     }
 
     mutating func code(_ field: UInt32, _ value: (some WireCoded)?) {

@@ -1,9 +1,7 @@
 import Numbering
 
-/// Each encoder preserves the fields in `base` that a newer release wrote.
-extension RecordCodec {
-    package static func encode(_ record: Charter, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 512)
+extension Charter: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "charter", lastField: 5) { writer, record in
         writer.write(record.provenance, record.requests)
         writer.string(3, record.founder)
         for company in record.companies {
@@ -18,21 +16,8 @@ extension RecordCodec {
                 for key in keys { $0.bytes(2, key.bytes) }
             }
         }
-        return finish(&writer, base, lastKnownField: 5)
-    }
-
-    package static func decodeCharter(_ bytes: [UInt8]) throws(WireError) -> Charter {
-        try decode(bytes, "charter") { (reader) throws(WireError) in try reader.charter() }
-    }
-
-    package static func encode(_ record: MembershipAuthor, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 128)
-        writer.write(record.provenance, record.requests)
-        return finish(&writer, base, lastKnownField: 2)
-    }
-
-    package static func decodeMembershipAuthor(_ bytes: [UInt8]) throws(WireError) -> MembershipAuthor {
-        try decode(bytes, "membership author") { (reader) throws(WireError) in try reader.membershipAuthor() }
+    } read: {
+        try $0.charter()
     }
 }
 
@@ -88,13 +73,5 @@ extension ProtobufReader {
             }
         }
         return MemberCompany(name: name, carriers: carriers)
-    }
-
-    fileprivate mutating func membershipAuthor() throws(WireError) -> MembershipAuthor {
-        var head = RecordHead()
-        while let tag = try tag() {
-            if try !head.read(tag, &self) { try skip(tag) }
-        }
-        return MembershipAuthor(provenance: try head.resolvedProvenance(), requests: try head.resolvedRequests())
     }
 }

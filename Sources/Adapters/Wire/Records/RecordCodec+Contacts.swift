@@ -12,7 +12,7 @@ extension ProtobufWriter {
         }
         if let claim = contacts.claim {
             message(5) { $0.write(claim.address) }
-            message(6) { $0.write(claim.code) }
+            message(6, claim.code, OneTimeCode.table)
         }
         if let former = contacts.former { message(7) { $0.write(former) } }
     }
@@ -45,7 +45,7 @@ extension ProtobufReader {
                 contacts.telephone = .init(address: try reader.contactAddress(.telephone), verifiedAt: .epoch)
             case .varint(4): times[.telephone] = try reader.time("contacts.telephone_verified_at")
             case .bytes(5): claimed = try reader.contactAddress()
-            case .bytes(6): code = try reader.oneTimeCode()
+            case .bytes(6): code = try reader.message("access_code", OneTimeCode.table)
             case .bytes(7): contacts.former = try reader.contactAddress()
             default: try reader.skip(tag)
             }

@@ -1,20 +1,11 @@
 import Numbering
 
-extension RecordCodec {
-    // MARK: - Numbering plans
-
-    private static let lastCountryField: UInt32 = 3
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: CountryRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 4_096)
+extension CountryRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "country", lastField: 3) { writer, record in
         writer.write(record.provenance, record.requests)
         writer.message(3) { $0.write(record.plan.document, key: "") }
-        return finish(&writer, base, lastKnownField: lastCountryField)
-    }
-
-    public static func decodeCountry(_ bytes: [UInt8]) throws(WireError) -> CountryRecord {
-        try decode(bytes, "country") { (reader) throws(WireError) in try reader.countryRecord() }
+    } read: {
+        try $0.countryRecord()
     }
 }
 

@@ -1,11 +1,7 @@
 import Numbering
 
-extension RecordCodec {
-    private static let lastCatalogField: UInt32 = 4
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    package static func encode(_ record: FieldCatalog, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 1_024)
+extension FieldCatalog: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "field catalog", lastField: 4) { writer, record in
         writer.write(record.provenance, record.requests)
         writer.ocn(3, record.ocn)
         for field in record.fields {
@@ -16,11 +12,8 @@ extension RecordCodec {
                 $0.flag(7, field.isRemoved)
             }
         }
-        return finish(&writer, base, lastKnownField: lastCatalogField)
-    }
-
-    package static func decodeFieldCatalog(_ bytes: [UInt8]) throws(WireError) -> FieldCatalog {
-        try decode(bytes, "field catalog") { (reader) throws(WireError) in try reader.fieldCatalog() }
+    } read: {
+        try $0.fieldCatalog()
     }
 }
 

@@ -1,11 +1,7 @@
 import Numbering
 
-extension RecordCodec {
-    private static let lastMergerField: UInt32 = 15
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: MergerRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 512)
+extension MergerRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "merger", lastField: 15) { writer, record in
         writer.write(record.provenance, record.requests)
         writer.presentBytes(3, high: record.id.high, low: record.id.low)
         writer.ocn(4, record.scope.source)
@@ -27,11 +23,8 @@ extension RecordCodec {
         writer.flag(13, record.state == .stopped)
         writer.time(14, record.endedAt)
         if let deactivation = record.deactivation { writer.message(15) { $0.write(deactivation) } }
-        return finish(&writer, base, lastKnownField: lastMergerField)
-    }
-
-    public static func decodeMerger(_ bytes: [UInt8]) throws(WireError) -> MergerRecord {
-        try decode(bytes, "merger") { (reader) throws(WireError) in try reader.mergerRecord() }
+    } read: {
+        try $0.mergerRecord()
     }
 }
 

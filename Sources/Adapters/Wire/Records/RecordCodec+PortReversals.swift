@@ -1,11 +1,7 @@
 import Numbering
 
-extension RecordCodec {
-    private static let lastPortReversalField: UInt32 = 17
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: PortReversalRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 256 + 2 * record.numbers.count)
+extension PortReversalRecord: WireRecord {
+    package static let layout = RecordLayout<Self>(name: "port_reversal", lastField: 17) { writer, record in
         writer.write(record.provenance, record.requests)
         writer.presentBytes(3, high: record.id.high, low: record.id.low)
         writer.ocn(4, record.port.firstGaining)
@@ -27,11 +23,8 @@ extension RecordCodec {
         writer.varint(15, record.respondBy.millisecondsSinceEpoch)
         writer.code(16, record.answeredBy)
         if record.port.gaining != record.port.firstGaining { writer.ocn(17, record.port.gaining) }
-        return finish(&writer, base, lastKnownField: lastPortReversalField)
-    }
-
-    public static func decodePortReversal(_ bytes: [UInt8]) throws(WireError) -> PortReversalRecord {
-        try decode(bytes, "port_reversal") { (reader) throws(WireError) in try reader.portReversalRecord() }
+    } read: {
+        try $0.portReversalRecord()
     }
 }
 

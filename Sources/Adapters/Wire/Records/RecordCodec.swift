@@ -13,175 +13,38 @@ public enum RecordCodec {
     /// The maximum size of a record in bytes, which is the limit for a version's content.
     public static let byteLimit = PeerBatchCodec.contentByteLimit
 
-    // MARK: - Numbers
-
-    /// Encodes a number's record.
-    ///
-    /// - Parameters:
-    ///   - record: The complete record.
-    ///   - base: The content that the change started from, or `nil` for a new record.
-    /// - Returns: The content of the next version.
-    public static func encode(_ record: NumberRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 160)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastNumberField)
-    }
-
-    public static func decodeNumber(_ bytes: [UInt8]) throws(WireError) -> NumberRecord {
-        try decode(bytes, "number") { (reader) throws(WireError) in try reader.numberRecord() }
+    /// Encodes a record as the next version's content. `base` is the content that the change started from, if any.
+    package static func encode<Record: WireRecord>(_ record: Record, over base: [UInt8]? = nil) -> [UInt8] {
+        let layout = Record.layout
+        var writer = ProtobufWriter(capacity: 256)
+        layout.write(&writer, record)
+        if let base { writer.fields(newerFields(of: base, lastKnownField: layout.lastField)) }
+        return writer.bytes
     }
 
     /// Decodes only a number's stored state and the time at which that state ends.
     public static func decodeStanding(
         _ bytes: [UInt8]
     ) throws(WireError) -> (state: NumberState, until: Timestamp?) {
-        try decode(bytes, "number") { (reader) throws(WireError) in try reader.numberStanding() }
+        try decode(bytes, "number") { try $0.numberStanding() }
     }
-
-    // MARK: - Blocks
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: BlockRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 128)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastBlockField)
-    }
-
-    public static func decodeBlock(_ bytes: [UInt8]) throws(WireError) -> BlockRecord {
-        try decode(bytes, "block") { (reader) throws(WireError) in try reader.blockRecord() }
-    }
-
-    // MARK: - Area codes
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: AreaCodeRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 192)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastAreaCodeField)
-    }
-
-    public static func decodeAreaCode(_ bytes: [UInt8]) throws(WireError) -> AreaCodeRecord {
-        try decode(bytes, "area_code") { (reader) throws(WireError) in try reader.areaCodeRecord() }
-    }
-
-    // MARK: - OCNs
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: OCNRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 192)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastOCNField)
-    }
-
-    public static func decodeOCN(_ bytes: [UInt8]) throws(WireError) -> OCNRecord {
-        try decode(bytes, "ocn") { (reader) throws(WireError) in try reader.ocnRecord() }
-    }
-
-    // MARK: - Port orders
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: PortOrderRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 256 + 2 * record.count)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastPortOrderField)
-    }
-
-    public static func decodePortOrder(_ bytes: [UInt8]) throws(WireError) -> PortOrderRecord {
-        try decode(bytes, "port_order") { (reader) throws(WireError) in try reader.portOrderRecord() }
-    }
-
-    // MARK: - API keys
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: APIKeyRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 256)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastAPIKeyField)
-    }
-
-    public static func decodeAPIKey(_ bytes: [UInt8]) throws(WireError) -> APIKeyRecord {
-        try decode(bytes, "api_key") { (reader) throws(WireError) in try reader.apiKeyRecord() }
-    }
-
-    // MARK: - Certificates of carriers
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: CarrierCertificate, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 2_048)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastCarrierCertificateField)
-    }
-
-    public static func decodeCarrierCertificate(_ bytes: [UInt8]) throws(WireError) -> CarrierCertificate {
-        try decode(bytes, "carrier_certificate") { (reader) throws(WireError) in try reader.carrierCertificate() }
-    }
-
-    // MARK: - Accounts
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: AccountRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 256)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastAccountField)
-    }
-
-    public static func decodeAccount(_ bytes: [UInt8]) throws(WireError) -> AccountRecord {
-        try decode(bytes, "account") { (reader) throws(WireError) in try reader.accountRecord() }
-    }
-
-    // MARK: - Sessions
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: SessionRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 224)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastSessionField)
-    }
-
-    public static func decodeSession(_ bytes: [UInt8]) throws(WireError) -> SessionRecord {
-        try decode(bytes, "session") { (reader) throws(WireError) in try reader.sessionRecord() }
-    }
-
-    // MARK: - Webhooks
-
-    /// Encodes the record, preserving any fields in `base` that a newer release wrote.
-    public static func encode(_ record: HookRecord, over base: [UInt8]? = nil) -> [UInt8] {
-        var writer = ProtobufWriter(capacity: 256)
-        writer.write(record)
-        return finish(&writer, base, lastKnownField: ProtobufWriter.lastHookField)
-    }
-
-    public static func decodeHook(_ bytes: [UInt8]) throws(WireError) -> HookRecord {
-        try decode(bytes, "hook") { (reader) throws(WireError) in try reader.hookRecord() }
-    }
-
-    // MARK: - All
 
     static func decode<Record>(
         _ bytes: [UInt8],
         _ name: String,
-        _ read: (inout ProtobufReader) throws(WireError) -> Record
+        _ read: (inout ProtobufReader) throws -> Record
     ) throws(WireError) -> Record {
         guard bytes.count <= byteLimit else {
             throw .tooLarge(name + ".bytes", count: bytes.count, limit: byteLimit)
         }
         return try bytes.span.bytes.withUnsafeBytes { (source) throws(WireError) in
             var reader = ProtobufReader(source)
-            do throws(WireError) {
+            do {
                 return try read(&reader)
             } catch {
-                throw error.inside(name)
+                throw (error as? WireError ?? .malformed).inside(name)
             }
         }
-    }
-
-    static func finish(
-        _ writer: inout ProtobufWriter,
-        _ base: [UInt8]?,
-        lastKnownField: UInt32
-    ) -> [UInt8] {
-        if let base { writer.fields(newerFields(of: base, lastKnownField: lastKnownField)) }
-        return writer.bytes
     }
 
     /// Returns the encoded fields whose numbers are higher than `lastKnownField`. Reading stops at the first malformed
@@ -203,5 +66,12 @@ public enum RecordCodec {
             }
         }
         return fields
+    }
+}
+
+extension WireRecord {
+    package init(decoding bytes: [UInt8]) throws(WireError) {
+        let layout = Self.layout
+        self = try RecordCodec.decode(bytes, layout.name, layout.read)
     }
 }

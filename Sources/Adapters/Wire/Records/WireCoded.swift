@@ -222,3 +222,14 @@ extension OneTimeCode.Purpose: WireCoded {
         }
     }
 }
+
+extension BlockRequestRecord.State: WireCoded {
+    var wireCode: UInt64 {
+        switch self {
+        case .open: 0
+        case .granted: 1
+        case .refused: 2
+        case .withdrawn: 3
+        }
+    }
+}

@@ -22,9 +22,9 @@ package struct Proposal: RegistryRecord {
     }
 
     package struct Difference: Equatable, Sendable {
-        package let field: String
-        package let old: String?
-        package let new: String?
+        package var field: String
+        package var old: String?
+        package var new: String?
 
         package init(_ field: String, old: String? = nil, new: String?) {
             self.field = field
@@ -37,13 +37,13 @@ package struct Proposal: RegistryRecord {
     /// How many open proposals a company can have.
     package static let openLimit = 50
 
-    package let id: String
+    package var id: String
     package var request: Request
     /// The actor who asked. The change is made in that name, and with the ID of that request.
     package var author: String
-    package let company: String
-    package let requestID: RequestID
-    package let createdAt: Timestamp
+    package var company: String
+    package var requestID: RequestID
+    package var createdAt: Timestamp
     /// The names of the companies, in the order in which they answered.
     package var approvals: [String] = []
     package var rejections: [String] = []

@@ -27,8 +27,8 @@ package struct BackupCompanies: Sendable {
     mutating func note(_ key: RegisterKey, _ version: Version) throws {
         switch RegisterKeys.kind(of: key) {
         case .charter:
-            charter = try RecordCodec.decodeCharter(version.content)
-        case .apiKey where (try? RecordCodec.decodeAPIKey(version.content))?.company != nil: hasCompanyKeys = true
+            charter = try Charter(decoding: version.content)
+        case .apiKey where (try? APIKeyRecord(decoding: version.content))?.company != nil: hasCompanyKeys = true
         case nil where RegisterKeys.isAuthorities(key): authorities[key] = CompanyAuthorities(content: version.content)
         default: break
         }

@@ -11,12 +11,6 @@ import Wire
 /// register is pending on this node. All other registers are read from the local store. At least one node in that
 /// majority has every change that was acknowledged before the backup began.
 struct BackupPass {
-    /// Whether a register is excluded from backups. Memberships and their authors, proposals, sessions and
-    /// nodes apply only to this cluster. The key that encrypts webhook secrets must not be stored together with those secrets.
-    static func isLeft(_ key: RegisterKey) -> Bool {
-        ["e", "l", "t", "s", "v"].contains(key.kind) && !RegisterKeys.isAuthorities(key)
-            || key == RegisterKeys.secretSeal
-    }
     /// A history with at most this many versions is read in the same scan as the registers in its key range.
     private static let depth: UInt64 = 100
     /// The maximum number of differences in one key range. Beyond this, a peer's registers in the range may not fit in
@@ -84,7 +78,7 @@ struct BackupPass {
         }
         var plain: [(RegisterKey, [Version])] = []
         var others = doubtful
-        for register in found where !Self.isLeft(register.chosen.key) {
+        for register in found where RegisterKeys.isBackedUp(register.chosen.key) {
             let key = register.chosen.key
             guard !others.contains(key) else { continue }
             let redaction = Redaction(key, current: register.chosen.version)
@@ -104,7 +98,7 @@ struct BackupPass {
         try await file.write { [plain] writer in
             for (key, versions) in plain { try writer.add(key, versions) }
         }
-        try await write(fromMajority: others.filter { !Self.isLeft($0) }.sorted())
+        try await write(fromMajority: others.filter { RegisterKeys.isBackedUp($0) }.sorted())
         let (registers, versions, bytes) = try await file.write { ($0.registers, $0.versions, $0.bytes) }
         update { report in
             report.registers = registers

@@ -42,7 +42,7 @@ package struct SurvivorBackup {
         }
         node = Int(store.identity.node.rawValue)
         lastChange = (modified ?? Date()).formatted(.iso8601)
-        undecided = state.unsettled.map(\.key).filter { !BackupPass.isLeft($0) }.map { key in
+        undecided = state.unsettled.map(\.key).filter { RegisterKeys.isBackedUp($0) }.map { key in
             RegisterKeys.number(key).map { "\($0)" } ?? key.text
         }
         unread = peers.reduce(0) { most, peer in
@@ -65,7 +65,7 @@ package struct SurvivorBackup {
     {
         var expected: UInt64 = 0
         try store.forEachRegister { key, current in
-            guard !BackupPass.isLeft(key) else { return }
+            guard RegisterKeys.isBackedUp(key) else { return }
             try writer.add(key, [])
             let count = RegistryIndex.keepsHistory(of: key) ? current.number : 1
             let redaction = Redaction(key, current: current)

@@ -23,7 +23,7 @@ struct Unsharing {
     private func namingFounder(_ key: RegisterKey, _ content: [UInt8]) -> [UInt8]? {
         switch RegisterKeys.kind(of: key) {
         case .apiKey:
-            guard var record = try? RecordCodec.decodeAPIKey(content), record.role.isForAllCarriers,
+            guard var record = try? APIKeyRecord(decoding: content), record.role.isForAllCarriers,
                 record.company == nil
             else { return nil }
             record.company = founder
@@ -31,7 +31,7 @@ struct Unsharing {
             if record.revokedAt == nil { record.provenance = provenance(.manageAPIKeys, after: record.provenance) }
             return RecordCodec.encode(record, over: content)
         case .account:
-            guard var record = try? RecordCodec.decodeAccount(content), record.role.isForAllCarriers,
+            guard var record = try? AccountRecord(decoding: content), record.role.isForAllCarriers,
                 record.company == nil, !record.isErased
             else { return nil }
             (record.company, record.provenance) = (founder, provenance(.manageAccounts, after: record.provenance))

@@ -88,7 +88,7 @@ extension Estate {
         let hasKey = { (ocn: OCN?) in charter.company(of: ocn).flatMap { charter.keys[$0] } != nil }
         func mustBeSealed(_ value: PrivateValue, _ key: RegisterKey, _ content: [UInt8]) throws -> Bool {
             guard RegisterKeys.kind(of: key) == .number else { return true }
-            let number = try RecordCodec.decodeNumber(content)
+            let number = try NumberRecord(decoding: content)
             return (value.slot.isPorts ? [number.port?.gaining, number.port?.losing] : [number.ocn]).allSatisfy(hasKey)
         }
         return try store.registers.filter { key, versions in

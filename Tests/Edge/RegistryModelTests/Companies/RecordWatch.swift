@@ -20,9 +20,9 @@ struct RecordWatch {
         self.company = company
         let store = fixture.registers.store
         (first, self.store, clock) = (store, store, fixture.clock)
-        charter = try RecordCodec.decodeCharter(store.registers[RegisterKeys.charter]?.last?.content ?? [])
+        charter = try Charter(decoding: store.registers[RegisterKeys.charter]?.last?.content ?? [])
         blocks = try store.registers.keys.compactMap(RegisterKeys.block).filter {
-            isTheirs(try RecordCodec.decodeBlock(content(RegisterKeys.key($0))).holder)
+            isTheirs(try BlockRecord(decoding: content(RegisterKeys.key($0))).holder)
         }
     }
 
@@ -48,7 +48,7 @@ struct RecordWatch {
             // A number's earlier versions can be another company's, wherever it is now.
             for (old, new) in zip(known, versions)
             where RegisterKeys.kind(of: key) == .number && old.content != new.content {
-                if isTheirs(try RecordCodec.decodeNumber(old.content).ocn) {
+                if isTheirs(try NumberRecord(decoding: old.content).ocn) {
                     found.insert("erased the past of \(key.text)")
                 }
             }
@@ -63,33 +63,33 @@ struct RecordWatch {
         }
         let isNew = first.registers[key] == nil
         switch RegisterKeys.kind(of: key) {
-        case .number: return try allows(number: both(RecordCodec.decodeNumber))
-        case .block: return allows(block: try both(RecordCodec.decodeBlock))
-        case .account: return allows(account: try both(RecordCodec.decodeAccount))
+        case .number: return try allows(number: both(NumberRecord.init(decoding:)))
+        case .block: return allows(block: try both(BlockRecord.init(decoding:)))
+        case .account: return allows(account: try both(AccountRecord.init(decoding:)))
         case .areaCode: return isNew
-        case .ocn: return !isTheirs(try RecordCodec.decodeOCN(new).ocn)
-        case .apiKey: return !isTheirs(try RecordCodec.decodeAPIKey(new).caller)
-        case .certificate: return !isTheirs(try RecordCodec.decodeCarrierCertificate(new).ocn)
+        case .ocn: return !isTheirs(try OCNRecord(decoding: new).ocn)
+        case .apiKey: return !isTheirs(try APIKeyRecord(decoding: new).caller)
+        case .certificate: return !isTheirs(try CarrierCertificate(decoding: new).ocn)
         case .customer: return !isTheirs(RegisterKeys.customer(key)?.ocn)
-        case .identityProvider: return !isTheirs(try RecordCodec.decodeIdentityProvider(new).ocn)
-        case .fieldCatalog: return try RecordCodec.decodeFieldCatalog(new).ocn.map { !isTheirs($0) } ?? false
-        case .hook: return try isNew && !isTheirs(RecordCodec.decodeHook(new).ocn)
+        case .identityProvider: return !isTheirs(try IdentityProviderRecord(decoding: new).ocn)
+        case .fieldCatalog: return try FieldCatalog(decoding: new).ocn.map { !isTheirs($0) } ?? false
+        case .hook: return try isNew && !isTheirs(HookRecord(decoding: new).ocn)
         case .session:
-            guard case .account(let mail) = try RecordCodec.decodeSession(new).holder else { return false }
-            return !isTheirs(try RecordCodec.decodeAccount(content(RegisterKeys.key(mail))).caller)
+            guard case .account(let mail) = try SessionRecord(decoding: new).holder else { return false }
+            return !isTheirs(try AccountRecord(decoding: content(RegisterKeys.key(mail))).caller)
         case .blockRequest:
-            let request = try RecordCodec.decodeBlockRequest(new)
+            let request = try BlockRequestRecord(decoding: new)
             return !isTheirs(request.ocn) || !isNew && request.block != nil
         case .proposal:
-            let proposal = try RecordCodec.decodeProposal(new)
+            let proposal = try Proposal(decoding: new)
             if old == nil { proposals.append(proposal) }
             return proposal.company == company && proposal.approvals.allSatisfy { $0 == company }
                 && [.open, .canceled].contains(proposal.state)
-        case nil where RegisterKeys.portOrder(key) != nil: return allows(order: try both(RecordCodec.decodePortOrder))
-        case nil where RegisterKeys.isPortReversal(key):
-            return allows(reversal: try both(RecordCodec.decodePortReversal))
-        case nil where RegisterKeys.isMerger(key):
-            let scope = try RecordCodec.decodeMerger(new).scope
+        case .portOrder: return allows(order: try both(PortOrderRecord.init(decoding:)))
+        case .portReversal:
+            return allows(reversal: try both(PortReversalRecord.init(decoding:)))
+        case .merger:
+            let scope = try MergerRecord(decoding: new).scope
             return !isTheirs(scope.source) && !isTheirs(scope.target)
         // Jobs, with their plans and results, are erased after a while.
         case nil where ["j", "q"].contains(key.text.first) && key.text.dropFirst().allSatisfy(\.isHexDigit):
@@ -106,7 +106,7 @@ struct RecordWatch {
         guard var old = change.old?.settled(at: now) else { return !isInTheirBlock && !isTheirs(new.ocn) }
         if old.hasLapsed(at: now), new.state == .available { return true }
         if let id = old.boundOrder {
-            old = old.settled(at: now, under: try RecordCodec.decodePortOrder(content(RegisterKeys.key(portOrder: id))))
+            old = old.settled(at: now, under: try PortOrderRecord(decoding: content(RegisterKeys.key(portOrder: id))))
             // The order is authoritative, and is judged by itself.
             if new.port?.order == id { old.port = new.port }
         }

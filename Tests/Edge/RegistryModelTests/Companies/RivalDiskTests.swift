@@ -111,7 +111,7 @@ struct RivalDiskTests {
         let (keyring, store) = (estate.rival.registry.records.keyring, estate.store)
         return try store.secrets(openedWith: keyring).keys.filter { key in
             guard RegisterKeys.hook(key) != nil, let first = store.registers[key]?.first else { return true }
-            return try RecordCodec.decodeHook(keyring.opened(key, first).content).url != Estate.rivalURL
+            return try HookRecord(decoding: keyring.opened(key, first).content).url != Estate.rivalURL
         }.map(\.text)
     }
 }

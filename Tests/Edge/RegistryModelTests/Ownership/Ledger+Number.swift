@@ -33,7 +33,7 @@ extension Ledger {
         let details = [new.port?.details.name].compactMap(\.self)
         if operation == .eraseData {
             erasureCount += 1
-            let history = try write.history.map { try RecordCodec.decodeNumber($0.content) }
+            let history = try write.history.map { try NumberRecord(decoding: $0.content) }
             let left = history.flatMap { Self.values(in: $0) + [$0.port?.details.name].compactMap(\.self) }
             checkLoss(in: write.key, leaving: Set(left), by: new.provenance)
             if let version = port?.versionBefore { port?.before = history[version - 1] }

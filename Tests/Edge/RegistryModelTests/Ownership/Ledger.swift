@@ -133,39 +133,39 @@ struct Ledger {
         guard kind != .session, let content = write.history.last?.content else { return nil }
         writeCount += 1
         if kind == .number {
-            let new = try RecordCodec.decodeNumber(content)
+            let new = try NumberRecord(decoding: content)
             try observe(new, write)
             let port = new.port.map { ", port \($0.state) to \($0.gaining)" } ?? ""
             return
                 "\(new.number) \(new.provenance.operation): \(new.state) at \(new.ocn?.description ?? "no carrier"), "
                 + "\(new.customer?.description ?? "no customer"), \(Self.values(in: new))\(port), tenure \(tenure)"
         } else if kind == .customer {
-            let customer = try RecordCodec.decodeCustomer(content)
+            let customer = try CustomerRecord(decoding: content)
             customers[customer.id] = customer
             if ![.mergeCarriers, .eraseData].contains(customer.provenance.operation) {
                 customerNames[customer.id.code] = customer.name
             }
             return "\(customer.id) \(customer.provenance.operation): \(customer.isRemoved ? "removed" : customer.name)"
         } else if kind == .account {
-            let account = try RecordCodec.decodeAccount(content)
+            let account = try AccountRecord(decoding: content)
             users[account.mail.text] = account.customer
         } else if kind == .block {
-            let block = try RecordCodec.decodeBlock(content)
+            let block = try BlockRecord(decoding: content)
             blocks[block.prefix] = block
             return "block \(block.prefix) is at \(block.holder?.description ?? "no carrier")"
         } else if RegisterKeys.portOrder(write.key) != nil {
-            let order = try RecordCodec.decodePortOrder(content)
+            let order = try PortOrderRecord(decoding: content)
             if orders.updateValue(order, forKey: order.id)?.state == .placing, order.state == .requested, let record {
                 owe(["port-order-requested"], toOwnersOf: record)
             }
-            let names = try write.history.compactMap { try RecordCodec.decodePortOrder($0.content).details.name }
+            let names = try write.history.compactMap { try PortOrderRecord(decoding: $0.content).details.name }
             checkLoss(in: write.key, leaving: Set(names), by: order.provenance)
             return "order from \(order.losing) to \(order.gaining) is \(order.state)"
-        } else if RegisterKeys.isMerger(write.key) {
-            return observe(try RecordCodec.decodeMerger(content))
-        } else if RegisterKeys.isPortReversal(write.key) {
+        } else if RegisterKeys.kind(of: write.key) == .merger {
+            return observe(try MergerRecord(decoding: content))
+        } else if RegisterKeys.kind(of: write.key) == .portReversal {
             hasReversals = true
-            return "reversal is \(try RecordCodec.decodePortReversal(content).state)"
+            return "reversal is \(try PortReversalRecord(decoding: content).state)"
         }
         return nil
     }

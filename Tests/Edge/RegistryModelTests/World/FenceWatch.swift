@@ -11,7 +11,7 @@ final class FenceWatch: Sendable {
     private let state = Mutex<(carriers: [RegisterKey: Set<OCN>], unfenced: [String])>(([:], []))
 
     init(_ fixture: RegistryFixture) {
-        fixture.registers.observe(kinds: [RegisterKind.number.rawValue, RegisterKind.block.rawValue]) {
+        fixture.registers.observe(kinds: [RegisterKind.number.letter, RegisterKind.block.letter]) {
             [weak records = fixture.registry.records] key, accepted in
             guard let (carriers, operation) = try? Self.claims(in: accepted.version.content, of: key) else { return }
             // A merger claims both of its carriers instead.
@@ -29,10 +29,10 @@ final class FenceWatch: Sendable {
 
     private static func claims(in content: [UInt8], of key: RegisterKey) throws -> ([OCN?], Numbering.Operation) {
         guard RegisterKeys.kind(of: key) == .number else {
-            let block = try RecordCodec.decodeBlock(content)
+            let block = try BlockRecord(decoding: content)
             return ([block.holder], block.provenance.operation)
         }
-        let number = try RecordCodec.decodeNumber(content)
+        let number = try NumberRecord(decoding: content)
         return ([number.ocn, number.port?.isOpen == true ? number.port?.gaining : nil], number.provenance.operation)
     }
 }

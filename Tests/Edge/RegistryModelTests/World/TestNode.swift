@@ -68,7 +68,7 @@ final class TestNode {
             guard seen < latest else { continue }
             for version in await registers.history(register.key, seen + 1...latest) {
                 if kind == .number {
-                    effects.numbers.append(NumberFacts(try RecordCodec.decodeNumber(version.content)))
+                    effects.numbers.append(NumberFacts(try NumberRecord(decoding: version.content)))
                 } else if let move = try MergedRecord(version.content, kind) {
                     effects.merged.append(move)
                 }
@@ -87,14 +87,14 @@ final class TestNode {
         guard number.nanp != nil, let code = BlockPrefix(String("\(number)".dropFirst().prefix(7))),
             let content = fixture.registers.local(RegisterKeys.key(code))?.version.content
         else { return nil }
-        return try RecordCodec.decodeBlock(content).holder
+        return try BlockRecord(decoding: content).holder
     }
 
     private func plannedLRN(of number: TelephoneNumber) throws -> String? {
         func content(_ key: RegisterKey) -> [UInt8] { fixture.registers.local(key)?.version.content ?? [] }
-        var record = try RecordCodec.decodeNumber(content(RegisterKeys.key(number)))
+        var record = try NumberRecord(decoding: content(RegisterKeys.key(number)))
         guard let port = record.port, port.isOpen else { return nil }
-        let order = try port.order.map { try RecordCodec.decodePortOrder(content(RegisterKeys.key(portOrder: $0))) }
+        let order = try port.order.map { try PortOrderRecord(decoding: content(RegisterKeys.key(portOrder: $0))) }
         record.routingNumber = (order?.routing.routing(of: number) ?? port.routing).routingNumber
         (record.ocn, record.port, record.arrivalLRN) = (order?.gaining ?? port.gaining, nil, nil)
         return fixture.registry.routes.route(of: record).lrn?.description
@@ -243,11 +243,11 @@ extension MergedRecord {
     /// Returns `nil` unless a merger wrote this version of a customer or an account.
     fileprivate init?(_ content: [UInt8], _ kind: RegisterKind) throws {
         if kind == .customer {
-            let customer = try RecordCodec.decodeCustomer(content)
+            let customer = try CustomerRecord(decoding: content)
             guard customer.provenance.operation == .mergeCarriers else { return nil }
             self = customer.isRemoved ? .customerRemoved("\(customer.id)") : .customerCopied("\(customer.id)")
         } else {
-            let account = try RecordCodec.decodeAccount(content)
+            let account = try AccountRecord(decoding: content)
             guard account.provenance.operation == .mergeCarriers, let customer = account.customer else { return nil }
             self = .userMoved(account.mail.text, to: "\(customer)")
         }

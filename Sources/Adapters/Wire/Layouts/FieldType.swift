@@ -1,0 +1,96 @@
+import Numbering
+
+/// How one value is stored in a protobuf field.
+struct FieldType<Value>: Sendable {
+    let tag: @Sendable (_ field: UInt32) -> ProtobufTag
+    /// Whether protobuf leaves the value out of a field that is neither optional nor repeated.
+    var isDefault: @Sendable (Value) -> Bool = { _ in false }
+    /// Writes the value, even if it is the default.
+    let write: @Sendable (inout ProtobufWriter, _ field: UInt32, Value) -> Void
+    /// Throws a `WireError` that has the field's name.
+    let read: @Sendable (inout ProtobufReader, _ name: String) throws -> Value
+
+    /// A type that is stored as this one. A stored value is invalid if `parse` returns `nil`.
+    func map<Other>(_ parse: @escaping @Sendable (Value) -> Other?, _ store: @escaping @Sendable (Other) -> Value)
+        -> FieldType<Other>
+    {
+        FieldType<Other>(tag: tag, isDefault: { isDefault(store($0)) }, write: { write(&$0, $1, store($2)) }) {
+            guard let value = parse(try read(&$0, $1)) else { throw WireError.invalid($1) }
+            return value
+        }
+    }
+
+    static func message(_ table: FieldTable<Value>) -> Self where Value: Sendable {
+        Self(tag: ProtobufTag.bytes, write: { $0.message($1, $2, table) }, read: { try $0.message($1, table) })
+    }
+
+    private static func varint(
+        _ store: @escaping @Sendable (Value) -> UInt64,
+        _ read: @escaping @Sendable (inout ProtobufReader, String) throws -> Value
+    ) -> Self {
+        Self(
+            tag: ProtobufTag.varint,
+            isDefault: { store($0) == 0 },
+            write: { $0.presentVarint($1, store($2)) },
+            read: read
+        )
+    }
+
+    private static func text(
+        _ store: @escaping @Sendable (Value) -> String,
+        _ read: @escaping @Sendable (inout ProtobufReader, String) throws -> Value
+    ) -> Self {
+        Self(
+            tag: ProtobufTag.bytes,
+            isDefault: { store($0).isEmpty },
+            write: { $0.presentString($1, store($2)) },
+            read: read
+        )
+    }
+}
+
+extension FieldType where Value: FixedWidthInteger & Sendable {
+    static var number: Self { varint({ UInt64($0) }, { try $0.number($1) }) }
+}
+
+extension FieldType where Value: WireCoded {
+    static var code: Self { varint(\.wireCode) { try $0.code($1) } }
+}
+
+extension FieldType where Value == Bool {
+    static var flag: Self { varint({ $0 ? 1 : 0 }, { reader, _ in try reader.flag() }) }
+}
+
+extension FieldType where Value == Timestamp {
+    static var time: Self { varint(\.millisecondsSinceEpoch) { try $0.time($1) } }
+}
+
+extension FieldType where Value == TelephoneNumber {
+    static var telephoneNumber: Self { varint(\.value) { try $0.telephoneNumber($1) } }
+}
+
+extension FieldType where Value == String {
+    static var string: Self { text(\.self) { reader, _ in try reader.string() } }
+}
+
+extension FieldType where Value == MailAddress {
+    static var mailAddress: Self { text(\.text) { try $0.mailAddress($1) } }
+}
+
+extension FieldType where Value == CustomerID {
+    static var customerID: Self { text(\.description) { try $0.customerID($1) } }
+}
+
+extension FieldType where Value == OCN {
+    static var ocn: Self {
+        Self(tag: ProtobufTag.fixed32, write: { $0.presentFixed32($1, $2.packed) }, read: { try $0.ocn($1) })
+    }
+}
+
+extension FieldType where Value == [UInt8] {
+    static var bytes: Self {
+        Self(tag: ProtobufTag.bytes, isDefault: \.isEmpty, write: { $0.presentBytes($1, $2) }) { reader, _ in
+            try reader.byteArray()
+        }
+    }
+}
