@@ -1,5 +1,6 @@
 import Foundation
 import Logging
+import Numbering
 import Node
 import Paxos
 import Registry

@@ -8,6 +8,8 @@ public struct APIKeyRevocation: Sendable {
     public let revoked: [APIKeyRecord]
     /// The descendants that no longer depend on the key.
     public let kept: [APIKeyRecord]
+
+    package var isReplay: Bool { key.isReplay }
 }
 
 extension APIKeys {
@@ -15,25 +17,23 @@ extension APIKeys {
     ///
     /// The keys that descend from it are revoked too, apart from the caller's own key and its descendants. With
     /// `keepingKeys`, all of them stay valid. If the result is unknown, a retry finishes the work.
+    @discardableResult
     public func revoke(
         _ id: String,
         keepingKeys: Bool = false,
         _ request: RegistryRequest
-    ) async -> Answer<APIKeyRevocation> {
+    ) async throws(RequestFailure) -> APIKeyRevocation {
         let request = request.proposing
         let caller = request.caller
         let revoke = RevokeAPIKey(context: records.context(request), id: id, keepsKeys: keepingKeys)
-        return await .of {
-            let command = try await records.approved(
-                self.command(id, caller) { revoke.decide(current: $0, version: $1) }.value(),
-                or: .revokeKey(id, keepingKeys: keepingKeys),
-                request
-            )
-            // Keys that are kept must leave first, because no node accepts them once their maker is revoked.
-            let first: Answer<[APIKeyRecord]> =
-                keepingKeys ? await detachDescendants(before: command, caller) : .done([], isReplay: false)
-            return await first.flatMap { detached in await self.revoke(id, with: command, after: detached, caller) }
-        }
+        let command = try await records.approved(
+            self.command(id, caller) { revoke.decide(current: $0, version: $1) },
+            or: .revokeKey(id, keepingKeys: keepingKeys),
+            request
+        )
+        // Keys that are kept must leave first, because no node accepts them once their maker is revoked.
+        let detached = keepingKeys ? try await detachDescendants(before: command, caller) : []
+        return try await self.revoke(id, with: command, after: detached, caller)
     }
 
     /// Returns the descendants that are not stored as revoked.
@@ -47,11 +47,12 @@ extension APIKeys {
     private func detachDescendants(
         before revocation: Command<APIKeyRecord>,
         _ caller: Caller
-    ) async -> Answer<[APIKeyRecord]> {
-        let trial = await records.dryRun([revocation])[0]
-        guard case .done(let key?, false) = trial else { return trial.map { _ in [] } }
+    ) async throws(RequestFailure) -> [APIKeyRecord] {
+        let trial = try await records.dryRun([revocation])[0].get()
+        guard !trial.isReplay else { return [] }
+        let key = trial.record
         let end = APIKeyEnd(expiresAt: key.expiresAt)
-        return await settle(descendants(of: key.id), under: key.id, end, isLeaving: true, caller)
+        return try await settle(descendants(of: key.id), under: key.id, end, isLeaving: true, caller)
     }
 
     private func revoke(
@@ -59,22 +60,24 @@ extension APIKeys {
         with command: Command<APIKeyRecord>,
         after detached: [APIKeyRecord],
         _ caller: Caller
-    ) async -> Answer<APIKeyRevocation> {
-        await .of {
-            var answer = await records.run(command)
-            if case .rejected(.revoked) = answer, let key = unfinishedRevocation(of: id, caller) {
-                answer = .done(key, isReplay: false)
+    ) async throws(RequestFailure) -> APIKeyRevocation {
+        let key: Versioned<APIKeyRecord>
+        do throws(RequestFailure) {
+            key = try await records.run(command)
+        } catch {
+            guard case .revoked? = error.refusal, let unfinished = unfinishedRevocation(of: id, caller) else {
+                throw error
             }
-            let key = try answer.value()
-            // This node already treats the descendants correctly. Their own records are for nodes of earlier releases, and
-            // for the history and the change feed. In a dry run, the tables still have the detached keys as descendants.
-            let done = Set(detached.map(\.id))
-            let rest = descendants(of: id).filter { !done.contains($0.id) }
-            let settled = try await settle(rest, under: id, key.record.end, isLeaving: false, caller).value()
-            let all = (detached + settled).sorted { $0.id < $1.id }
-            let (revoked, kept) = (all.filter { $0.revokedAt != nil }, all.filter { $0.revokedAt == nil })
-            return .done(APIKeyRevocation(key: key, revoked: revoked, kept: kept), isReplay: answer.isReplay)
+            key = unfinished
         }
+        // This node already treats the descendants correctly. Their own records are for nodes of earlier releases, and
+        // for the history and the change feed. In a dry run, the tables still have the detached keys as descendants.
+        let done = Set(detached.map(\.id))
+        let rest = descendants(of: id).filter { !done.contains($0.id) }
+        let settled = try await settle(rest, under: id, key.record.end, isLeaving: false, caller)
+        let all = (detached + settled).sorted { $0.id < $1.id }
+        let (revoked, kept) = (all.filter { $0.revokedAt != nil }, all.filter { $0.revokedAt == nil })
+        return APIKeyRevocation(key: key, revoked: revoked, kept: kept)
     }
 
     /// Returns a revoked API key whose descendants don't show the revocation yet, because a node crashed or ran an
@@ -95,7 +98,7 @@ extension APIKeys {
         _ end: APIKeyEnd,
         isLeaving: Bool,
         _ caller: Caller
-    ) async -> Answer<[APIKeyRecord]> {
+    ) async throws(RequestFailure) -> [APIKeyRecord] {
         var ends: [String: APIKeyEnd] = [:]
         for id in Set(keys.flatMap(\.makers)) { ends[id] = records.tables.end(ofAPIKey: id) }
         ends[maker] = end
@@ -104,12 +107,13 @@ extension APIKeys {
         let commands = keys.map { Command(key: RegisterKeys.key(madeAPIKey: $0.id), decide: settle.decide) }
         var settled: [APIKeyRecord] = []
         for answer in await records.run(commands) {
-            guard case .done(let entry, _) = answer else {
+            switch answer {
+            case .success(let entry): settled.append(entry.record)
+            case .failure(let failure):
                 // Other records may have been written, so the failure must not claim that nothing was.
-                return records.isDryRun ? answer.map { _ in [] } : .unknown
+                throw records.isDryRun ? failure : RequestFailure.unknown
             }
-            settled.append(entry.record)
         }
-        return .done(settled, isReplay: false)
+        return settled
     }
 }

@@ -37,6 +37,8 @@ public struct NewAPIKey: Sendable {
     public internal(set) var token: APIKeyToken?
     /// The proposal that must be approved before the key exists and its token works.
     package var proposal: String?
+
+    package var isReplay: Bool { key.isReplay }
 }
 
 /// Manages API keys, which let programs act for a carrier or the registry.
@@ -50,14 +52,12 @@ public final class APIKeys: Sendable {
     }
 
     /// Creates an API key. The key's ID is derived from the request ID, so a retry does not create a second API key.
-    public func make(_ draft: APIKeyDraft, _ request: RegistryRequest) async -> Answer<NewAPIKey> {
+    public func make(_ draft: APIKeyDraft, _ request: RegistryRequest) async throws(RequestFailure) -> NewAPIKey {
         // No company's key would seal the customers of a mistyped carrier, and every company could read them.
         if records.isShared, let ocn = draft.ocn, records.tables.ocn(ocn) == nil,
             records.denial(of: .manageAPIKeys, caller: request.caller, resource: .init(ocn: ocn)) == nil
         {
-            let carrier: Answer<Versioned<OCNRecord>> =
-                await records.existing(RegisterKeys.key(ocn), orElse: .ocnUnknown(ocn))
-            do { _ = try carrier.value() } catch { return Answer(error) }
+            let _: Versioned<OCNRecord> = try await records.existing(RegisterKeys.key(ocn), orElse: .ocnUnknown(ocn))
         }
         let seed = SHA256.hash(data: Array("api-key \(request.caller.principal) \(request.id)".utf8))
         let token = APIKeyToken(id: Base32.encode(Array(seed).prefix(10)), identifiers: records.identifiers)
@@ -66,12 +66,10 @@ public final class APIKeys: Sendable {
         var proposed = draft
         proposed.scopes = draft.scopes ?? widestScopes(draft.role, caller: request.caller)
         proposed.expiresAt = draft.expiresAt ?? request.caller.credential.expiresAt
-        return await add(adding(key, draft, request.proposing), or: .addKey(key, proposed), request).map { made in
-            // Another attempt of this request may have created the API key first, with a different secret.
-            var made = made
-            made.token = token.matches(made.key.record) ? token : nil
-            return made
-        }
+        var made = try await add(adding(key, draft, request.proposing), or: .addKey(key, proposed), request)
+        // Another attempt of this request may have created the API key first, with a different secret.
+        made.token = token.matches(made.key.record) ? token : nil
+        return made
     }
 
     func adding(_ key: BootstrapKey, _ draft: APIKeyDraft, _ request: RegistryRequest) -> Command<APIKeyRecord> {
@@ -96,17 +94,20 @@ public final class APIKeys: Sendable {
     }
 
     /// Creates an API key. If that needs approval, returns the key as it will be, because nobody can give out its token later.
-    func add(_ command: Command<APIKeyRecord>, or change: ProposedChange, _ request: RegistryRequest) async -> Answer<
-        NewAPIKey
-    > {
-        let answer = await records.run(command, orPropose: change, request)
-        guard case .approvalNeeded(let id)? = answer.refusal, case .write(var key) = command.decide(nil, 0),
-            let proposal = records.tables.companies.proposal(id)?.record
-        else { return answer.map { NewAPIKey(key: $0) } }
-        if case .addKey(let stored, _)? = try? ProposedChange(proposal.request) {
-            (key.salt, key.secretHash) = (stored.salt, stored.secretHash)
+    func add(_ command: Command<APIKeyRecord>, or change: ProposedChange, _ request: RegistryRequest)
+        async throws(RequestFailure) -> NewAPIKey
+    {
+        do throws(RequestFailure) {
+            return NewAPIKey(key: try await records.run(command, orPropose: change, request))
+        } catch {
+            guard case .approvalNeeded(let id)? = error.refusal, case .write(var key) = command.decide(nil, 0),
+                let proposal = records.tables.companies.proposal(id)?.record
+            else { throw error }
+            if case .addKey(let stored, _)? = try? ProposedChange(proposal.request) {
+                (key.salt, key.secretHash) = (stored.salt, stored.secretHash)
+            }
+            return NewAPIKey(key: Versioned(key, version: 0), proposal: id)
         }
-        return .done(NewAPIKey(key: Versioned(key, version: 0), proposal: id), isReplay: false)
     }
 
     private func widestScopes(_ role: Role, caller: Caller) -> [Numbering.Operation] {
@@ -115,20 +116,21 @@ public final class APIKeys: Sendable {
 
     /// Updates an API key's name, scopes or expiration. `nil` leaves a value unchanged, and `.some(nil)` removes
     /// `expiresAt`.
+    @discardableResult
     public func change(
         _ id: String,
         name: String?,
         scopes: [Numbering.Operation]?,
         expiresAt: Timestamp??,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<APIKeyRecord>> {
+    ) async throws(RequestFailure) -> Versioned<APIKeyRecord> {
         let request = request.proposing
         let context = records.context(request)
         let edit: [String?] = [
             name, scopes.map { Set($0.map(\.rawValue)).sorted().joined(separator: ",") },
             expiresAt.map { $0?.description ?? "never" },
         ]
-        let update = command(id, request.caller) { current, version in
+        let update = try command(id, request.caller) { current, version in
             var put = PutAPIKey(
                 context: context,
                 id: current.id,
@@ -144,7 +146,7 @@ public final class APIKeys: Sendable {
             return put.decide(current: current, version: version)
         }
         let change = ProposedChange.updateKey(id, name: name, scopes: scopes, expiresAt: expiresAt)
-        return await update.flatMap { await records.run($0, orPropose: change, request) }
+        return try await records.run(update, orPropose: change, request)
     }
 
     /// Returns a command on an existing API key that the caller manages.
@@ -152,19 +154,16 @@ public final class APIKeys: Sendable {
         _ id: String,
         _ caller: Caller,
         decide: @escaping @Sendable (APIKeyRecord, UInt64) -> Decision<APIKeyRecord>
-    ) -> Answer<Command<APIKeyRecord>> {
-        if let denial = records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn)) {
-            return .rejected(denial)
-        }
-        guard let key = RegisterKeys.key(apiKey: id) else { return .rejected(.notFound) }
-        let command = Command<APIKeyRecord>(key: key) { [records] current, version in
+    ) throws(RequestFailure) -> Command<APIKeyRecord> {
+        try records.authorize(.manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn))
+        guard let key = RegisterKeys.key(apiKey: id) else { throw .rejected(.notFound) }
+        return Command<APIKeyRecord>(key: key) { [records] current, version in
             // As in `show`, an API key that the caller may not see is reported as not found.
             guard let current,
                 records.administers(current, caller)
             else { return .refuse(.notFound) }
             return decide(current, version)
         }
-        return .done(command, isReplay: false)
     }
 
     /// Returns an API key with the revocation and the expiration that its makers impose on it.
@@ -177,23 +176,19 @@ public final class APIKeys: Sendable {
     }
 
     /// Returns the API keys that a caller may see, sorted by ID.
-    public func list(visibleTo caller: Caller) -> Answer<[Versioned<APIKeyRecord>]> {
-        if let denial = records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn)) {
-            return .rejected(denial)
-        }
+    public func list(visibleTo caller: Caller) throws(RequestFailure) -> [Versioned<APIKeyRecord>] {
+        try records.authorize(.manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn))
         let visible = records.tables.apiKeys.filter { records.administers($0.record, caller) }
-        return .done(visible.map(effective), isReplay: false)
+        return visible.map(effective)
     }
 
     /// Returns an API key. A key that the caller cannot see is reported as not found.
-    public func show(_ id: String, visibleTo caller: Caller) -> Answer<Versioned<APIKeyRecord>> {
-        if let denial = records.denial(of: .manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn)) {
-            return .rejected(denial)
-        }
+    public func show(_ id: String, visibleTo caller: Caller) throws(RequestFailure) -> Versioned<APIKeyRecord> {
+        try records.authorize(.manageAPIKeys, caller: caller, resource: .init(ocn: caller.ocn))
         guard let key = records.tables.apiKey(id),
             records.administers(key.record, caller)
-        else { return .rejected(.notFound) }
-        return .done(effective(key), isReplay: false)
+        else { throw .rejected(.notFound) }
+        return effective(key)
     }
 
     /// Returns an API key's history. The caller must be allowed to manage the key and to read histories.
@@ -201,10 +196,10 @@ public final class APIKeys: Sendable {
         of id: String,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<TableHistory> {
-        if case .rejected(let refusal) = show(id, visibleTo: caller) { return .rejected(refusal) }
-        guard let key = RegisterKeys.key(apiKey: id) else { return .rejected(.notFound) }
+    ) async throws(RequestFailure) -> TableHistory {
+        _ = try show(id, visibleTo: caller)
+        guard let key = RegisterKeys.key(apiKey: id) else { throw .rejected(.notFound) }
         let reading = TableReading<APIKeyRecord>(key, .readHistory) { .init(ocn: $0?.ocn) }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 }

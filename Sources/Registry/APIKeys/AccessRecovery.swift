@@ -57,6 +57,7 @@ extension APIKeys {
     /// Creates the API key that a recovery asks for.
     ///
     /// `isSigned` tells whether the cluster's CA key signed a statement. That signature takes the place of a caller.
+    /// Throws if the request is not accepted. Otherwise, the answer is the outcome of writing the key.
     public func recover(
         _ request: AccessRecovery,
         in cluster: String,
@@ -69,11 +70,13 @@ extension APIKeys {
         guard age <= AccessRecovery.toleranceMinutes * 60_000 else { throw .stale }
         // The node's operator chooses the CA, so the signature speaks for the node's company and no other.
         let company = records.nodeCompany
-        return await add(
-            recovering(request.key, for: company, at: records.node),
-            or: .recoverAccess(request.key, company: company, node: records.node),
-            RegistryRequest(id: request.key.requestID, caller: Self.authorityHolder(of: company))
-        )
+        return await Answer.of {
+            try await add(
+                recovering(request.key, for: company, at: records.node),
+                or: .recoverAccess(request.key, company: company, node: records.node),
+                RegistryRequest(id: request.key.requestID, caller: Self.authorityHolder(of: company))
+            )
+        }
     }
 
     private static let recoverer = "ca-key"

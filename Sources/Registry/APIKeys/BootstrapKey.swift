@@ -89,8 +89,8 @@ extension APIKeys {
     /// Writes the cluster's first API key, unless a record for that key was written before.
     ///
     /// Any node can call this method at any time. An API key that has since been changed or revoked is left unchanged.
-    public func bootstrap(_ key: BootstrapKey) async -> Answer<Versioned<APIKeyRecord>> {
-        await records.run(writingOnce(key.record(named: "Cluster creation", at: records.now, node: records.node)))
+    public func bootstrap(_ key: BootstrapKey) async throws(RequestFailure) -> Versioned<APIKeyRecord> {
+        try await records.run(writingOnce(key.record(named: "Cluster creation", at: records.now, node: records.node)))
     }
 
     /// Returns a command for an API key that no caller creates, with the scopes that every member can read.

@@ -17,7 +17,7 @@ extension Registry {
             guard records.tables.apiKeys.isEmpty else { return }
             if status.isQuorumReachable, status.reachablePeers.allSatisfy({ status.peers[$0]?.lag == 0 }) {
                 await nodes.presumeSameProgram()
-                if await write(account), case .done = await apiKeys.bootstrap(key) { return }
+                if await write(account), (try? await apiKeys.bootstrap(key)) != nil { return }
             }
             // Nothing signals that a quorum has formed or that this node has caught up.
             try? await Task.sleep(for: .milliseconds(50))
@@ -27,9 +27,12 @@ extension Registry {
     /// The account is written before the API key, so that a crash in between leaves the cluster new.
     private func write(_ account: BootstrapAccount?) async -> Bool {
         guard let account else { return true }
-        let answer = await accounts.bootstrap(account)
-        if case .done = answer { return true }
-        return answer.refusal == .exists
+        do throws(RequestFailure) {
+            _ = try await accounts.bootstrap(account)
+            return true
+        } catch {
+            return error.refusal == .exists
+        }
     }
 
     /// Whether the cluster was not created with this API key. Waits for a majority if this node can't tell.

@@ -9,15 +9,13 @@ extension Accounts {
     public func contacts(
         of number: TelephoneNumber,
         caller: Caller
-    ) async -> Answer<Versioned<SubscriberContacts>> {
-        if let refusal = records.earlyDenial(of: .setContact, number, caller) { return .rejected(refusal) }
-        let answer = await numbers.held(number)
-        if case .done(let entry, _) = answer,
-            records.denial(of: .setContact, caller: caller, resource: entry.record.resource) != nil
-        {
-            return .rejected(.notHolder)
+    ) async throws(RequestFailure) -> Versioned<SubscriberContacts> {
+        try refuse(records.earlyDenial(of: .setContact, number, caller))
+        let entry = try await numbers.held(number)
+        guard records.denial(of: .setContact, caller: caller, resource: entry.record.resource) == nil else {
+            throw .rejected(.notHolder)
         }
-        return answer.map { Versioned(shown($0.record.contacts), version: $0.version) }
+        return entry.map { shown($0.contacts) }
     }
 
     /// Sets a subscriber's contact address and sends a verification code to it. The contact takes effect once it has
@@ -29,34 +27,30 @@ extension Accounts {
         to address: ContactAddress,
         _ request: RegistryRequest,
         from origin: RequestOrigin
-    ) async -> Answer<IssuedCode> {
-        await .of {
-            if let refusal = records.earlyDenial(of: .setContact, number, request.caller) { return .rejected(refusal) }
-            let recipient = MessageRecipient(address)
-            guard messenger.reaches(recipient) else {
-                let rule = "cannot be reached; this node is not configured to send that kind of message"
-                return .rejected(.field(FieldError(field: address.kind.rawValue, value: "", rule: rule)))
-            }
-            // Rate-limit the messages that each contact address receives, no matter how many phone numbers the caller has.
-            if let until = secrets.refuseOften(.code, .number(number), origin)
-                ?? secrets.refuseOften("code to \(address)")
-            {
-                return .rejected(.rateLimited(until: until))
-            }
-            let code = AccessCode(identifiers: records.identifiers)
-            let hash = try await secrets.hasher.hash(code.secret)
-            let set = SetContact(context: records.context(request), number: number, address: address, hash: hash)
-            let answer = await records.run(RegisterKeys.key(number), set.decide)
-            return answer.map { entry in
-                let claim = entry.record.contacts.claim
-                let expiresAt = claim?.code.expiresAt ?? records.now
-                // If the stored hash differs, another attempt of this request has already generated and sent the code.
-                if let claim, claim.code.hash == hash {
-                    messenger.send(.accessCode(code: code.text, expires: expiresAt), to: recipient)
-                }
-                return IssuedCode(expiresAt: expiresAt, code: nil)
-            }
+    ) async throws(RequestFailure) -> IssuedCode {
+        try refuse(records.earlyDenial(of: .setContact, number, request.caller))
+        let recipient = MessageRecipient(address)
+        guard messenger.reaches(recipient) else {
+            let rule = "cannot be reached; this node is not configured to send that kind of message"
+            throw .rejected(.field(FieldError(field: address.kind.rawValue, value: "", rule: rule)))
         }
+        // Rate-limit the messages that each contact address receives, no matter how many phone numbers the caller has.
+        if let until = secrets.refuseOften(.code, .number(number), origin)
+            ?? secrets.refuseOften("code to \(address)")
+        {
+            throw .rejected(.rateLimited(until: until))
+        }
+        let code = AccessCode(identifiers: records.identifiers)
+        let hash = try await secrets.hasher.hash(code.secret)
+        let set = SetContact(context: records.context(request), number: number, address: address, hash: hash)
+        let entry = try await records.run(RegisterKeys.key(number), set.decide)
+        let claim = entry.record.contacts.claim
+        let expiresAt = claim?.code.expiresAt ?? records.now
+        // If the stored hash differs, another attempt of this request has already generated and sent the code.
+        if let claim, claim.code.hash == hash {
+            messenger.send(.accessCode(code: code.text, expires: expiresAt), to: recipient)
+        }
+        return IssuedCode(expiresAt: expiresAt, code: nil, isReplay: entry.isReplay)
     }
 
     /// Verifies a subscriber's contact address with the code that was sent to it.
@@ -68,31 +62,29 @@ extension Accounts {
         code text: String,
         by caller: Caller,
         from origin: RequestOrigin
-    ) async -> Answer<Versioned<SubscriberContacts>> {
-        await .of {
-            if let refusal = records.earlyDenial(of: .verifyContact, number, caller) { return .rejected(refusal) }
-            if let until = secrets.refuseOften(.code, .number(number), origin) {
-                return .rejected(.rateLimited(until: until))
-            }
-            let start = ContinuousClock.now
-            let key = RegisterKeys.key(number)
-            let compared = try await records.read(key, as: NumberRecord.self)?.contacts.claim?.code.hash
-            let isCorrect = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)
-            let verify = VerifyContact(
-                context: records.context(records.ownRequest(of: caller)),
-                number: number,
-                comparedHash: compared,
-                isCorrect: isCorrect
-            )
-            let answer = await records.run(key, verify.decide)
-            switch answer {
-            case .done where !isCorrect, .rejected(.wrongCode):
-                await secrets.pause(since: start)
-                return .rejected(.wrongCode)
-            default:
-                return answer.map { Versioned(shown($0.record.contacts), version: $0.version) }
-            }
+    ) async throws(RequestFailure) -> Versioned<SubscriberContacts> {
+        try refuse(records.earlyDenial(of: .verifyContact, number, caller))
+        if let until = secrets.refuseOften(.code, .number(number), origin) {
+            throw .rejected(.rateLimited(until: until))
         }
+        let start = ContinuousClock.now
+        let key = RegisterKeys.key(number)
+        let compared = try await records.read(key, as: NumberRecord.self)?.contacts.claim?.code.hash
+        let isCorrect = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)
+        let verify = VerifyContact(
+            context: records.context(records.ownRequest(of: caller)),
+            number: number,
+            comparedHash: compared,
+            isCorrect: isCorrect
+        )
+        do throws(RequestFailure) {
+            let entry = try await records.run(key, verify.decide)
+            if isCorrect { return entry.map { shown($0.contacts) } }
+        } catch {
+            guard case .wrongCode? = error.refusal else { throw error }
+        }
+        await secrets.pause(since: start)
+        throw .rejected(.wrongCode)
     }
 
     /// Removes a contact, along with any pending contact of the same kind.
@@ -100,11 +92,9 @@ extension Accounts {
         _ kind: ContactKind,
         of number: TelephoneNumber,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<SubscriberContacts>> {
+    ) async throws(RequestFailure) -> Versioned<SubscriberContacts> {
         let remove = RemoveContact(context: records.context(request), number: number, kind: kind)
-        return await records.run(RegisterKeys.key(number), remove.decide).map {
-            Versioned(shown($0.record.contacts), version: $0.version)
-        }
+        return try await records.run(RegisterKeys.key(number), remove.decide).map { shown($0.contacts) }
     }
 
     private func shown(_ contacts: SubscriberContacts) -> SubscriberContacts {

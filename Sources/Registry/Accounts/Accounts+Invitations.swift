@@ -11,26 +11,28 @@ public struct IssuedCode: Sendable {
     public let code: AccessCode?
     /// Whether the code is or was sent to its recipient in a message.
     public var isDelivered = true
+    /// Whether an earlier attempt of the request already took effect.
+    package var isReplay = false
 }
 
 extension Accounts {
     /// Invites an account's user by emailing a code for setting the password.
-    public func invite(_ mail: MailAddress, _ request: RegistryRequest) async -> Answer<IssuedCode> {
-        if let denial = denial(of: request.caller) { return .rejected(denial) }
-        return await issue(.invitation, for: request, to: .mail(mail, name: "")) { issue in
-            await manage(mail, orPropose: nil, request, issue.decide).map { Issued($0.record, by: issue) }
+    public func invite(_ mail: MailAddress, _ request: RegistryRequest) async throws(RequestFailure) -> IssuedCode {
+        try refuse(denial(of: request.caller))
+        return try await issue(.invitation, for: request, to: .mail(mail, name: "")) { issue in
+            try await manage(mail, orPropose: nil, request, issue.decide).map { Issued($0, by: issue) }
         }
     }
 
     /// Invites a number's subscriber by sending a code to the number by SMS or voice.
-    public func inviteSubscriber(of number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<IssuedCode> {
+    public func inviteSubscriber(of number: TelephoneNumber, _ request: RegistryRequest) async throws(RequestFailure)
+        -> IssuedCode
+    {
         let resource = AuthorizationTable.Resource(ocn: request.caller.ocn, number: number)
-        if let denial = records.denial(of: .inviteSubscriber, caller: request.caller, resource: resource) {
-            return .rejected(denial)
-        }
-        return await issue(.invitation, for: request, to: .telephone(number)) { issue in
-            let answer: Answer<Versioned<NumberRecord>> = await records.run(RegisterKeys.key(number), issue.decide)
-            return answer.map { Issued($0.record, by: issue) }
+        try records.authorize(.inviteSubscriber, caller: request.caller, resource: resource)
+        return try await issue(.invitation, for: request, to: .telephone(number)) { issue in
+            let entry: Versioned<NumberRecord> = try await records.run(RegisterKeys.key(number), issue.decide)
+            return entry.map { Issued($0, by: issue) }
         }
     }
 
@@ -47,38 +49,44 @@ extension Accounts {
         to contact: ContactKind? = nil,
         id: RequestID? = nil,
         from origin: RequestOrigin
-    ) async -> Answer<Void> {
-        guard canSendReset(to: name, contact) else { return .rejected(.codeUndeliverable) }
-        if let until = secrets.refuseOften(.code, name, origin) { return .rejected(.rateLimited(until: until)) }
+    ) async throws(RequestFailure) {
+        guard canSendReset(to: name, contact) else { throw .rejected(.codeUndeliverable) }
+        if let until = secrets.refuseOften(.code, name, origin) { throw .rejected(.rateLimited(until: until)) }
         let start = ContinuousClock.now
         // The request runs in the user's name, so a stranger's ID must not be one that the user might choose.
         let derived = id.flatMap { RequestID(Identifier(hashing: "reset \(contact?.rawValue ?? "") \($0)").uuid) }
         let id = derived ?? records.identifiers.requestID()
-        let answer: Answer<IssuedCode>
+        let answer = await Answer.of { try await issueReset(of: name, to: contact, id: id) }
+        await secrets.pause(since: start)
+        guard let failure = answer.failure else { return }
+        // Everybody can see a number's carrier, but not whether an account exists.
+        if case .number = name, case .otherCompany? = failure.refusal { throw failure }
+        if failure.refusal == nil { throw failure }
+    }
+
+    /// Issues a password reset code in the user's name. A refusal can reveal whether the user exists.
+    private func issueReset(of name: LogInName, to contact: ContactKind?, id: RequestID) async throws(RequestFailure)
+        -> IssuedCode
+    {
         switch name {
         case .account(let mail):
             let caller = Caller(role: .carrier, actor: mail.text, account: mail)
-            answer = await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
+            return try await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
                 let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
                     issue.spoken(by: current?.caller).decide(current: current, version: version)
                 }
-                return await records.run(sponsored(command, by: nil)).map { Issued($0.record, by: issue) }
+                return try await records.run(sponsored(command, by: nil)).map { Issued($0, by: issue) }
             }
         case .number(let number):
             let caller = Caller(role: .subscriber, actor: number.description, number: number)
-            answer = await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
+            return try await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
                 var issue = issue
                 issue.contact = contact
                 let command = issue
-                let issued: Answer<Versioned<NumberRecord>> =
-                    await records.run(RegisterKeys.key(number), command.decide)
-                return issued.map { Issued($0.record, by: command) }
+                let entry: Versioned<NumberRecord> = try await records.run(RegisterKeys.key(number), command.decide)
+                return entry.map { Issued($0, by: command) }
             }
         }
-        await secrets.pause(since: start)
-        // Everybody can see a number's carrier, but not whether an account exists.
-        if case .number = name, case .otherCompany? = answer.refusal { return answer.map { _ in } }
-        return answer.refusal == nil ? answer.map { _ in } : .done((), isReplay: false)
     }
 
     /// Whether this node has a provider for the kind of message. The answer doesn't depend on whether the user exists.
@@ -97,40 +105,36 @@ extension Accounts {
         _ purpose: OneTimeCode.Purpose,
         for request: RegistryRequest,
         to invitee: MessageRecipient? = nil,
-        put: (IssueAccessCode) async -> Answer<Issued>
-    ) async -> Answer<IssuedCode> {
-        await .of {
-            let code = AccessCode(identifiers: records.identifiers)
-            let hash = try await secrets.hasher.hash(code.secret)
-            var issue = IssueAccessCode(context: records.context(request), purpose: purpose, hash: hash)
-            issue.isDeliverable = invitee.map { messenger.reaches($0) } ?? true
-            issue.custody = try await records.custody()
-            let answer = await put(issue)
-            guard case .done(let issued, _) = answer else {
-                return answer.map { _ in IssuedCode(expiresAt: .epoch, code: nil) }
-            }
-            let isDelivered = messenger.deliversCodes && !issued.isOtherCompanys || !issued.mayBeShown
-            guard let stored = issued.code, stored.hash == hash else {
-                // Another attempt of this request already generated and delivered the code.
-                let expires = issued.code?.expiresAt ?? records.now
-                return .done(
-                    IssuedCode(expiresAt: expires, code: nil, isDelivered: isDelivered),
-                    isReplay: true
-                )
-            }
-            let expires = stored.expiresAt
-            let event: NotificationEvent =
-                switch purpose {
-                case .invitation:
-                    .invitation(role: issued.role, inviter: request.caller.actor, code: code.text, expires: expires)
-                case .passwordReset: .passwordReset(code: code.text, expires: expires)
-                case .contact: .accessCode(code: code.text, expires: expires)
-                }
-            if let recipient = issued.recipient, !issued.isOtherCompanys { messenger.send(event, to: recipient) }
-            return answer.map { _ in
-                IssuedCode(expiresAt: expires, code: isDelivered ? nil : code, isDelivered: isDelivered)
-            }
+        put: (IssueAccessCode) async throws -> Versioned<Issued>
+    ) async throws(RequestFailure) -> IssuedCode {
+        let code = AccessCode(identifiers: records.identifiers)
+        let hash = try await secrets.hasher.hash(code.secret)
+        var issue = IssueAccessCode(context: records.context(request), purpose: purpose, hash: hash)
+        issue.isDeliverable = invitee.map { messenger.reaches($0) } ?? true
+        issue.custody = try await records.custody()
+        let entry = try await requesting { try await put(issue) }
+        let issued = entry.record
+        let isDelivered = messenger.deliversCodes && !issued.isOtherCompanys || !issued.mayBeShown
+        guard let stored = issued.code, stored.hash == hash else {
+            // Another attempt of this request already generated and delivered the code.
+            let expires = issued.code?.expiresAt ?? records.now
+            return IssuedCode(expiresAt: expires, code: nil, isDelivered: isDelivered, isReplay: true)
         }
+        let expires = stored.expiresAt
+        let event: NotificationEvent =
+            switch purpose {
+            case .invitation:
+                .invitation(role: issued.role, inviter: request.caller.actor, code: code.text, expires: expires)
+            case .passwordReset: .passwordReset(code: code.text, expires: expires)
+            case .contact: .accessCode(code: code.text, expires: expires)
+            }
+        if let recipient = issued.recipient, !issued.isOtherCompanys { messenger.send(event, to: recipient) }
+        return IssuedCode(
+            expiresAt: expires,
+            code: isDelivered ? nil : code,
+            isDelivered: isDelivered,
+            isReplay: entry.isReplay
+        )
     }
 }
 

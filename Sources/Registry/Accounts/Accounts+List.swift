@@ -20,9 +20,9 @@ extension Accounts {
 
     /// Lists the accounts that the caller manages, sorted by email address. With `isWanted`, a page may end early.
     package func list(_ query: AccountQuery, caller: Caller, where isWanted: ((AccountRecord) -> Bool)? = nil)
-        -> Answer<Page<Versioned<AccountRecord>, String>>
+        throws(RequestFailure) -> Page<Versioned<AccountRecord>, String>
     {
-        if let denial = denial(of: caller) { return .rejected(denial) }
+        try refuse(denial(of: caller))
         var page = Page<Versioned<AccountRecord>, String>(items: [], next: nil, asOf: records.now)
         // The cursor is an address, so it must be one that the caller may see.
         var (last, budget) = (query.after, isWanted == nil ? Int.max : examined)
@@ -35,7 +35,7 @@ extension Accounts {
             if isListed { page.items.append(entry) }
             (last, budget) = (entry.record.mail.text, budget - 1)
         }
-        return .done(page, isReplay: false)
+        return page
     }
 
     /// Counts the accounts that `list` returns, as far as one page of a search would look.

@@ -13,12 +13,12 @@ extension Accounts {
         code text: String,
         to password: String,
         from origin: RequestOrigin
-    ) async -> Answer<Void> {
-        if let refusal = PasswordRule.refusal(of: password, for: name) { return .rejected(refusal) }
-        if let until = secrets.refuseOften(.code, name, origin) { return .rejected(.rateLimited(until: until)) }
+    ) async throws(RequestFailure) {
+        try refuse(PasswordRule.refusal(of: password, for: name))
+        if let until = secrets.refuseOften(.code, name, origin) { throw .rejected(.rateLimited(until: until)) }
         // A malformed code is treated as a wrong code.
         let shown = AccessCode(text)?.secret ?? ""
-        return await setPassword(of: name, proof: .accessCode, shown: shown, to: password, caller: nil)
+        try await setPassword(of: name, proof: .accessCode, shown: shown, to: password, caller: nil)
     }
 
     /// Changes the caller's password, after checking the current password. The change ends all of the caller's
@@ -28,17 +28,15 @@ extension Accounts {
         to password: String,
         by caller: Caller,
         from origin: RequestOrigin
-    ) async -> Answer<Void> {
+    ) async throws(RequestFailure) {
         guard let name = caller.logInName else {
-            return .rejected(.denied(.outsideScopes(.setPassword)))
+            throw .rejected(.denied(.outsideScopes(.setPassword)))
         }
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: caller.number, account: caller.account)
-        if let denial = records.denial(of: .setPassword, caller: caller, resource: resource) {
-            return .rejected(denial)
-        }
-        if let refusal = PasswordRule.refusal(of: password, for: name) { return .rejected(refusal) }
-        if let until = secrets.refuseOften(.logIn, name, origin) { return .rejected(.rateLimited(until: until)) }
-        return await setPassword(of: name, proof: .password, shown: present, to: password, caller: caller)
+        try records.authorize(.setPassword, caller: caller, resource: resource)
+        try refuse(PasswordRule.refusal(of: password, for: name))
+        if let until = secrets.refuseOften(.logIn, name, origin) { throw .rejected(.rateLimited(until: until)) }
+        try await setPassword(of: name, proof: .password, shown: present, to: password, caller: caller)
     }
 
     /// Calls `handler` when this node first learns that a system administrator's password was reset with a code.
@@ -61,17 +59,17 @@ extension Accounts {
         shown: String,
         to password: String,
         caller: Caller?
-    ) async -> Answer<Void> {
+    ) async throws(RequestFailure) {
         switch name {
         case .account(let mail):
-            await setPassword(RegisterKeys.key(mail), proof, shown, to: password) { (record: AccountRecord?) in
+            try await setPassword(RegisterKeys.key(mail), proof, shown, to: password) { (record: AccountRecord?) in
                 (
                     caller ?? record?.caller ?? Caller(role: .carrier, actor: mail.text, account: mail),
                     record.map { [$0.recipient] } ?? []
                 )
             }
         case .number(let number):
-            await setPassword(RegisterKeys.key(number), proof, shown, to: password) { (record: NumberRecord?) in
+            try await setPassword(RegisterKeys.key(number), proof, shown, to: password) { (record: NumberRecord?) in
                 (
                     caller ?? record?.subscriber
                         ?? Caller(role: .subscriber, actor: number.description, number: number),
@@ -87,31 +85,31 @@ extension Accounts {
         _ shown: String,
         to password: String,
         describe: (Record?) -> (caller: Caller, recipients: [MessageRecipient])
-    ) async -> Answer<Void> {
-        await .of {
-            let start = ContinuousClock.now
-            let current = try await records.read(key, as: Record.self)
-            let compared = proof == .accessCode ? current?.accessCode?.hash : current?.password
-            var newHash: [UInt8] = []
-            let isCorrect = try await secrets.hasher.matches(shown, compared)
-            if isCorrect { newHash = try await secrets.hasher.hash(password) }
-            let command = SetPassword(
-                context: records.context(records.ownRequest(of: describe(current).caller)),
-                proof: proof,
-                comparedHash: compared,
-                isCorrect: isCorrect,
-                newHash: newHash
-            )
-            let answer: Answer<Versioned<Record>> = await records.run(key, command.decide)
-            guard answer.refusal == nil, case let record = try answer.value().record, isCorrect,
-                record.password == newHash
-            else {
-                await secrets.pause(since: start)
-                return .rejected(.wrong(proof))
+    ) async throws(RequestFailure) {
+        let start = ContinuousClock.now
+        let current = try await records.read(key, as: Record.self)
+        let compared = proof == .accessCode ? current?.accessCode?.hash : current?.password
+        var newHash: [UInt8] = []
+        let isCorrect = try await secrets.hasher.matches(shown, compared)
+        if isCorrect { newHash = try await secrets.hasher.hash(password) }
+        let command = SetPassword(
+            context: records.context(records.ownRequest(of: describe(current).caller)),
+            proof: proof,
+            comparedHash: compared,
+            isCorrect: isCorrect,
+            newHash: newHash
+        )
+        do throws(RequestFailure) {
+            let entry: Versioned<Record> = try await records.run(key, command.decide)
+            if isCorrect, entry.record.password == newHash {
+                for recipient in describe(entry.record).recipients { messenger.send(.passwordChanged, to: recipient) }
+                return
             }
-            for recipient in describe(record).recipients { messenger.send(.passwordChanged, to: recipient) }
-            return .done((), isReplay: false)
+        } catch {
+            guard error.refusal != nil else { throw error }
         }
+        await secrets.pause(since: start)
+        throw .rejected(.wrong(proof))
     }
 }
 

@@ -74,40 +74,29 @@ extension Accounts {
     ///
     /// The result includes the verification code only on trial installations, where messages are stored instead of
     /// sent.
-    public func requestSubscription(_ subscription: Subscription, from origin: RequestOrigin) async -> Answer<
-        IssuedCode
-    > {
-        await .of {
-            if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
-                return .rejected(.rateLimited(until: until))
-            }
-            if let company = try await records.custody().otherCompany(of: subscription.registrar) {
-                return .rejected(.otherCompany(company))
-            }
-            // If the sign-up is already known to fail, report that before asking the user for a verification code.
-            let request = records.ownRequest(of: subscription.caller)
-            let trial = await dryRunNumbers.allocate(
-                subscription.number,
-                to: subscription.registrar,
-                changes: .none,
-                request
-            )
-            guard case .done = trial else { return trial.map { _ in IssuedCode(expiresAt: .epoch, code: nil) } }
-            let code = AccessCode(identifiers: records.identifiers)
-            let hash = try await secrets.hasher.hash(code.secret)
-            let now = records.now
-            let expiresAt = now.adding(milliseconds: OneTimeCode.lifetime)
-            subscriptions.put(
-                OneTimeCode(purpose: .contact, hash: hash, expiresAt: expiresAt),
-                for: subscription.key,
-                at: now
-            )
-            messenger.send(.accessCode(code: code.text, expires: expiresAt), to: .mail(subscription.contact, name: ""))
-            return .done(
-                IssuedCode(expiresAt: expiresAt, code: messenger is DevelopmentOutbox ? code : nil),
-                isReplay: false
-            )
+    public func requestSubscription(_ subscription: Subscription, from origin: RequestOrigin)
+        async throws(RequestFailure) -> IssuedCode
+    {
+        if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
+            throw .rejected(.rateLimited(until: until))
         }
+        if let company = try await records.custody().otherCompany(of: subscription.registrar) {
+            throw .rejected(.otherCompany(company))
+        }
+        // If the sign-up is already known to fail, report that before asking the user for a verification code.
+        let request = records.ownRequest(of: subscription.caller)
+        _ = try await dryRunNumbers.allocate(subscription.number, to: subscription.registrar, changes: .none, request)
+        let code = AccessCode(identifiers: records.identifiers)
+        let hash = try await secrets.hasher.hash(code.secret)
+        let now = records.now
+        let expiresAt = now.adding(milliseconds: OneTimeCode.lifetime)
+        subscriptions.put(
+            OneTimeCode(purpose: .contact, hash: hash, expiresAt: expiresAt),
+            for: subscription.key,
+            at: now
+        )
+        messenger.send(.accessCode(code: code.text, expires: expiresAt), to: .mail(subscription.contact, name: ""))
+        return IssuedCode(expiresAt: expiresAt, code: messenger is DevelopmentOutbox ? code : nil)
     }
 
     /// Completes a sign-up: checks the code, allocates the number and sets the login password.
@@ -120,39 +109,37 @@ extension Accounts {
         changes: NumberChanges,
         id: RequestID,
         from origin: RequestOrigin
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await .of {
-            let name = LogInName.number(subscription.number)
-            if let refusal = PasswordRule.refusal(of: password, for: name) { return .rejected(refusal) }
-            if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
-                return .rejected(.rateLimited(until: until))
-            }
-            let start = ContinuousClock.now
-            let compared = subscriptions.hash(for: subscription.key, at: records.now)
-            let isRight = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)
-            guard isRight, compared != nil else {
-                await secrets.pause(since: start)
-                return .rejected(.wrongCode)
-            }
-            let newHash = try await secrets.hasher.hash(password)
-            // Reveal that the email address already has a number only now, after the user has proven ownership of the
-            // address.
-            guard await !hasNumber(subscription.contact, besides: subscription.number) else {
-                return .rejected(.denied(.quotaReached))
-            }
-            // The password is set as part of the allocation, because a subscriber cannot use a password reset to recover a
-            // number that has no password.
-            let taken = await numbers.allocate(
-                subscription.number,
-                to: subscription.registrar,
-                changes: changes,
-                contact: subscription.contact,
-                password: newHash,
-                RegistryRequest(id: id, caller: subscription.caller)
-            )
-            if case .done = taken { subscriptions.remove(subscription.key) }
-            return taken
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        let name = LogInName.number(subscription.number)
+        try refuse(PasswordRule.refusal(of: password, for: name))
+        if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
+            throw .rejected(.rateLimited(until: until))
         }
+        let start = ContinuousClock.now
+        let compared = subscriptions.hash(for: subscription.key, at: records.now)
+        let isRight = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)
+        guard isRight, compared != nil else {
+            await secrets.pause(since: start)
+            throw .rejected(.wrongCode)
+        }
+        let newHash = try await secrets.hasher.hash(password)
+        // Reveal that the email address already has a number only now, after the user has proven ownership of the
+        // address.
+        guard await !hasNumber(subscription.contact, besides: subscription.number) else {
+            throw .rejected(.denied(.quotaReached))
+        }
+        // The password is set as part of the allocation, because a subscriber cannot use a password reset to recover a
+        // number that has no password.
+        let taken = try await numbers.allocate(
+            subscription.number,
+            to: subscription.registrar,
+            changes: changes,
+            contact: subscription.contact,
+            password: newHash,
+            RegistryRequest(id: id, caller: subscription.caller)
+        )
+        subscriptions.remove(subscription.key)
+        return taken
     }
 
     /// Whether this node knows of a number whose subscriber has verified this email address. See rule A2 of

@@ -49,34 +49,38 @@ public final class Accounts: Sendable {
     }
 
     /// Creates an account. Before logging in, the account's user must accept an invitation and set a password.
+    @discardableResult
     public func make(
         _ mail: MailAddress,
         _ draft: AccountDraft,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<AccountRecord>> {
-        let answer: Answer<Versioned<AccountRecord>> = await records.deciding(for: draft.ocn ?? nil) {
-            if request.caller.isBarred(from: draft.customer?.ocn) { return .rejected(.denied(.otherOCN)) }
-            if let customer = draft.customer { _ = try await customers.id(of: .id(customer), at: customer.ocn) }
-            let put = put(mail, draft, over: nil, records.context(request.proposing))
-            let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
-                let decision = put.decide(current: current, version: version)
-                guard current != nil else { return decision }
-                switch decision {
-                case .repeated, .refuse(.requestIDReused): return decision
-                case .write, .refuse:
-                    // The response must not reveal whose account already uses this email address.
-                    if case .refuse(let refusal) = put.decide(current: nil, version: 0) { return .refuse(refusal) }
-                    return .refuse(.addressInUse)
+    ) async throws(RequestFailure) -> Versioned<AccountRecord> {
+        do throws(RequestFailure) {
+            return try await records.deciding(for: draft.ocn ?? nil) {
+                if request.caller.isBarred(from: draft.customer?.ocn) { throw Refusal.denied(.otherOCN) }
+                if let customer = draft.customer { _ = try await customers.id(of: .id(customer), at: customer.ocn) }
+                let put = put(mail, draft, over: nil, records.context(request.proposing))
+                let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
+                    let decision = put.decide(current: current, version: version)
+                    guard current != nil else { return decision }
+                    switch decision {
+                    case .repeated, .refuse(.requestIDReused): return decision
+                    case .write, .refuse:
+                        // The response must not reveal whose account already uses this email address.
+                        if case .refuse(let refusal) = put.decide(current: nil, version: 0) { return .refuse(refusal) }
+                        return .refuse(.addressInUse)
+                    }
                 }
+                return try await records.run(
+                    sponsored(command, by: request.caller),
+                    orPropose: .addAccount(mail, draft),
+                    request
+                )
             }
-            return await records.run(
-                sponsored(command, by: request.caller),
-                orPropose: .addAccount(mail, draft),
-                request
-            )
+        } catch {
+            if case .addressInUse? = error.refusal { adviseHolder(of: mail, invitedBy: request.caller) }
+            throw error
         }
-        if case .rejected(.addressInUse) = answer { adviseHolder(of: mail, invitedBy: request.caller) }
-        return answer
     }
 
     /// Tells a person how to accept a carrier's invitation when the person's email address already belongs to an
@@ -90,15 +94,16 @@ public final class Accounts: Sendable {
     }
 
     /// Updates an account from a draft.
+    @discardableResult
     public func change(
         _ mail: MailAddress,
         _ draft: AccountDraft,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<AccountRecord>> {
+    ) async throws(RequestFailure) -> Versioned<AccountRecord> {
         let context = records.context(request.proposing)
-        if let denial = denial(of: request.caller) { return .rejected(denial) }
-        return await records.deciding(for: draft.ocn ?? nil) {
-            await manage(mail, orPropose: .updateAccount(mail, draft), request) { current, version in
+        try refuse(denial(of: request.caller))
+        return try await records.deciding(for: draft.ocn ?? nil) {
+            try await manage(mail, orPropose: .updateAccount(mail, draft), request) { current, version in
                 var put = self.put(mail, draft, over: current, context)
                 put.edit = draft.values
                 return put.decide(current: current, version: version)
@@ -113,8 +118,8 @@ public final class Accounts: Sendable {
         orPropose change: ProposedChange?,
         _ request: RegistryRequest,
         _ decide: @escaping @Sendable (AccountRecord?, UInt64) -> Decision<AccountRecord>
-    ) async -> Answer<Versioned<AccountRecord>> {
-        if let denial = denial(of: request.caller) { return .rejected(denial) }
+    ) async throws(RequestFailure) -> Versioned<AccountRecord> {
+        try refuse(denial(of: request.caller))
         let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { [records] current, version in
             // A proposal would confirm that an address belongs to another company's customer.
             guard let current,
@@ -125,7 +130,7 @@ public final class Accounts: Sendable {
             else { return .refuse(.notFound) }
             return decide(current, version)
         }
-        return await records.run(sponsored(command, by: request.caller), orPropose: change, request)
+        return try await records.run(sponsored(command, by: request.caller), orPropose: change, request)
     }
 
     func sponsored(_ command: Command<AccountRecord>, by caller: Caller?) -> Command<AccountRecord> {
@@ -155,29 +160,31 @@ public final class Accounts: Sendable {
     }
 
     /// Removes a user's lost passkeys and ends all of that user's sessions.
-    public func removePasskeys(of mail: MailAddress, _ request: RegistryRequest) async -> Answer<
-        Versioned<AccountRecord>
-    > {
+    @discardableResult
+    public func removePasskeys(of mail: MailAddress, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<AccountRecord>
+    {
         let remove = RemovePasskeys(context: records.context(request.proposing), id: nil)
-        return await manage(mail, orPropose: .removePasskeys(mail), request, remove.decide)
+        return try await manage(mail, orPropose: .removePasskeys(mail), request, remove.decide)
     }
 
     /// Unlinks an account from its user at the identity provider. Use this method when the person's identity at the
     /// identity provider has changed.
-    public func forgetIdentity(of mail: MailAddress, _ request: RegistryRequest) async -> Answer<
-        Versioned<AccountRecord>
-    > {
+    @discardableResult
+    public func forgetIdentity(of mail: MailAddress, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<AccountRecord>
+    {
         let forget = ForgetIdentity(context: records.context(request.proposing))
-        return await manage(mail, orPropose: .removeIdentity(mail), request, forget.decide)
+        return try await manage(mail, orPropose: .removeIdentity(mail), request, forget.decide)
     }
 
     /// Returns an account. An account that the caller does not manage is reported as not found.
-    public func show(_ mail: MailAddress, visibleTo caller: Caller) -> Answer<Versioned<AccountRecord>> {
-        if let denial = denial(of: caller) { return .rejected(denial) }
+    public func show(_ mail: MailAddress, visibleTo caller: Caller) throws(RequestFailure) -> Versioned<AccountRecord> {
+        try refuse(denial(of: caller))
         guard let account = records.tables.account(mail), records.administers(account.record, caller) else {
-            return .rejected(.notFound)
+            throw .rejected(.notFound)
         }
-        return .done(account, isReplay: false)
+        return account
     }
 
     /// Returns the reason the caller cannot manage any accounts, or `nil` if the caller can manage at least one.
@@ -192,9 +199,9 @@ public final class Accounts: Sendable {
         of mail: MailAddress,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<TableHistory> {
-        if case .rejected(let refusal) = show(mail, visibleTo: caller) { return .rejected(refusal) }
+    ) async throws(RequestFailure) -> TableHistory {
+        _ = try show(mail, visibleTo: caller)
         let reading = TableReading<AccountRecord>(RegisterKeys.key(mail), .readHistory) { .init(ocn: $0?.ocn) }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 }

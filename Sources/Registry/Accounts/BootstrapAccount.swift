@@ -72,13 +72,13 @@ extension Accounts {
     /// Writes the cluster's first account, unless a record for that account was written before.
     ///
     /// Any node can call this method at any time. An account that has since been changed is left unchanged.
-    public func bootstrap(_ account: BootstrapAccount) async -> Answer<Versioned<AccountRecord>> {
+    public func bootstrap(_ account: BootstrapAccount) async throws(RequestFailure) -> Versioned<AccountRecord> {
         let record = account.record(
             at: records.now,
             node: records.registers.node.rawValue,
             requestID: records.identifiers.requestID()
         )
-        return await records.run(
+        return try await records.run(
             Command<AccountRecord>(key: RegisterKeys.key(account.mail)) { current, version in
                 // An erased account has a version but no record, and it must not be re-created with its initial
                 // password.

@@ -35,16 +35,13 @@ package struct AdministrationLog: Sendable {
     }
 
     /// Returns the acts that a caller may see, in the hours that a period touches.
-    package func acts(in period: ClosedRange<Timestamp>, for caller: Caller) async -> Answer<Findings> {
-        if let denial = cluster.denial(to: caller) { return .rejected(denial) }
+    package func acts(in period: ClosedRange<Timestamp>, for caller: Caller) async throws(RequestFailure) -> Findings {
+        try refuse(cluster.denial(to: caller))
         let isIndexing = backfill.isBehind
         var search = ActSearch(records, for: caller)
         await search.run(over: period)
         let acts = (await memberActs(in: period, for: caller) + search.acts).sorted { $0.time > $1.time }
-        return .done(
-            Findings(acts: acts, stoppedAt: search.stoppedAt, skippedAt: search.skippedAt, isIndexing: isIndexing),
-            isReplay: false
-        )
+        return Findings(acts: acts, stoppedAt: search.stoppedAt, skippedAt: search.skippedAt, isIndexing: isIndexing)
     }
 
     /// Returns the other companies whose administrators have acted in place of the caller's carrier or company.

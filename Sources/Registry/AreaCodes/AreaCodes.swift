@@ -21,14 +21,12 @@ public final class AreaCodes: Sendable {
         _ draft: AreaCodeDraft,
         mustExist: Bool = false,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<AreaCodeRecord>> {
+    ) async throws(RequestFailure) -> Versioned<AreaCodeRecord> {
         var draft = draft
         if case .some(.some(let text)) = draft.timeZone {
-            if let denial = records.denial(of: .manageAreaCodes, caller: request.caller, resource: .common) {
-                return .rejected(denial)
-            }
+            try records.authorize(.manageAreaCodes, caller: request.caller, resource: .common)
             guard let zone = TimeZones.checked(text) else {
-                return .rejected(.field(FieldError(field: "timeZone", value: text, rule: TimeZones.rule)))
+                throw .rejected(.field(FieldError(field: "timeZone", value: text, rule: TimeZones.rule)))
             }
             draft.timeZone = zone
         }
@@ -43,8 +41,8 @@ public final class AreaCodes: Sendable {
             )
             return Command(key: key, decide: put.decide)
         }
-        return await records.refereed(request) {
-            await deactivations.closed(records.run(keepingRules(command($0), of: areaCode, $0.caller)), key)
+        return try await records.refereed(request) {
+            try await deactivations.closed(records.run(keepingRules(command($0), of: areaCode, $0.caller)), key)
         } orPropose: { request in
             guard let (old, new) = try await records.effect(of: command(request)) else { return nil }
             var proposed = draft
@@ -84,8 +82,8 @@ public final class AreaCodes: Sendable {
         of areaCode: AreaCode,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<TableHistory> {
+    ) async throws(RequestFailure) -> TableHistory {
         let reading = TableReading<AreaCodeRecord>(RegisterKeys.key(areaCode), .readHistory) { _ in .common }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 }

@@ -36,22 +36,22 @@ public final class BlockRequests: Sendable {
         _ draft: BlockRequestDraft,
         for ocn: OCN?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<BlockRequestRecord>> {
-        guard let ocn = ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
+    ) async throws(RequestFailure) -> Versioned<BlockRequestRecord> {
+        guard let ocn = ocn ?? request.caller.carrier else { throw .rejected(.field(.missingOCN)) }
         // Derive the block request's ID from the request ID, so that a retry does not create a second block request.
         let hash = SHA256.hash(data: Array("block request \(ocn) \(request.id)".utf8))
         let id = BlockRequestID(bits: hash.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
         // The count is local, so concurrent requests can exceed the limit, which only keeps the queue short.
         if await open(of: ocn).count(where: { $0.record.id != id }) >= Self.openLimit {
             let rule = "cannot be requested yet; this carrier already has \(Self.openLimit) open requests"
-            return .rejected(.field(FieldError(field: "areaCode", value: draft.areaCode.written, rule: rule)))
+            throw .rejected(.field(FieldError(field: "areaCode", value: draft.areaCode.written, rule: rule)))
         }
         let areaCode = draft.areaCode
         guard let plan = await records.plan(code: areaCode.countryCode) else {
-            return .rejected(.rule(.noPlan(areaCode.countryCode)))
+            throw .rejected(.rule(.noPlan(areaCode.countryCode)))
         }
         if !plan.has(.coCodes), draft.isWholeCode {
-            return .rejected(
+            throw .rejected(
                 .field(
                     FieldError(
                         field: "wholeCode",
@@ -74,9 +74,9 @@ public final class BlockRequests: Sendable {
             purpose: draft.purpose
         )
         ask.area = areaCode
-        let answer = await records.run(RegisterKeys.key(id), ask.decide)
-        if case .done(let entry, false) = answer { tellAdministrators(entry.record) }
-        return await records.shown(answer, at: RegisterKeys.key(id), to: request)
+        let entry = try await records.run(RegisterKeys.key(id), ask.decide)
+        if !entry.isReplay { tellAdministrators(entry.record) }
+        return try await records.shown(entry, at: RegisterKeys.key(id), to: request)
     }
 
     private func open(of ocn: OCN) async -> [Versioned<BlockRequestRecord>] {
@@ -101,45 +101,41 @@ public final class BlockRequests: Sendable {
         _ block: BlockPrefix,
         rateCenter: RateCenter? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<BlockRequestRecord>> {
-        await .of {
-            let answer = AnswerBlockRequest(context: records.context(request), answer: .grant(block))
-            guard let entry = try await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self).value() else {
-                return .rejected(
-                    records.denial(of: .manageBlocks, caller: request.caller, resource: .common) ?? .notFound
-                )
-            }
-            let news = "You were granted block \(block.written)."
-            switch answer.decide(current: entry.record, version: entry.version) {
-            case .repeated: return await end(id, answer, news)
-            case .refuse(let refusal): return .rejected(refusal)
-            case .write: break
-            }
-            // If the request is resolved by someone else from here on, the block stays granted and the caller gets a
-            // refusal. An administrator can then reclaim the block.
-            var grant = request
-            // The expected version refers to the block request, not to the block.
-            grant.expectedVersion = nil
-            try await blocks.change(block, .grant(entry.record.ocn), rateCenter: rateCenter, grant)
-                .value()
-            return await end(id, answer, news)
+    ) async throws(RequestFailure) -> Versioned<BlockRequestRecord> {
+        let answer = AnswerBlockRequest(context: records.context(request), answer: .grant(block))
+        guard let entry = try await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self) else {
+            try records.authorize(.manageBlocks, caller: request.caller, resource: .common)
+            throw .rejected(.notFound)
         }
+        let news = "You were granted block \(block.written)."
+        switch answer.decide(current: entry.record, version: entry.version) {
+        case .repeated: return try await end(id, answer, news)
+        case .refuse(let refusal): throw .rejected(refusal)
+        case .write: break
+        }
+        // If the request is resolved by someone else from here on, the block stays granted and the caller gets a
+        // refusal. An administrator can then reclaim the block.
+        var grant = request
+        // The expected version refers to the block request, not to the block.
+        grant.expectedVersion = nil
+        _ = try await blocks.change(block, .grant(entry.record.ocn), rateCenter: rateCenter, grant)
+        return try await end(id, answer, news)
     }
 
     public func refuse(
         _ id: BlockRequestID,
         reason: String,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<BlockRequestRecord>> {
+    ) async throws(RequestFailure) -> Versioned<BlockRequestRecord> {
         let answer = AnswerBlockRequest(context: records.context(request), answer: .refuse(reason: reason))
-        return await end(id, answer, "The request was refused: \(reason)")
+        return try await end(id, answer, "The request was refused: \(reason)")
     }
 
     public func withdraw(
         _ id: BlockRequestID,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<BlockRequestRecord>> {
-        await end(id, AnswerBlockRequest(context: records.context(request), answer: .withdraw), nil)
+    ) async throws(RequestFailure) -> Versioned<BlockRequestRecord> {
+        try await end(id, AnswerBlockRequest(context: records.context(request), answer: .withdraw), nil)
     }
 
     /// Whether the caller could resolve a block request that was just read.
@@ -158,10 +154,10 @@ public final class BlockRequests: Sendable {
         _ id: BlockRequestID,
         _ command: AnswerBlockRequest,
         _ outcome: String?
-    ) async -> Answer<Versioned<BlockRequestRecord>> {
-        let answer = await records.run(RegisterKeys.key(id), command.decide)
-        if case .done(let entry, false) = answer, let outcome { tellCarrier(entry.record, outcome) }
-        return answer
+    ) async throws(RequestFailure) -> Versioned<BlockRequestRecord> {
+        let entry = try await records.run(RegisterKeys.key(id), command.decide)
+        if !entry.isReplay, let outcome { tellCarrier(entry.record, outcome) }
+        return entry
     }
 
     // MARK: - Reading
@@ -176,11 +172,9 @@ public final class BlockRequests: Sendable {
         after last: BlockRequestID? = nil,
         limit: Int,
         caller: Caller
-    ) async -> Answer<Page<Versioned<BlockRequestRecord>, BlockRequestID>> {
+    ) async throws(RequestFailure) -> Page<Versioned<BlockRequestRecord>, BlockRequestID> {
         let ocn = ocn ?? caller.carrier
-        if let denial = records.denial(of: .requestBlock, caller: caller, resource: .init(ocn: ocn)) {
-            return .rejected(denial)
-        }
+        try records.authorize(.requestBlock, caller: caller, resource: .init(ocn: ocn))
         let limit = max(1, min(limit, records.limits.pageSize))
         let isQueue = isOpen && ocn == nil
         let prefix = isQueue ? RegistryIndex.openBlockRequests : RegistryIndex.blockRequests(of: ocn)
@@ -193,18 +187,17 @@ public final class BlockRequests: Sendable {
         }
         let items = entries(rows).filter { !isOpen || $0.record.state == .open }
         let next = rows.count == limit ? rows.last.flatMap(RegistryIndex.blockRequest) : nil
-        return .done(Page(items: items, next: next, asOf: records.now), isReplay: false)
+        return Page(items: items, next: next, asOf: records.now)
     }
 
     /// Returns a block request. Only the requesting carrier and system administrators can read a block request.
-    public func show(_ id: BlockRequestID, caller: Caller) async -> Answer<Versioned<BlockRequestRecord>> {
-        await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self).flatMap { entry in
-            let resource = AuthorizationTable.Resource(ocn: entry?.record.ocn ?? caller.ocn)
-            if let denial = records.denial(of: .requestBlock, caller: caller, resource: resource) {
-                return .rejected(denial)
-            }
-            return entry.map { .done($0, isReplay: false) } ?? .rejected(.notFound)
-        }
+    public func show(_ id: BlockRequestID, caller: Caller) async throws(RequestFailure) -> Versioned<BlockRequestRecord>
+    {
+        let entry = try await records.latest(RegisterKeys.key(id), as: BlockRequestRecord.self)
+        let resource = AuthorizationTable.Resource(ocn: entry?.record.ocn ?? caller.ocn)
+        try records.authorize(.requestBlock, caller: caller, resource: resource)
+        guard let entry else { throw .rejected(.notFound) }
+        return entry
     }
 
     // MARK: - Notices

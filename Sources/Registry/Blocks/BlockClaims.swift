@@ -44,10 +44,7 @@ final class BlockClaims: Sendable {
                 return .write(.unchanged(current, block, context))
             }
         }
-        for answer in await records.run(endings) {
-            if case .unknown = answer { throw .unavailable(.noQuorum) }
-            try answer.value()
-        }
+        for case .failure(let failure) in await records.run(endings) { throw failure.unwritten }
         return end
     }
 
@@ -58,12 +55,13 @@ final class BlockClaims: Sendable {
             // The first line tells this claim from an equal one.
             let lines = [records.identifiers.requestID().text] + rest.prefix(Self.size).map { "\($0) \($1)" }
             let content = Array(lines.joined(separator: "\n").utf8)
-            let outcome = await records.registers.propose(
-                RegisterKeys.key(blockClaim: place),
-                Change(remembered: 1) { $0 == nil ? content : nil },
-                timeout: records.limits.commandTimeout
-            )
-            guard let chosen = try outcome.agreedVersion()?.content else { throw .unavailable(.noQuorum) }
+            let chosen: [UInt8]
+            do throws(RequestFailure) {
+                chosen = try await records.writeOnce(RegisterKeys.key(blockClaim: place), content, remembered: 1)
+                    .content
+            } catch {
+                throw error.unwritten
+            }
             if chosen == content {
                 rest = rest.dropFirst(Self.size)
             } else if !Self.part(of: Self.claim(in: chosen), touching: blocks).isEmpty {
@@ -131,22 +129,10 @@ extension Records {
     func latest(blocks: [BlockPrefix]) async throws(RequestFailure) -> [BlockPrefix: Versioned<BlockRecord>] {
         var found: [BlockPrefix: Versioned<BlockRecord>] = [:]
         for outcome in await outcomes(ofReading: blocks.map { RegisterKeys.key($0) }) {
-            guard let entry: Versioned<BlockRecord> = try Self.record(in: outcome).value() else { continue }
+            guard let entry: Versioned<BlockRecord> = try Self.record(in: outcome) else { continue }
             entry.record.enter(tables, version: entry.version)
             found[entry.record.prefix] = entry
         }
         return found
-    }
-}
-
-extension Outcome {
-    /// The register's version. A read or a claim changes nothing by itself, so an unknown outcome counts as a failure.
-    func agreedVersion() throws(RequestFailure) -> Version? {
-        switch self {
-        case .chosen(let accepted): return accepted.version
-        case .unchanged(let accepted): return accepted?.version
-        case .refused(let reason): throw .unavailable(reason)
-        case .unknown: throw .unavailable(.noQuorum)
-        }
     }
 }

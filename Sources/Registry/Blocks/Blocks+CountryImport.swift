@@ -16,27 +16,21 @@ extension Blocks {
         addsOCNs: Bool,
         movesInService: Bool,
         _ request: RegistryRequest
-    ) async -> Answer<ImportReport> {
-        if let denial = records.denial(of: .manageBlocks, caller: request.caller, resource: .common) {
-            return .rejected(denial)
-        }
+    ) async throws(RequestFailure) -> ImportReport {
+        try records.authorize(.manageBlocks, caller: request.caller, resource: .common)
         let context = records.context(request)
         var (rows, report): ([BlockPrefix: Row], ImportReport)
-        do throws(RequestFailure) {
-            let refusals = try await records.refusals(about: listed.map(\.entry.prefix.numbers.lowerBound)) {
-                refusal(of: listed[$0].entry, context)
-            }
-            let unknown = listed.compactMap(\.entry.ocn).filter { records.tables.ocn($0) == nil }
-            _ = await records.ask(for: Set(unknown.map { RegisterKeys.key($0) }))
-            var holders = ListedHolders(records, country: country, isAdding: addsOCNs, context: context)
-            repeat {
-                (rows, report) = await accept(listed, unless: refusals, &holders, movesInService: movesInService)
-            } while try await !holders.store()
-        } catch {
-            // No block has been written yet, so the client can send the whole list again.
-            return Answer(error)
+        // If one of these steps fails, no block has been written yet, so the client can send the whole list again.
+        let refusals = try await records.refusals(about: listed.map(\.entry.prefix.numbers.lowerBound)) {
+            refusal(of: listed[$0].entry, context)
         }
-        return await records.deciding {
+        let unknown = listed.compactMap(\.entry.ocn).filter { records.tables.ocn($0) == nil }
+        _ = await records.ask(for: Set(unknown.map { RegisterKeys.key($0) }))
+        var holders = ListedHolders(records, country: country, isAdding: addsOCNs, context: context)
+        repeat {
+            (rows, report) = await accept(listed, unless: refusals, &holders, movesInService: movesInService)
+        } while try await !holders.store()
+        return try await records.deciding {
             let change = try await RangeChange(rows.keys.sorted(), in: self) { blocks, around in
                 var puts: [PutBlock] = []
                 for row in blocks.compactMap({ rows[$0] }) {
@@ -53,12 +47,13 @@ extension Blocks {
             }
             report.routes = change.impact
             for (line, parts) in Dictionary(grouping: rows.values, by: \.line) {
-                let answers = parts.map(\.block.prefix).sorted().map { change.answers[$0] ?? .unknown }
-                let telling = answers.first { (try? $0.value()) == nil } ?? answers.first { !$0.isReplay } ?? answers[0]
+                let answers = parts.map(\.block.prefix).sorted().map { change.answers[$0] ?? .failure(.unknown) }
+                let telling =
+                    answers.first { $0.value == nil } ?? answers.first { $0.value?.isReplay == false } ?? answers[0]
                 report.note(telling, line: line, request: request)
             }
             report.problems.sort { $0.line < $1.line }
-            return .done(report, isReplay: false)
+            return report
         }
     }
 

@@ -41,13 +41,11 @@ extension Blocks {
         addsOCNs: Bool,
         movesInService: Bool = false,
         _ request: RegistryRequest
-    ) async -> Answer<ImportReport> {
-        if let denial = records.denial(of: .manageBlocks, caller: request.caller, resource: .common) {
-            return .rejected(denial)
-        }
+    ) async throws(RequestFailure) -> ImportReport {
+        try records.authorize(.manageBlocks, caller: request.caller, resource: .common)
         let context = records.context(request)
         // No row has been written yet, so the client can safely resend the whole list.
-        if let reason = await prepare(for: rows, addsOCNs: addsOCNs, context: context) { return .unavailable(reason) }
+        try await prepare(for: rows, addsOCNs: addsOCNs, context: context)
         var report = ImportReport()
         var all = distinct(rows, &report)
         let mergers = await CarrierMergers(records: records).known()
@@ -57,7 +55,7 @@ extension Blocks {
         // Import the thousands-blocks before the CO codes. Consecutive thousands-blocks are sent as one message, and a
         // CO code between them would split that message.
         let rows = all.filter { $0.prefix.thousandsDigit != nil } + all.filter { $0.prefix.thousandsDigit == nil }
-        return await records.deciding {
+        return try await records.deciding {
             let codeHolders = try await codeHolders(of: rows.lazy.map(\.prefix), for: request.caller)
             var commands = grants(of: rows, in: codeHolders, addsOCNs: addsOCNs, context: context)
             let hasNumbers = await hasNumbers(near: rows)
@@ -77,7 +75,7 @@ extension Blocks {
                 report.note(answer, line: row.line, request: request)
             }
             report.problems.sort { $0.line < $1.line }
-            return .done(report, isReplay: false)
+            return report
         }
     }
 
@@ -95,13 +93,11 @@ extension Blocks {
     }
 
     /// Ensures that no row is refused only because this node does not know the row's carrier or area code yet.
-    ///
-    /// - Returns: The reason that the carriers and area codes cannot be checked now, or `nil` on success.
     private func prepare(
         for rows: [BlockImportRow],
         addsOCNs: Bool,
         context: CommandContext
-    ) async -> Outcome.Refusal? {
+    ) async throws(RequestFailure) {
         // An imported list repeats the same carriers and area codes many times, so collect the distinct ones.
         var ocns: Set<OCN> = []
         var firsts: [UInt16: TelephoneNumber] = [:]
@@ -118,10 +114,10 @@ extension Blocks {
         for number in firsts.values where records.tables.areaCode(of: number)?.status != .open {
             grounds.formUnion(number.areaCodeKeys)
         }
-        if case .impossible(let reason) = await records.ask(for: grounds) { return reason }
-        guard addsOCNs else { return nil }
+        if case .impossible(let reason) = await records.ask(for: grounds) { throw .unavailable(reason) }
+        guard addsOCNs else { return }
         ocns = ocns.filter { $0.isAllocatable && records.tables.ocn($0) == nil }
-        return ocns.isEmpty ? nil : await add(ocns, of: rows, context: context)
+        if !ocns.isEmpty { try await add(ocns, of: rows, context: context) }
     }
 
     /// Returns the first row for each block, and reports the block's other rows as duplicates.
@@ -199,13 +195,11 @@ extension Blocks {
     }
 
     /// Adds the carriers that are not in the registry yet.
-    ///
-    /// - Returns: The reason that some carriers could not be added, or `nil` on success.
     private func add(
         _ ocns: Set<OCN>,
         of rows: [BlockImportRow],
         context: CommandContext
-    ) async -> Outcome.Refusal? {
+    ) async throws(RequestFailure) {
         var drafts: [OCN: OCNDraft] = [:]
         for row in rows where ocns.contains(row.ocn) && drafts[row.ocn] == nil {
             // Do not create a carrier for a row whose block will be rejected.
@@ -222,13 +216,8 @@ extension Blocks {
                 current.map { .repeated($0) } ?? put.decide(current, version)
             }
         }
-        for answer in await records.run(commands) {
-            switch answer {
-            case .done, .rejected: continue
-            case .unavailable(let reason): return reason
-            case .unknown, .unreadable: return .noQuorum
-            }
+        for case .failure(let failure) in await records.run(commands) where failure.refusal == nil {
+            throw failure == .unreadable ? .unavailable(.noQuorum) : failure.unwritten
         }
-        return nil
     }
 }

@@ -11,6 +11,8 @@ public struct BlockGrant: Sendable {
     public let contaminated: [TelephoneNumber]
     /// Whether the block has more contaminated numbers than fit in `contaminated`.
     public let isTruncated: Bool
+
+    package var isReplay: Bool { block.isReplay }
 }
 
 /// The filters for a list of blocks.
@@ -86,9 +88,9 @@ public final class Blocks: Sendable {
         mustExist: Bool = false,
         rateCenter: RateCenter? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<BlockGrant> {
-        await records.refereed(request) {
-            await completing(decide(change, of: prefix, mustExist: mustExist, rateCenter: rateCenter, $0), prefix)
+    ) async throws(RequestFailure) -> BlockGrant {
+        try await records.refereed(request) {
+            try await completing(decide(change, of: prefix, mustExist: mustExist, rateCenter: rateCenter, $0), prefix)
         } orPropose: { _ in
             if let rateCenter {
                 throw FieldError(
@@ -99,10 +101,9 @@ public final class Blocks: Sendable {
             }
             let holder = try await standing(of: prefix).holder
             let trial = Blocks(records: Records(forDryRunsOf: records), routes: routes, deactivations: deactivations)
-            let (answer, impact) = await RouteWatch.trial {
-                await trial.decide(change, of: prefix, mustExist: mustExist, rateCenter: nil, request.approved)
+            let (_, impact) = try await RouteWatch.trial {
+                try await trial.decide(change, of: prefix, mustExist: mustExist, rateCenter: nil, request.approved)
             }
-            try answer.value()
             return Motion(
                 act: .block(prefix, change, company: records.knownCharter?.company(of: holder)),
                 preview: [.init("carrier", old: records.title(of: holder), new: records.title(of: change.holder))]
@@ -133,11 +134,9 @@ public final class Blocks: Sendable {
         mustExist: Bool,
         rateCenter: RateCenter?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<BlockRecord>> {
+    ) async throws(RequestFailure) -> Versioned<BlockRecord> {
         let context = records.context(request)
-        if let denial = records.denial(of: .manageBlocks, caller: request.caller, resource: .common) {
-            return .rejected(denial)
-        }
+        try records.authorize(.manageBlocks, caller: request.caller, resource: .common)
         // A donation's count is local, so recent allocations can take the block past the 10% limit. No number changes
         // hands, and the result lists the numbers in use after the change.
         let purpose: PutBlock.Purpose =
@@ -159,12 +158,12 @@ public final class Blocks: Sendable {
             }
             return put
         }
-        return await records.deciding(about: prefix.numbers.lowerBound) {
+        return try await records.deciding(about: prefix.numbers.lowerBound) {
             guard prefix.isRange else {
                 let whole = records.block(key) == nil ? records.block(RegisterKeys.key(prefix.wholeCode))?.record : nil
                 var put = put(within: whole)
                 put.codeHolder = try await codeHolders(of: [prefix], for: request.caller)[prefix.wholeCode]
-                return await records.run(Self.command(put))
+                return try await records.run(Self.command(put))
             }
             var isRetry: Bool?
             let ranges = try await RangeChange([prefix], in: self) { _, around in
@@ -179,23 +178,18 @@ public final class Blocks: Sendable {
                 return [put(within: others.count == 1 ? whole : nil)]
             }
             if isRetry == true { await RouteGuard(records).reportAgain([prefix]) }
-            return ranges.answers[prefix] ?? .unknown
+            return try (ranges.answers[prefix] ?? .failure(.unknown)).get()
         }
     }
 
-    private func completing(_ decided: Answer<Versioned<BlockRecord>>, _ prefix: BlockPrefix) async -> Answer<
-        BlockGrant
-    > {
-        let answer = await deactivations.closed(decided, RegisterKeys.key(prefix))
-        guard case .done(let entry, _) = answer else {
-            return answer.map { .init(block: $0, contaminated: [], isTruncated: false) }
-        }
+    private func completing(_ decided: Versioned<BlockRecord>, _ prefix: BlockPrefix) async -> BlockGrant {
+        let entry = await deactivations.closed(decided, RegisterKeys.key(prefix))
         let (numbers, isTruncated) = await contamination(
             of: prefix,
             holder: entry.record.holder,
             limit: records.limits.contaminatedNumbers
         )
-        return answer.map { BlockGrant(block: $0, contaminated: numbers, isTruncated: isTruncated) }
+        return BlockGrant(block: entry, contaminated: numbers, isTruncated: isTruncated)
     }
 
     /// Sets the LRN for the holder's numbers in a block. Pass `nil` to use the holder's default routing.
@@ -203,7 +197,7 @@ public final class Blocks: Sendable {
         of prefix: BlockPrefix,
         to routingNumber: TelephoneNumber?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<BlockRecord>> {
+    ) async throws(RequestFailure) -> Versioned<BlockRecord> {
         let set = SetBlockRouting(context: records.context(request), routingNumber: routingNumber)
         let (caller, first) = (request.caller, prefix.numbers.lowerBound)
         let rule = await routes.rule(for: routingNumber, at: caller.carrier, routing: first)
@@ -211,7 +205,7 @@ public final class Blocks: Sendable {
             let carrier = current?.carrier(routedBy: caller)
             return current?.lrn(of: carrier) == routingNumber ? nil : rule?.refusal(for: carrier, routing: first)
         }
-        return await records.run(command)
+        return try await records.run(command)
     }
 
     /// Returns who holds a block that a list gives to `listed`. Lists go on naming a carrier that has sold the block, which
@@ -340,8 +334,8 @@ public final class Blocks: Sendable {
         of block: BlockPrefix,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<TableHistory> {
+    ) async throws(RequestFailure) -> TableHistory {
         let reading = TableReading<BlockRecord>(RegisterKeys.key(block), .readHistory) { .init(ocn: $0?.holder) }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 }

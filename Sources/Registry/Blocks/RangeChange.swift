@@ -39,7 +39,9 @@ struct RangeChange {
                 throw error
             }
         }
-        for block in open { answers[block] = answers[block] == nil ? .unavailable(.overloaded) : .unknown }
+        for block in open {
+            answers[block] = answers[block] == nil ? .failure(.unavailable(.overloaded)) : .failure(.unknown)
+        }
         await claims.end(turn, isUnknown: answers.values.contains(where: \.isUnknown))
     }
 
@@ -108,15 +110,15 @@ struct RangeChange {
     ) async -> Set<BlockPrefix> {
         var results = await run(writes)
         for (block, result) in results where result.refusal != Self.overtaken {
-            if case .done = answers[block] { continue }
+            if case .success = answers[block] { continue }
             answers[block] = result
         }
-        func isDone(_ block: BlockPrefix) -> Bool { (try? results[block]?.value()) != nil }
+        func isDone(_ block: BlockPrefix) -> Bool { results[block]?.value != nil }
         var ready = olds.filter { $0.successors.allSatisfy(isDone) }
         let parts = await run(ready.flatMap(\.parts))
-        ready = ready.filter { $0.parts.allSatisfy { (try? parts[$0.block]?.value()) != nil } }
+        ready = ready.filter { $0.parts.allSatisfy { parts[$0.block]?.value != nil } }
         let overtaken = results.filter { $1.refusal == Self.overtaken }.keys
-        let written = results.merging(parts) { $1 }.compactMapValues { try? $0.value().version }
+        let written = results.merging(parts) { $1 }.compactMapValues { $0.value?.version }
         results.merge(await run(ready.map { ($0.old, $0.free(written)) })) { $1 }
         return Set(olds.filter { !isDone($0.old) }.flatMap(\.successors).filter(isDone) + overtaken)
     }
@@ -131,7 +133,7 @@ struct RangeChange {
         }
         let answers = await records.run(oneOrMore: commands)
         let results = Dictionary(zip(writes.map(\.0), answers)) { $1 }
-        stale.formUnion(results.filter { (try? $1.value()) == nil }.keys)
+        stale.formUnion(results.filter { $1.value == nil }.keys)
         return results
     }
 

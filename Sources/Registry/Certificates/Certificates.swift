@@ -38,26 +38,24 @@ public final class Certificates: Sendable {
         _ text: String,
         to ocn: OCN,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<CarrierCertificate>> {
+    ) async throws(RequestFailure) -> Versioned<CarrierCertificate> {
         let context = records.context(request)
-        if let denial = records.denial(of: .manageCertificates, caller: request.caller, resource: .init(ocn: ocn)) {
-            return .rejected(denial)
-        }
-        guard await records.ocn(ocn) != nil else { return .rejected(.ocnUnknown(ocn)) }
+        try records.authorize(.manageCertificates, caller: request.caller, resource: .init(ocn: ocn))
+        guard await records.ocn(ocn) != nil else { throw .rejected(.ocnUnknown(ocn)) }
         let certificate: NumberCertificate
         do throws(FieldError) {
             certificate = try checker.check(text, for: ocn, at: context.now)
         } catch {
-            return .rejected(.field(error))
+            throw .rejected(.field(error))
         }
         // The count is local, so concurrent requests can exceed the limit, which only keeps the table small.
         let used = list(of: ocn).filter { $0.record.certificate.notAfter >= context.now }
         guard used.count < Self.greatestCount || used.contains(where: { $0.record.certificate == certificate }) else {
             let rule = "would exceed the limit of \(Self.greatestCount) certificates; remove a certificate first"
-            return .rejected(.field(FieldError(field: "certificate", value: "", rule: rule)))
+            throw .rejected(.field(FieldError(field: "certificate", value: "", rule: rule)))
         }
-        guard let key = RegisterKeys.key(certificate: certificate.fingerprintText, of: ocn) else { return .unreadable }
-        return await records.run(key, AddCertificate(context: context, ocn: ocn, certificate: certificate).decide)
+        guard let key = RegisterKeys.key(certificate: certificate.fingerprintText, of: ocn) else { throw .unreadable }
+        return try await records.run(key, AddCertificate(context: context, ocn: ocn, certificate: certificate).decide)
     }
 
     /// Permanently removes a carrier's certificate. `name` is the certificate's fingerprint or a prefix of the
@@ -66,14 +64,12 @@ public final class Certificates: Sendable {
         _ name: String,
         of ocn: OCN,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<CarrierCertificate>> {
-        if let denial = records.denial(of: .manageCertificates, caller: request.caller, resource: .init(ocn: ocn)) {
-            return .rejected(denial)
-        }
+    ) async throws(RequestFailure) -> Versioned<CarrierCertificate> {
+        try records.authorize(.manageCertificates, caller: request.caller, resource: .init(ocn: ocn))
         guard let entry = entry(name, of: ocn),
             let key = RegisterKeys.key(certificate: entry.record.certificate.fingerprintText, of: ocn)
-        else { return .rejected(.notFound) }
-        return await records.run(key, RemoveCertificate(context: records.context(request), ocn: ocn).decide)
+        else { throw .rejected(.notFound) }
+        return try await records.run(key, RemoveCertificate(context: records.context(request), ocn: ocn).decide)
     }
 
     /// Lists a carrier's active certificates, latest expiration first. Certificates are public.
@@ -94,12 +90,12 @@ public final class Certificates: Sendable {
         _ ocn: OCN,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<TableHistory> {
+    ) async throws(RequestFailure) -> TableHistory {
         guard let entry = entry(name, of: ocn),
             let key = RegisterKeys.key(certificate: entry.record.certificate.fingerprintText, of: ocn)
-        else { return .rejected(.notFound) }
+        else { throw .rejected(.notFound) }
         let reading = TableReading<CarrierCertificate>(key, .readHistory) { _ in .init(ocn: ocn) }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 
     /// Like `show`, but includes removed certificates so that a removal can be retried.

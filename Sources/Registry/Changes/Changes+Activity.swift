@@ -25,12 +25,10 @@ extension Changes {
         through end: UInt64?,
         limit: Int,
         caller: Caller
-    ) async -> Answer<Page<NumberActivity, UInt64>> {
+    ) async throws(RequestFailure) -> Page<NumberActivity, UInt64> {
         let ocn = ocn ?? caller.ocn
         for operation in [Operation.listHoldings, .readHistory] {
-            if let denial = records.denial(of: operation, caller: caller, resource: .init(ocn: ocn)) {
-                return .rejected(denial)
-            }
+            try records.authorize(operation, caller: caller, resource: .init(ocn: ocn))
         }
         let limit = max(1, min(limit, records.limits.pageSize))
         let now = records.now
@@ -66,11 +64,11 @@ extension Changes {
         next: UInt64?,
         asOf now: Timestamp,
         _ caller: Caller
-    ) async -> Answer<Page<NumberActivity, UInt64>> {
+    ) async -> Page<NumberActivity, UInt64> {
         let items = zip(found, await Initiators(records: records).find(for: found, reader: caller)).map {
             NumberActivity(record: $0, provenance: records.visibleAuthor(of: $0, to: caller), initiator: $1)
         }
-        return .done(Page(items: items, next: next, asOf: now), isReplay: false)
+        return Page(items: items, next: next, asOf: now)
     }
 
     /// Returns a short stretch of the replication log. Large records can make it take several pages.

@@ -33,8 +33,8 @@ public final class Changes: Sendable {
         limit: Int,
         cluster: String? = nil,
         caller: Caller
-    ) async -> Answer<ChangePage> {
-        if let denial = records.denial(of: .readChanges, caller: caller, resource: .common) { return .rejected(denial) }
+    ) async throws(RequestFailure) -> ChangePage {
+        try records.authorize(.readChanges, caller: caller, resource: .common)
         // Ask before reading, because a node that catches up meanwhile would vouch for an old page.
         let isCurrent = records.readiness.isCurrent
         let store = records.status.store
@@ -97,18 +97,15 @@ public final class Changes: Sendable {
         if start == .latest { cursor = cursor.at(page.next, of: store).containing(page.contained) }
         // The client may continue at an older node, which can't parse pending positions. Without them it misses nothing.
         if records.upgradeNeeded(for: .third) != nil { cursor.pending = nil }
-        return .done(
-            ChangePage(
-                changes: changes,
-                next: cursor,
-                position: page.next,
-                hasMore: page.hasMore,
-                isRestarted: isRestarted,
-                isRestored: isRestored,
-                isCurrent: isCurrent,
-                asOf: records.now
-            ),
-            isReplay: false
+        return ChangePage(
+            changes: changes,
+            next: cursor,
+            position: page.next,
+            hasMore: page.hasMore,
+            isRestarted: isRestarted,
+            isRestored: isRestored,
+            isCurrent: isCurrent,
+            asOf: records.now
         )
     }
 

@@ -31,11 +31,12 @@ extension Cluster {
         guard outlook.hasMajority else {
             return .failure(records.status.canChange ? .noMajority(outlook) : .unavailable)
         }
-        switch await nameAuthor(of: next, after: present, change, request) {
-        case .done: return await propose(outlook)
-        case .rejected(let refusal): return .failure(.denied(refusal))
-        case .unknown, .unavailable, .unreadable: return .failure(.unavailable)
+        do throws(RequestFailure) {
+            try await nameAuthor(of: next, after: present, change, request)
+        } catch {
+            return .failure(error.refusal.map(MembershipFailure.denied) ?? .unavailable)
         }
+        return await propose(outlook)
     }
 
     /// Returns the membership with the addresses that this node's `moved` list may store. In a shared cluster, those are
@@ -56,7 +57,7 @@ extension Cluster {
         after present: Membership,
         _ change: MembershipChange,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<MembershipAuthor>> {
+    ) async throws(RequestFailure) {
         let context = records.context(request)
         let command = Command<MembershipAuthor>(key: RegisterKeys.key(authorOf: next)) { current, _ in
             MembershipAuthor.decide(context, current: current)
@@ -69,9 +70,7 @@ extension Cluster {
             }
         let voters = { (membership: Membership) in membership.members.filter(\.isVoter).map(\.name).listed }
         let notes = [Proposal.Difference("voters", old: voters(present), new: voters(next))]
-        return await .of {
-            await records.run(try await records.approved(command, or: proposed, noting: notes, request))
-        }
+        try await records.run(command, orPropose: proposed, noting: notes, request)
     }
 
     private func propose(_ outlook: MembershipOutlook) async -> Result<MembershipOutlook, MembershipFailure> {

@@ -14,45 +14,38 @@ public final class Cluster: Sendable {
     }
 
     /// Starts an anti-entropy run.
-    public func startAudit(caller: Caller) -> Result<AuditReport?, Refusal> {
-        if let denial = records.denial(onThisNodeOf: .changeMembership, caller: caller) {
-            return .failure(denial)
-        }
+    public func startAudit(caller: Caller) throws(RequestFailure) -> AuditReport? {
+        try refuse(records.denial(onThisNodeOf: .changeMembership, caller: caller))
         audit.start()
-        return .success(audit.report)
+        return audit.report
     }
 
     /// Returns the report of the latest anti-entropy run.
-    public func auditReport(caller: Caller) -> Result<AuditReport?, Refusal> {
-        if let denial = denial(to: caller) { return .failure(denial) }
-        return .success(audit.report)
+    public func auditReport(caller: Caller) throws(RequestFailure) -> AuditReport? {
+        try refuse(denial(to: caller))
+        return audit.report
     }
 
     /// Returns the state of this node's files, after starting to check them if `starts` is true.
-    package func fileCheck(starts: Bool, caller: Caller) -> Result<(report: FileCheckReport?, damage: String?), Refusal>
-    {
-        if let denial = records.denial(onThisNodeOf: .changeMembership, caller: caller) {
-            return .failure(denial)
-        }
+    package func fileCheck(starts: Bool, caller: Caller) throws(RequestFailure) -> (
+        report: FileCheckReport?, damage: String?
+    ) {
+        try refuse(records.denial(onThisNodeOf: .changeMembership, caller: caller))
         if starts { audit.startFileCheck() }
-        return .success(audit.fileCheck)
+        return audit.fileCheck
     }
 
     /// Starts a backup that includes every change acknowledged so far.
-    public func startBackup(caller: Caller) -> Result<BackupReport?, Refusal> {
-        if let denial = records.denial(onThisNodeOf: .backUpCluster, caller: caller) {
-            return .failure(denial)
-        }
+    public func startBackup(caller: Caller) throws(RequestFailure) -> BackupReport? {
+        try refuse(records.denial(onThisNodeOf: .backUpCluster, caller: caller))
         backup.start()
-        return .success(backup.report)
+        return backup.report
     }
 
     /// Returns the report of the most recently requested backup.
-    public func backupReport(caller: Caller) -> Result<BackupReport?, Refusal> {
-        if let denial = records.denial(onThisNodeOf: .backUpCluster, caller: caller) {
-            return .failure(denial)
-        }
-        return .success(backup.report)
+    public func backupReport(caller: Caller) throws(RequestFailure) -> BackupReport? {
+        try refuse(records.denial(onThisNodeOf: .backUpCluster, caller: caller))
+        return backup.report
     }
 
     /// Whether a caller may see the nodes' local settings, which only those who replace nodes need.

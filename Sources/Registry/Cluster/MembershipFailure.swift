@@ -17,15 +17,15 @@ public enum MembershipFailure: Error, Sendable {
 }
 
 extension Result<MembershipOutlook, MembershipFailure> {
-    /// The result as a step of a larger request, for which a competing change is a reason to try again.
-    var answer: Answer<MembershipOutlook> {
+    /// Throws the failure as that of a larger request, for which a competing change is a reason to try again.
+    func check() throws(RequestFailure) {
         switch self {
-        case .success(let outlook): .done(outlook, isReplay: false)
-        case .failure(.denied(let refusal)): .rejected(refusal)
-        case .failure(.notPossible(let error)): .rejected(Refusal(error))
-        case .failure(.noMajority(let outlook)): .rejected(.membership(outlook.shortfall))
-        case .failure(.unavailable): .unavailable(.noQuorum)
-        case .failure(.overtaken), .failure(.unknown): .unknown
+        case .success: return
+        case .failure(.denied(let refusal)): throw .rejected(refusal)
+        case .failure(.notPossible(let error)): throw .rejected(Refusal(error))
+        case .failure(.noMajority(let outlook)): throw .rejected(.membership(outlook.shortfall))
+        case .failure(.unavailable): throw .unavailable(.noQuorum)
+        case .failure(.overtaken), .failure(.unknown): throw .unknown
         }
     }
 }

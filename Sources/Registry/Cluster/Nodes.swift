@@ -91,15 +91,11 @@ public final class Nodes: Sendable {
     private func write(_ member: Membership.Member, _ update: @escaping Update) async -> Bool {
         let known = records.roster.record(of: member)
         guard update(known) != known else { return true }
-        let change = Change(remembered: nil) { base in
+        let result = try? await records.update(RegisterKeys.key(node: member.node)) { base in
             let current = base.flatMap { NodeRecord($0, of: member) }
             let next = update(current)
             return next == current ? nil : RecordCodec.encode(next)
         }
-        let key = RegisterKeys.key(node: member.node)
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen, .unchanged: return true
-        case .refused, .unknown: return false
-        }
+        return result != nil
     }
 }

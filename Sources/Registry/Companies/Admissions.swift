@@ -17,18 +17,18 @@ package struct Admissions: Sendable {
 
     /// Returns the membership in which the node with this public key waits to become a voter. It takes no caller, because
     /// the joining company must not send its new credentials to another company's node.
-    package func membership(awaiting nodeKey: String) -> Answer<Membership> {
+    package func membership(awaiting nodeKey: String) throws(RequestFailure) -> Membership {
         let latest = records.status.latest
         if latest.members.contains(where: { !$0.isVoter && $0.owner?.key == nodeKey }) {
-            return .done(latest, isReplay: false)
+            return latest
         }
         let proposals = records.tables.companies.proposals.map(\.record).filter {
             $0.request.arguments["nodeKey"] == nodeKey
         }
         guard let state = proposals.max(by: { $0.createdAt < $1.createdAt })?.state(at: records.now),
             ![.open, .approved, .done].contains(state)
-        else { return .rejected(.notFound) }
-        return .rejected(.proposalClosed(state))
+        else { throw .rejected(.notFound) }
+        throw .rejected(.proposalClosed(state))
     }
 
     /// Checks that a request could be admitted now, and returns what that would change.
@@ -48,7 +48,7 @@ package struct Admissions: Sendable {
         }
         try await records.checkCarriers(of: join.company)
         let command = charterCommand(join, request)
-        try await records.dryRun([command.cleared])[0].value()
+        _ = try await records.dryRun([command.cleared])[0].get()
         var preview: [Proposal.Difference] = [
             .init("fingerprint", new: join.fingerprint),
             .init("company", new: join.company.name + (charter?[join.company.name] == nil ? " (new)" : " (a member)")),
@@ -81,7 +81,7 @@ package struct Admissions: Sendable {
                 .membership("\(name) has this administrator already, and must join without --administrator")
             )
         }
-        try trial.value()
+        _ = try trial.get()
         return preview + [
             .init(
                 "new system administrator",
@@ -118,7 +118,7 @@ package struct Admissions: Sendable {
         let result = await cluster.changeMembership(.promote(member.node, replacing: leaving), request)
         // The majority may be back at the next attempt, and the node is a member already.
         if case .failure(.noMajority) = result { throw .unavailable(.noQuorum) }
-        try result.answer.value()
+        try result.check()
         return true
     }
 
@@ -128,11 +128,14 @@ package struct Admissions: Sendable {
         _ request: RegistryRequest
     ) async throws(RequestFailure) {
         let member = try member(join, in: membership)
-        try await records.run(charterCommand(join, request)).value()
+        try await records.run(charterCommand(join, request))
         if let administrator = join.administrator {
             // A company that opposes the admission must not stop it by taking the address. The API key is enough.
-            let account = await records.run(accountCommand(administrator.account, join, request))
-            if account.refusal != .addressInUse { try account.value() }
+            do throws(RequestFailure) {
+                try await records.run(accountCommand(administrator.account, join, request))
+            } catch {
+                if error.refusal != .addressInUse { throw error }
+            }
             var key = administrator.apiKey.record(
                 named: "Admission of \(join.company.name)",
                 by: request.caller.actor,
@@ -140,9 +143,9 @@ package struct Admissions: Sendable {
                 node: records.node
             )
             key.company = join.company.name
-            try await records.run(apiKeys.writingOnce(key)).value()
+            try await records.run(apiKeys.writingOnce(key))
         }
-        try await cluster.changeMembership(.add(member), request).answer.value()
+        try await cluster.changeMembership(.add(member), request).check()
     }
 
     /// Returns the node as the next membership would have it.

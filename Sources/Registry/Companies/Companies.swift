@@ -20,71 +20,66 @@ package struct Companies: Sendable {
     let accounts: Accounts
 
     /// Lists the companies from the local replica, sorted by name.
-    package func list(for caller: Caller) -> Answer<[CompanyOverview]> {
-        if let denial = cluster.denial(to: caller) { return .rejected(denial) }
-        guard let charter = records.knownCharter else { return .done([], isReplay: false) }
-        return .done(charter.companies.map { overview(of: $0, charter, for: caller) }, isReplay: false)
+    package func list(for caller: Caller) throws(RequestFailure) -> [CompanyOverview] {
+        try refuse(cluster.denial(to: caller))
+        guard let charter = records.knownCharter else { return [] }
+        return charter.companies.map { overview(of: $0, charter, for: caller) }
     }
 
     /// Names the company that has all present nodes and administrators, and stores the nodes' keys in the membership.
     /// If the second step fails, repeating the request finishes it.
-    package func found(_ company: MemberCompany, _ request: RegistryRequest) async -> Answer<CompanyOverview> {
-        await .of {
-            let denial = records.denial(of: .changeMembership, caller: request.caller, resource: .common)
-            if let refusal = denial ?? records.upgradeNeeded(for: .fifth) { return .rejected(refusal) }
-            try await records.checkCarriers(of: company)
-            let isShared = records.status.latest.isShared
-            let owners = isShared ? [:] : try owners(of: company.name)
-            let charter = try await change(.found(company), or: nil, request)
-            await records.adoptCompanyKeys()
-            if !isShared { _ = try await cluster.changeMembership(.share(owners), request).answer.value() }
-            return .done(overview(of: company, records.knownCharter ?? charter, for: request.caller), isReplay: false)
-        }
+    package func found(_ company: MemberCompany, _ request: RegistryRequest) async throws(RequestFailure)
+        -> CompanyOverview
+    {
+        try records.authorize(.changeMembership, caller: request.caller, resource: .common)
+        try refuse(records.upgradeNeeded(for: .fifth))
+        try await records.checkCarriers(of: company)
+        let isShared = records.status.latest.isShared
+        let owners = isShared ? [:] : try owners(of: company.name)
+        let charter = try await change(.found(company), or: nil, request)
+        await records.adoptCompanyKeys()
+        if !isShared { try await cluster.changeMembership(.share(owners), request).check() }
+        return overview(of: company, records.knownCharter ?? charter, for: request.caller)
     }
 
     /// Replaces a company's carriers.
-    package func update(_ company: MemberCompany, _ request: RegistryRequest) async -> Answer<CompanyOverview> {
-        await .of {
-            if let denial = records.denial(of: .changeMembership, caller: request.caller, resource: .common) {
-                return .rejected(denial)
-            }
-            try await records.checkCarriers(of: company)
-            let charter = try await change(.update(company), or: .updateCompany(company), request)
-            return .done(overview(of: company, charter, for: request.caller), isReplay: false)
-        }
+    @discardableResult
+    package func update(_ company: MemberCompany, _ request: RegistryRequest) async throws(RequestFailure)
+        -> CompanyOverview
+    {
+        try records.authorize(.changeMembership, caller: request.caller, resource: .common)
+        try await records.checkCarriers(of: company)
+        let charter = try await change(.update(company), or: .updateCompany(company), request)
+        return overview(of: company, charter, for: request.caller)
     }
 
     /// Removes a company that has no nodes, after shutting out its administrators and auditors.
-    package func remove(_ name: String, _ request: RegistryRequest) async -> Answer<Void> {
-        await .of {
-            let remove = ChangeCharter(context: records.context(request), change: .remove(name))
-            let command = Command(key: RegisterKeys.charter, decide: remove.decide)
-            let trial = await records.dryRun([command.cleared])[0]
-            guard case .done(_, false) = trial, let charter = try await records.charter() else {
-                return trial.map { _ in }
-            }
-            try await checkRemoval(of: name, charter)
-            let (keys, people) = credentials(of: name, charter)
-            let ended = (keys.map(\.caller) + people.map(\.caller)).map(\.actor)
-            let owned = records.tables.apiKeys.map(\.record).filter { key in
-                key.ocn != nil && key.revokedAt == nil && people.contains { $0.mail == key.owner }
-            }
-            let notes = records.notes(onRemoving: name)
-            let allowed = try await records.approved(
-                command,
-                or: .removeCompany(name),
-                noting: [
-                    .init("administrators and auditors who are shut out", new: "\(ended.count)"),
-                    .init(
-                        "carriers' API keys that end with them",
-                        new: owned.isEmpty ? "none" : owned.map(\.id).listed
-                    ),
-                ] + (charter.companies.count == 3 ? [.init("warning", new: Charter.warningForTwo)] : []) + notes,
-                request
-            )
-            try await shutOut(keys, people)
-            return await records.run(allowed).map { _ in }
+    package func remove(_ name: String, _ request: RegistryRequest) async throws(RequestFailure) {
+        let remove = ChangeCharter(context: records.context(request), change: .remove(name))
+        let command = Command(key: RegisterKeys.charter, decide: remove.decide)
+        let trial = try await records.dryRun([command.cleared])[0].get()
+        guard !trial.isReplay, let charter = try await records.charter() else { return }
+        try await checkRemoval(of: name, charter)
+        let (keys, people) = credentials(of: name, charter)
+        let ended = (keys.map(\.caller) + people.map(\.caller)).map(\.actor)
+        let owned = records.tables.apiKeys.map(\.record).filter { key in
+            key.ocn != nil && key.revokedAt == nil && people.contains { $0.mail == key.owner }
         }
+        let notes = records.notes(onRemoving: name)
+        let allowed = try await records.approved(
+            command,
+            or: .removeCompany(name),
+            noting: [
+                .init("administrators and auditors who are shut out", new: "\(ended.count)"),
+                .init(
+                    "carriers' API keys that end with them",
+                    new: owned.isEmpty ? "none" : owned.map(\.id).listed
+                ),
+            ] + (charter.companies.count == 3 ? [.init("warning", new: Charter.warningForTwo)] : []) + notes,
+            request
+        )
+        try await shutOut(keys, people)
+        try await records.run(allowed)
     }
 
     private func change(
@@ -98,7 +93,7 @@ package struct Companies: Sendable {
             if case .updateCompany(let company)? = proposed {
                 records.inheritance(of: company) + records.notes(onUpdating: company)
             } else { [] }
-        return try await records.run(command, orPropose: proposed, noting: notes, request).value().record
+        return try await records.run(command, orPropose: proposed, noting: notes, request).record
     }
 
     private func owners(of company: String) throws(RequestFailure) -> [NodeID: Membership.Owner] {
@@ -128,21 +123,20 @@ package struct Companies: Sendable {
     private func shutOut(_ keys: [APIKeyRecord], _ people: [AccountRecord]) async throws(RequestFailure) {
         let request = records.ownRequest.approved
         for part in keys.parts(of: Records.requestsAtOnce) {
-            let answers = await part.map(\.id).concurrentMap {
-                await apiKeys.revoke($0, keepingKeys: true, request)
+            let answers = await part.map(\.id).concurrentMap { id in
+                await Answer.of { try await apiKeys.revoke(id, keepingKeys: true, request) }
             }
             for answer in answers {
-                if case .rejected(.revoked) = answer { continue }
-                try answer.value()
+                if case .failure(.rejected(.revoked)) = answer { continue }
+                _ = try answer.get()
             }
         }
         var draft = AccountDraft()
         draft.isDisabled = true
         for part in people.parts(of: Records.requestsAtOnce) {
-            let answers = await part.map(\.mail).concurrentMap { [draft] in
-                await accounts.change($0, draft, request)
+            _ = try await part.map(\.mail).concurrentMap { [draft] mail async throws(RequestFailure) in
+                try await accounts.change(mail, draft, request)
             }
-            for answer in answers { try answer.value() }
         }
     }
 

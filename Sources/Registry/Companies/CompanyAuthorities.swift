@@ -54,11 +54,8 @@ extension Nodes {
             },
             step: { [self] item in
                 guard let update = authorityUpdate else { return nil }
-                let change = Change(remembered: nil) { update($0?.content) }
-                switch await records.registers.propose(item.key, change, timeout: records.limits.commandTimeout) {
-                case .chosen, .unchanged: return nil
-                case .refused, .unknown: return .temporary("the record could not be written")
-                }
+                let result = try? await records.update(item.key) { update($0?.content) }
+                return result == nil ? .temporary("the record could not be written") : nil
             }
         )
     }

@@ -18,7 +18,7 @@ extension Records {
 
     /// Reads the charter from a quorum, because an operator can make its own node lag.
     func charter() async throws(RequestFailure) -> Charter? {
-        guard let entry = try await latest(RegisterKeys.charter, as: Charter.self).value() else { return nil }
+        guard let entry = try await latest(RegisterKeys.charter, as: Charter.self) else { return nil }
         take(entry)
         return entry.record
     }

@@ -15,13 +15,11 @@ public final class Countries: Sendable {
     }
 
     /// Adds a country's plan, or replaces it.
-    public func put(_ document: PlanValue, _ request: RegistryRequest) async -> Answer<Entry> {
-        if let denial = records.denial(of: .managePolicy, caller: request.caller, resource: .common) {
-            return .rejected(denial)
-        }
+    public func put(_ document: PlanValue, _ request: RegistryRequest) async throws(RequestFailure) -> Entry {
+        try records.authorize(.managePolicy, caller: request.caller, resource: .common)
         let plan: NumberingPlan
         do throws(PlanError) { plan = try NumberingPlan(document) { ZoneDatabase.system.names.contains($0) } } catch {
-            return .rejected(.field(error.cause))
+            throw .rejected(.field(error.cause))
         }
         func command(_ request: RegistryRequest) -> Command<CountryRecord> {
             // On a lagging node, two country codes can get the same letters. Each can still be named by its digits.
@@ -29,8 +27,8 @@ public final class Countries: Sendable {
             put.completesPlan = records.upgradeNeeded(for: .fifth) == nil
             return Command(key: RegisterKeys.key(country: plan.code), decide: put.decide)
         }
-        return await records.refereed(request) {
-            await records.run(command($0)).map(Self.entry)
+        return try await records.refereed(request) {
+            Self.entry(try await records.run(command($0)))
         } orPropose: { request in
             guard let (old, new) = try await records.votable(command(request)) else { return nil }
             let impact = try await records.routeImpact(of: command(request))
@@ -56,14 +54,15 @@ public final class Countries: Sendable {
     }
 
     /// Returns the history of a plan. Only system administrators and auditors can read it.
-    public func history(of code: UInt16, _ window: HistoryWindow = .first, caller: Caller) async -> Answer<TableHistory>
+    public func history(of code: UInt16, _ window: HistoryWindow = .first, caller: Caller) async throws(RequestFailure)
+        -> TableHistory
     {
         let reading = TableReading<CountryRecord>(RegisterKeys.key(country: code), .readHistory) { _ in .common }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 
     private static func entry(_ stored: Versioned<CountryRecord>) -> Entry {
-        Versioned((stored.record.plan, stored.record.updatedAt), version: stored.version)
+        stored.map { (plan: $0.plan, updatedAt: $0.updatedAt) }
     }
 }
 

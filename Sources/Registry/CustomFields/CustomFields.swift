@@ -39,13 +39,14 @@ package struct CustomFields: Sendable {
         caller.carrier.flatMap { catalogs[$0].contains(field) ? $0 : nil }
     }
 
-    package func list(for caller: Caller) async -> Answer<[CustomField]> {
+    package func list(for caller: Caller) async throws(RequestFailure) -> [CustomField] {
         // Imports and exports need the list, whatever other scopes their keys have.
         let uses: [Numbering.Operation] = [
             .showNumber, .listHoldings, .updateNumber, .importNumbers, .takeOverNumber, .managePolicy,
         ]
         let denials = uses.compactMap { records.denial(of: $0, caller: caller, resource: .init(ocn: caller.ocn)) }
-        return denials.count == uses.count ? .rejected(denials[0]) : .done(await latest(for: caller), isReplay: false)
+        guard denials.count < uses.count else { throw .rejected(denials[0]) }
+        return await latest(for: caller)
     }
 
     package func refusal(toManage caller: Caller) -> Refusal? {
@@ -56,16 +57,16 @@ package struct CustomFields: Sendable {
         )
     }
 
-    package func change(_ change: ChangeCatalog.Change, _ request: RegistryRequest) async -> Answer<
-        Versioned<FieldCatalog>
-    > {
-        if let refusal = refusal(toManage: request.caller) { return .rejected(refusal) }
+    package func change(_ change: ChangeCatalog.Change, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<FieldCatalog>
+    {
+        try refuse(refusal(toManage: request.caller))
         let ocn = request.caller.carrier
         _ = await confirmed(for: request.caller)
         let others = ocn == nil ? catalogs.carriersFields : catalogs[nil]
-        return await records.refereed(request) { request in
+        return try await records.refereed(request) { request in
             let command = ChangeCatalog(context: records.context(request), ocn: ocn, change: change, others: others)
-            return await records.run(RegisterKeys.key(fieldsOf: ocn), command.decide)
+            return try await records.run(RegisterKeys.key(fieldsOf: ocn), command.decide)
         } orPropose: { _ in
             let act: RefereedAct
             switch change {
@@ -90,16 +91,14 @@ package struct CustomFields: Sendable {
 
     /// Gives the receiving carrier of a merger the fields whose values arrive with the numbers.
     func copy(for scope: MergerScope) async throws {
-        guard
-            let source = try await records.latest(RegisterKeys.key(fieldsOf: scope.source), as: FieldCatalog.self)
-                .value()
+        guard let source = try await records.read(RegisterKeys.key(fieldsOf: scope.source), as: FieldCatalog.self)
         else { return }
         let adopt = ChangeCatalog(
             context: records.context(records.ownRequest),
             ocn: scope.target,
-            change: .adopt(source.record.fields)
+            change: .adopt(source.fields)
         )
-        _ = try await records.run(RegisterKeys.key(fieldsOf: scope.target), adopt.decide).value()
+        try await records.run(RegisterKeys.key(fieldsOf: scope.target), adopt.decide)
     }
 }
 

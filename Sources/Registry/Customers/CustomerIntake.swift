@@ -29,7 +29,7 @@ struct CustomerIntake {
         // A customer that was added by hand is found only in the local index.
         do { try await records.catchUp() } catch { throw .unavailable(.overloaded) }
         (self.customers, self.request, self.ocn) = (customers, request, ocn)
-        secret = SymmetricKey(data: try await records.secret(for: "IDs of the customers of \(ocn)", of: ocn).value())
+        secret = SymmetricKey(data: try await records.secret(for: "IDs of the customers of \(ocn)", of: ocn))
     }
 
     /// Looks up together the customers that are listed by ID, each of which could need a quorum read.
@@ -203,7 +203,7 @@ struct CustomerIntake {
         }
         var (changes, failed): ([CustomerChange], Set<CustomerID>) = ([], [])
         for (item, answer) in zip(wanted, await customers.records.run(commands)) {
-            guard case .done(let entry, _) = answer else {
+            guard let entry = answer.value else {
                 failed.insert(item.id)
                 continue
             }
@@ -237,7 +237,7 @@ struct CustomerIntake {
         for (item, answer) in zip(wanted, await customers.records.runInBulk(commands)) {
             switch answer {
             case .written: added.append(item.customer)
-            case .other(.done(let entry, _)):
+            case .other(.success(let entry)):
                 // A rival node may have completed this request's write.
                 if entry.record.requests.entry(for: request.id, of: context.requester) != nil {
                     added.append(item.customer)

@@ -53,7 +53,7 @@ extension Customers {
         // The local replica may not have a customer yet, so read from a quorum.
         let doubtful = (records.isBehind ? ids : ids.filter { !existing.contains($0) }).withoutRepeats
         let answers = await records.latest(doubtful.map { RegisterKeys.key($0) }, as: CustomerRecord.self)
-        for case (let id, .done(let latest, _)) in zip(doubtful, answers) {
+        for case (let id, .success(let latest)) in zip(doubtful, answers) {
             if latest?.record.isRemoved == false { existing.insert(id) } else { existing.remove(id) }
         }
         return ids.map {

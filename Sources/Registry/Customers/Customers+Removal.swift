@@ -14,22 +14,26 @@ extension Customers {
 
     /// Removes a customer that has no numbers or pending port-ins, and disables its users' accounts. If a merger has
     /// split the customer, its users move to the other carrier instead.
-    public func remove(_ id: CustomerID, _ request: RegistryRequest) async -> Answer<Versioned<CustomerRecord>> {
-        if let denial = denial(of: request.caller, id) { return .rejected(denial) }
-        return await .of {
-            if let refusal = try await obstacle(toRemoving: id) { return .rejected(refusal) }
-            let remove = RemoveCustomer(context: records.context(request), id: id)
-            let answer = await records.run(RegisterKeys.key(id), remove.decide).map { $0.visible(to: request.caller) }
-            let removed = try answer.value().record
+    public func remove(_ id: CustomerID, _ request: RegistryRequest) async throws(RequestFailure) -> Versioned<
+        CustomerRecord
+    > {
+        try refuse(denial(of: request.caller, id))
+        try refuse(await obstacle(toRemoving: id))
+        let remove = RemoveCustomer(context: records.context(request), id: id)
+        let removed = try await records.run(RegisterKeys.key(id), remove.decide).visible(to: request.caller)
+        let refusal: Refusal?
+        do {
             if !records.isDryRun {
                 await records.inFlight.drained()
                 if records.voters.count > 1 { try await Task.sleep(for: records.limits.gossipDelay) }
             }
-            // The removal is stored, so a failure from here on must not say that nothing was written.
-            do { return try await confirm(removed, by: request.caller).map { .rejected($0) } ?? answer } catch {
-                return .unknown
-            }
+            refusal = try await confirm(removed.record, by: request.caller)
+        } catch {
+            // The removal is stored, so the failure must not say that nothing was written.
+            throw .unknown
         }
+        try refuse(refusal)
+        return removed
     }
 
     /// Confirms the removals whose node died, and those that a slow node's request has crossed since.
@@ -97,7 +101,7 @@ extension Customers {
         }
         guard let refusal else { return nil }
         let restore = RestoreCustomer(context: records.context(records.ownRequest))
-        try await records.run(RegisterKeys.key(removed.id), restore.decide).value()
+        try await records.run(RegisterKeys.key(removed.id), restore.decide)
         return refusal
     }
 
@@ -126,7 +130,7 @@ extension Customers {
         let commands = users.compactMap {
             command(for: $0, heir: $0.linkedCustomers.first(where: heirs.contains), isDisabled: isDisabled, request)
         }
-        for answer in await records.run(oneOrMore: commands) where answer.refusal != .notFound { try answer.value() }
+        for answer in await records.run(oneOrMore: commands) where answer.refusal != .notFound { _ = try answer.get() }
     }
 
     private func command(for user: AccountRecord, heir: CustomerID?, isDisabled: Bool, _ request: RegistryRequest)

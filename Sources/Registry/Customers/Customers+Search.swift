@@ -23,7 +23,7 @@ extension Customers {
     /// Returns up to `limit` of the caller's customers whose name or reference contains `text`. At a large carrier, a
     /// partial result has those that start with it.
     package func search(for text: String, limit: Int, caller: Caller) async -> Scanned<[CustomerRecord]> {
-        guard case .done(let page, _) = await list(containing: text, limit: limit, caller: caller) else {
+        guard let page = try? await list(containing: text, limit: limit, caller: caller) else {
             return .complete([])
         }
         let found = page.items.map(\.record)

@@ -22,12 +22,12 @@ public final class Customers: Sendable {
         _ draft: CustomerDraft,
         to ocn: OCN? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<CustomerRecord>> {
-        guard let ocn = ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
+    ) async throws(RequestFailure) -> Versioned<CustomerRecord> {
+        guard let ocn = ocn ?? request.caller.carrier else { throw .rejected(.field(.missingOCN)) }
         // Derive the customer ID from the request ID, so that a retry does not create a second customer.
         let hash = SHA256.hash(data: Array("customer \(ocn) \(request.id)".utf8))
         let id = CustomerID(ocn: ocn, bits: hash.prefix(8).reduce(0) { $0 << 8 | UInt64($1) })
-        return await put(id, draft, mustExist: false, request)
+        return try await put(id, draft, mustExist: false, request)
     }
 
     /// Updates a customer from a draft.
@@ -35,8 +35,8 @@ public final class Customers: Sendable {
         _ id: CustomerID,
         _ draft: CustomerDraft,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<CustomerRecord>> {
-        await put(id, draft, mustExist: true, request)
+    ) async throws(RequestFailure) -> Versioned<CustomerRecord> {
+        try await put(id, draft, mustExist: true, request)
     }
 
     private func put(
@@ -44,29 +44,29 @@ public final class Customers: Sendable {
         _ draft: CustomerDraft,
         mustExist: Bool,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<CustomerRecord>> {
-        if let denial = denial(of: request.caller, id) { return .rejected(denial) }
+    ) async throws(RequestFailure) -> Versioned<CustomerRecord> {
+        try refuse(denial(of: request.caller, id))
         // This check is local, so two customers can get the same reference concurrently. Lookups by that reference are
         // then refused until the carrier changes one of them, and lookups by ID still work.
         if let reference = draft.reference ?? nil,
             let other = await ids(by: reference, id.ocn).first(where: { $0 != id })
         {
             let rule = "must be unique; customer \(other) already has this reference"
-            return .rejected(.field(FieldError(field: "reference", value: reference, rule: rule)))
+            throw .rejected(.field(FieldError(field: "reference", value: reference, rule: rule)))
         }
         let put = PutCustomer(context: records.context(request), id: id, draft: draft, mustExist: mustExist)
-        let answer = await records.run(RegisterKeys.key(id), put.decide)
-        if case .done(let entry, isReplay: false) = answer { await announce(entry) }
-        return answer.map { $0.visible(to: request.caller) }
+        let entry = try await records.run(RegisterKeys.key(id), put.decide)
+        if !entry.isReplay { await announce(entry) }
+        return entry.visible(to: request.caller)
     }
 
     // MARK: - Reading
 
     /// Returns a customer from a quorum read.
-    public func show(_ id: CustomerID, caller: Caller) async -> Answer<Versioned<CustomerRecord>> {
-        if let denial = denial(of: caller, id) { return .rejected(denial) }
-        let answer: Answer<Versioned<CustomerRecord>> = await records.existing(RegisterKeys.key(id)) { !$0.isRemoved }
-        return answer.map { $0.visible(to: caller) }
+    public func show(_ id: CustomerID, caller: Caller) async throws(RequestFailure) -> Versioned<CustomerRecord> {
+        try refuse(denial(of: caller, id))
+        let entry: Versioned<CustomerRecord> = try await records.existing(RegisterKeys.key(id)) { !$0.isRemoved }
+        return entry.visible(to: caller)
     }
 
     /// Lists a carrier's customers in order of name. `ocn` defaults to the caller's carrier.
@@ -79,15 +79,12 @@ public final class Customers: Sendable {
         after last: CustomerID? = nil,
         limit: Int,
         caller: Caller
-    ) async -> Answer<Page<Versioned<CustomerRecord>, CustomerID>> {
+    ) async throws(RequestFailure) -> Page<Versioned<CustomerRecord>, CustomerID> {
         guard let ocn = ocn ?? caller.carrier else {
-            return .rejected(records.denial(of: .manageCustomers, caller: caller, resource: .common) ?? .notFound)
+            throw .rejected(records.denial(of: .manageCustomers, caller: caller, resource: .common) ?? .notFound)
         }
-        if let denial = records.denial(of: .manageCustomers, caller: caller, resource: .init(ocn: ocn))
-            ?? records.refusalOfPrivateData(of: ocn)
-        {
-            return .rejected(denial)
-        }
+        try records.authorize(.manageCustomers, caller: caller, resource: .init(ocn: ocn))
+        try refuse(records.refusalOfPrivateData(of: ocn))
         let limit = max(1, min(limit, records.limits.pageSize))
         var page = Page<Versioned<CustomerRecord>, CustomerID>(items: [], next: nil, asOf: records.now)
         let after = last.flatMap(local).map { RegistryIndex.customerByName($0.record) }
@@ -103,7 +100,7 @@ public final class Customers: Sendable {
                     else { continue }
                     guard page.items.count < limit else {
                         page.next = page.items.last?.record.id
-                        return .done(page, isReplay: false)
+                        return page
                     }
                     page.items.append(entry)
                 }
@@ -112,7 +109,7 @@ public final class Customers: Sendable {
         } catch {
             page.next = reached
         }
-        return .done(page, isReplay: false)
+        return page
     }
 
     /// Returns a customer's name and reference from the local replica, or `nil` unless the caller is the customer's
@@ -139,12 +136,12 @@ public final class Customers: Sendable {
         of id: CustomerID,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<TableHistory> {
-        if let denial = denial(of: caller, id) { return .rejected(denial) }
+    ) async throws(RequestFailure) -> TableHistory {
+        try refuse(denial(of: caller, id))
         let reading = TableReading<CustomerRecord>(RegisterKeys.key(id), .manageCustomers) { _ in
             .init(ocn: id.ocn, customer: id)
         }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 
     func local(_ id: CustomerID) -> Versioned<CustomerRecord>? {

@@ -48,7 +48,7 @@ extension Deactivations {
         var isDone = true
         for answer in await records.run(oneOrMore: stops) {
             do { _ = try answer.finalRefusal() } catch { isDone = false }
-            if let order = try? answer.value().record, order.state == .moving, order.dueAt > records.now {
+            if let order = answer.value?.record, order.state == .moving, order.dueAt > records.now {
                 isDone = false
             }
         }

@@ -142,11 +142,11 @@ public final class Deactivations: Sendable {
             voters: records.voters,
             epoch: open.epoch
         )
-        let answer: Answer<Versioned<Record>> = await records.run(key, advance.decide)
+        let answer = await Answer<Versioned<Record>>.of { try await records.run(key, advance.decide) }
         // A refusal means that the deactivation was ended or restarted.
         guard try answer.finalRefusal() == nil else { return }
         // Wait for the chosen version to arrive locally. Otherwise this node would repeat the step.
-        let version = try answer.value().version
+        let version = try answer.get().version
         if await records.wait(upTo: .seconds(1), until: { records.has(key, version: version) }) { return }
         throw Setback.temporary("the node's replica is behind")
     }
@@ -155,10 +155,10 @@ public final class Deactivations: Sendable {
 
     /// Waits for the deactivation that a command started, and returns the resulting record.
     func closed<Record: StoredRecord & DeactivatableRecord>(
-        _ answer: Answer<Versioned<Record>>,
+        _ entry: Versioned<Record>,
         _ key: RegisterKey
-    ) async -> Answer<Versioned<Record>> {
-        guard case .done(let entry, let isReplay) = answer, entry.record.deactivation != nil else { return answer }
+    ) async -> Versioned<Record> {
+        guard entry.record.deactivation != nil else { return entry }
         var latest = entry
         _ = await records.wait(upTo: records.limits.deactivationTimeout) {
             if let found = records.local(key, as: Record.self), found.version > latest.version { latest = found }
@@ -166,6 +166,7 @@ public final class Deactivations: Sendable {
         }
         // The store can show a version before the tables hear of it, and the caller's next request relies on them.
         records.take(latest)
-        return .done(latest, isReplay: isReplay)
+        latest.isReplay = entry.isReplay
+        return latest
     }
 }

@@ -28,17 +28,17 @@ public final class NumberDirectory: Sendable {
     public var isReady: Bool { routes.isReady }
 
     /// Returns a number's entry. `address` is the client address for rate limiting, if any.
-    public func entry(of number: TelephoneNumber, from address: String?) -> Answer<DirectoryEntry> {
+    public func entry(of number: TelephoneNumber, from address: String?) throws(RequestFailure) -> DirectoryEntry {
         if let until = limiter.refuse(address ?? "", records.limits.directoryPerAddress, at: records.now) {
-            return .rejected(.rateLimited(until: until))
+            throw .rejected(.rateLimited(until: until))
         }
         let now = records.now
         guard let record = routes.orderBook.localNumber(RegisterKeys.key(number), at: now),
             let ocn = routes.route(of: number).ocn
         else {
-            return records.newerData.isFound ? .unreadable : .rejected(.notAssigned)
+            throw records.newerData.isFound ? .unreadable : .rejected(.notAssigned)
         }
-        let entry = DirectoryEntry(
+        return DirectoryEntry(
             number: number,
             ocn: ocn,
             company: records.tables.company(of: ocn),
@@ -46,6 +46,5 @@ public final class NumberDirectory: Sendable {
             since: record.carrierSince,
             changedAt: record.updatedAt
         )
-        return .done(entry, isReplay: false)
     }
 }

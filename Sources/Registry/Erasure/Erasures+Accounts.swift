@@ -10,21 +10,17 @@ extension Erasures {
     public typealias SearchWatcher = @Sendable (_ versions: Int) -> Bool
 
     /// Erases a closed account, and replaces its email address in every record that the account changed or owned.
-    public func erase(account mail: MailAddress, _ request: RegistryRequest, watcher: SearchWatcher? = nil) async
-        -> Answer<ErasureReport>
+    public func erase(account mail: MailAddress, _ request: RegistryRequest, watcher: SearchWatcher? = nil)
+        async throws(RequestFailure) -> ErasureReport
     {
-        await .of {
-            let caller = request.caller
-            if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
-            let key = RegisterKeys.key(mail)
-            try await check(key, request, { scope(of: $0, $1, caller) })
-            let holdCheck = try await checkHolds(naming: [mail.text], request)
-            return await erase(accounts: [mail], unlessHeld: holdCheck, caller, watcher: watcher).map { report in
-                var report = report
-                report.accounts = 0
-                return report
-            }
-        }
+        let caller = request.caller
+        try refuse(denial(of: caller, for: caller.carrier))
+        let key = RegisterKeys.key(mail)
+        try await check(key, request) { try scope(of: $0, $1, caller) }
+        let holdCheck = try await checkHolds(naming: [mail.text], request)
+        var report = try await erase(accounts: [mail], unlessHeld: holdCheck, caller, watcher: watcher)
+        report.accounts = 0
+        return report
     }
 
     /// Erases closed accounts, using a single search of the store for all of their email addresses.
@@ -36,9 +32,9 @@ extension Erasures {
         unlessHeld check: HoldCheck?,
         _ caller: Caller,
         watcher: SearchWatcher? = nil
-    ) async -> Answer<ErasureReport> {
-        guard !addresses.isEmpty else { return .done(ErasureReport(), isReplay: false) }
-        guard !isSearching.exchange(true, ordering: .acquiring) else { return .unavailable(.overloaded) }
+    ) async throws(RequestFailure) -> ErasureReport {
+        guard !addresses.isEmpty else { return ErasureReport() }
+        guard !isSearching.exchange(true, ordering: .acquiring) else { throw .unavailable(.overloaded) }
         let (keys, isComplete) = await keys(naming: addresses, watcher: watcher).outcome
         isSearching.store(false, ordering: .releasing)
         var total = ErasureReport()
@@ -51,7 +47,7 @@ extension Erasures {
             // record to erase, so the resulting refusal is ignored.
             for answer in await remove(addresses, from: Array(batch), check, caller)
             where answer.refusal == nil || answer.refusal == .locked(.holds) {
-                guard case .done(let report, _) = answer else { return answer }
+                let report = try answer.get()
                 total.subjects.formUnion(report.subjects)
                 if !report.subjects.isEmpty { total.otherRecords += 1 }
             }
@@ -65,16 +61,16 @@ extension Erasures {
             // One of these accounts may have changed another, so also erase each email address where it appears as
             // the author of a change.
             let actors = addresses.map { ErasureRule(address: $0, through: current.number) }
-            return scope(of: account, current.number, caller).map { ErasureScope(rules: $0.rules + actors) }
+            return ErasureScope(rules: try scope(of: account, current.number, caller).rules + actors)
         }
         for answer in answers {
-            guard case .done(let report, _) = answer else { return answer }
+            let report = try answer.get()
             total.subjects.formUnion(report.subjects)
             total.versions += report.versions
             total.baseVersion = report.baseVersion
             if !report.subjects.isEmpty { total.accounts += 1 }
         }
-        return .done(total, isReplay: false)
+        return total
     }
 
     /// Searches the whole store. That misses records that have not reached this node yet, so `docs/guides/ERASURE.md`
@@ -92,16 +88,16 @@ extension Erasures {
         return .complete(found.sorted())
     }
 
-    func scope(of account: AccountRecord, _ version: UInt64, _ caller: Caller) -> Result<ErasureScope, Refusal> {
+    func scope(of account: AccountRecord, _ version: UInt64, _ caller: Caller) throws(RequestFailure) -> ErasureScope {
         guard denial(of: caller, for: account.ocn) == nil, caller.role.mayAdminister(account.role),
             !records.isOtherMembers(account, than: caller)
         else {
-            return .failure(.notFound)
+            throw .rejected(.notFound)
         }
         guard account.isDisabled else {
-            return .failure(.notYet("account", "must be disabled before its data can be erased"))
+            throw .rejected(.notYet("account", "must be disabled before its data can be erased"))
         }
-        return .success(ErasureScope(rules: [ErasureRule(.account, through: version)]))
+        return ErasureScope(rules: [ErasureRule(.account, through: version)])
     }
 
     /// Erases email addresses from records of one kind.
@@ -125,7 +121,7 @@ extension Erasures {
         _ caller: Caller
     ) async -> [Answer<ErasureReport>] {
         await eraseRecords(keys, records.ownRequest(of: caller), unlessHeld: check) { (_: Record, current) in
-            .success(ErasureScope(rules: addresses.map { ErasureRule(address: $0, through: current.number) }))
+            ErasureScope(rules: addresses.map { ErasureRule(address: $0, through: current.number) })
         }
     }
 }

@@ -59,8 +59,8 @@ extension Erasures {
         return await unlessHeld(due) { keys, check in
             await eraseRecords(keys, records.ownRequest, unlessHeld: check) { (session: SessionRecord, current) in
                 // This node may not have heard yet that the session was renewed.
-                guard session.expiresAt <= cutoff else { return .success(ErasureScope(rules: [])) }
-                return .success(ErasureScope(rules: [ErasureRule(.formerSubscribers, through: current.number)]))
+                guard session.expiresAt <= cutoff else { return ErasureScope(rules: []) }
+                return ErasureScope(rules: [ErasureRule(.formerSubscribers, through: current.number)])
             }
         }
     }
@@ -97,7 +97,9 @@ extension Erasures {
         }
         let addresses = latest.compactMap(\.self).filter(isDue).map(\.mail)
         let names = addresses.map(\.text)
-        let answer = await erase(accounts: addresses, unlessHeld: held.check { _ in names }, records.ownRequest.caller)
+        let answer = await Answer.of {
+            try await erase(accounts: addresses, unlessHeld: held.check { _ in names }, records.ownRequest.caller)
+        }
         // A new hold stops all of the accounts, and the next attempt leaves out only those that it covers.
         return answer.setback?.isTemporary != true && answer.refusal != .locked(.holds)
     }

@@ -19,21 +19,16 @@ extension Erasures {
         for part in changes.parts(of: Batch.few) {
             let failures = await check(part.map(\.key))
             let free = zip(part, failures).filter { $1 == nil }.map(\.0)
-            var outcomes = await records.registers.propose(free, timeout: records.limits.commandTimeout)[...]
-            answers += failures.map { $0.map { Answer($0) } ?? Self.version(after: outcomes.removeFirst()) }
+            var outcomes = await records.outcomes(ofProposingFew: free)[...]
+            answers += failures.map { $0.map(Answer<Version?>.failure) ?? Self.version(after: outcomes.removeFirst()) }
             // Each further part would wait for its own timeout.
             if answers.suffix(part.count).allSatisfy({ $0.setback?.isTemporary == true }) { break }
         }
-        return answers + changes.dropFirst(answers.count).map { _ in .unavailable(.overloaded) }
+        return answers + changes.dropFirst(answers.count).map { _ in .failure(.unavailable(.overloaded)) }
     }
 
     private static func version(after outcome: Outcome) -> Answer<Version?> {
-        switch outcome {
-        case .chosen(let accepted): .done(accepted.version, isReplay: false)
-        case .unchanged(let accepted): .done(accepted?.version, isReplay: false)
-        case .refused(let reason): .unavailable(reason)
-        case .unknown: .unknown
-        }
+        Answer { () throws(RequestFailure) in try outcome.version() }
     }
 
     /// Refuses if a held number's history names one of these email addresses or customer codes. Otherwise, returns the

@@ -39,8 +39,10 @@ extension Erasures {
             else { return nil }
             return (key, Change(remembered: nil) { $0 == version ? Redaction.erasedContent : nil })
         }
-        if let refusal = records.upgradeNeeded(for: .third) { return changes.map { ($0.key, .rejected(refusal)) } }
-        guard !records.isDryRun else { return changes.map { ($0.key, .done((), isReplay: false)) } }
+        if let refusal = records.upgradeNeeded(for: .third) {
+            return changes.map { ($0.key, .failure(.rejected(refusal))) }
+        }
+        guard !records.isDryRun else { return changes.map { ($0.key, .success(())) } }
         return zip(changes, await write(changes, unlessHeld: check)).map { ($0.key, $1.map { _ in () }) }
     }
 }

@@ -22,7 +22,7 @@ private struct PlannedErasure: Sendable {
 
     /// Returns `nil` if the record has changed, so that the erasure has to start over.
     func answer(_ result: Answer<Version?>) -> Answer<ErasureReport>? {
-        if case .done(let version, _) = result, version?.content != content { return nil }
+        if case .success(let version) = result, version?.content != content { return nil }
         return result.map { _ in report }
     }
 }
@@ -46,15 +46,15 @@ extension Erasures {
     ///   - key: The record's storage key.
     ///   - request: The erasure request. `scope` must check the caller's permissions.
     ///   - check: Finds legal holds on other records, just before the write.
-    ///   - scope: Chooses the erasure rules based on the current record and version, or refuses the erasure.
+    ///   - scope: Chooses the erasure rules based on the current record and version, or throws a refusal.
     /// - Returns: What was erased. If there was nothing to erase, nothing is written.
     func eraseRecord<Record: StoredRecord>(
         _ key: RegisterKey,
         _ request: RegistryRequest,
         unlessHeld check: HoldCheck?,
-        scope: (Record, Version) async -> Result<ErasureScope, Refusal>
-    ) async -> Answer<ErasureReport> {
-        await eraseRecords([key], request, unlessHeld: check, scope: scope)[0]
+        scope: (Record, Version) async throws -> ErasureScope
+    ) async throws(RequestFailure) -> ErasureReport {
+        try await eraseRecords([key], request, unlessHeld: check, scope: scope)[0].get()
     }
 
     /// Erases data from many records together, and returns the answers in the same order.
@@ -62,7 +62,7 @@ extension Erasures {
         _ keys: [RegisterKey],
         _ request: RegistryRequest,
         unlessHeld check: HoldCheck?,
-        scope: (Record, Version) async -> Result<ErasureScope, Refusal>
+        scope: (Record, Version) async throws -> ErasureScope
     ) async -> [Answer<ErasureReport>] {
         var answers = [Answer<ErasureReport>?](repeating: nil, count: keys.count)
         var isPrepared = [Bool](repeating: false, count: keys.count)
@@ -86,18 +86,18 @@ extension Erasures {
                         scope
                     )
                     if erasure.content == nil {
-                        answers[index] = .done(erasure.report, isReplay: false)
+                        answers[index] = .success(erasure.report)
                     } else {
                         writes.append((index, erasure))
                     }
                 } catch {
-                    answers[index] = Answer(error)
+                    answers[index] = .failure(error)
                 }
             }
             let outcomes = await write(writes.map { (keys[$0], $1.change) }, unlessHeld: check)
             for (write, outcome) in zip(writes, outcomes) { answers[write.index] = write.erasure.answer(outcome) }
         }
-        return answers.map { $0 ?? .unavailable(.overloaded) }
+        return answers.map { $0 ?? .failure(.unavailable(.overloaded)) }
     }
 
     private func erasure<Record: StoredRecord>(
@@ -105,18 +105,14 @@ extension Erasures {
         _ current: Version,
         isPrepared: inout Bool,
         _ request: RegistryRequest,
-        _ scope: (Record, Version) async -> Result<ErasureScope, Refusal>
+        _ scope: (Record, Version) async throws -> ErasureScope
     ) async throws(RequestFailure) -> PlannedErasure {
         guard let record = Record(content: current.content) else { throw .unreadable }
-        let chosen: ErasureScope
-        switch await scope(record, current) {
-        case .success(let found): chosen = found
-        case .failure(let refusal): throw .rejected(refusal)
-        }
+        let chosen = try await requesting { try await scope(record, current) }
         if let expected = request.expectedVersion, expected != current.number {
             throw .rejected(.versionMismatch(current: current.number))
         }
-        if let refusal = records.upgradeNeeded(for: .third) { throw .rejected(refusal) }
+        try refuse(records.upgradeNeeded(for: .third))
         let (report, rules) = await survey(key, current, chosen, as: Record.self)
         guard !rules.isEmpty, !records.isDryRun else { return PlannedErasure(report: report, base: current) }
         // Preparing can take a second, so doing it in every attempt would never let a busy record be erased.

@@ -44,9 +44,13 @@ extension Erasures {
             Dictionary(items.map { ($0.key, setback) }) { first, _ in first }
         }
         // Erasure can't be undone, so make sure that this node has not missed a change of the policy.
-        let policy = await records.latest(RegisterKeys.policy, as: PolicyRecord.self)
-        if let setback = policy.setback { return all(setback) }
-        if case .done(let latest?, _) = policy { records.take(latest) }
+        do throws(RequestFailure) {
+            if let latest = try await records.latest(RegisterKeys.policy, as: PolicyRecord.self) {
+                records.take(latest)
+            }
+        } catch {
+            return all(Setback(error))
+        }
         guard let days = days() else { return [:] }
         let cutoff = records.now.adding(days: -days)
         guard records.isTimeCertain else { return all(.skewedClock) }

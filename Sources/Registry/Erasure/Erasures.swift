@@ -30,8 +30,10 @@ public final class Erasures: Sendable {
     ///
     /// A carrier can erase only the versions in which it held the number, and the ports in which it was the gaining or
     /// losing carrier.
-    public func erase(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<ErasureReport> {
-        await erase([number], before: nil, request)[0]
+    public func erase(_ number: TelephoneNumber, _ request: RegistryRequest) async throws(RequestFailure)
+        -> ErasureReport
+    {
+        try await erase([number], before: nil, request)[0].get()
     }
 
     /// Erases the past personal data of numbers. `cutoff` is the end of the retention period, or `nil` if a caller
@@ -40,7 +42,9 @@ public final class Erasures: Sendable {
         ErasureReport
     >] {
         let caller = request.caller
-        if let denial = denial(of: caller, for: caller.carrier) { return numbers.map { _ in .rejected(denial) } }
+        if let denial = denial(of: caller, for: caller.carrier) {
+            return numbers.map { _ in .failure(.rejected(denial)) }
+        }
         return await eraseRecords(numbers.map { RegisterKeys.key($0) }, request, unlessHeld: nil) {
             (record: NumberRecord, current) in
             let plan = await plan(
@@ -50,9 +54,9 @@ public final class Erasures: Sendable {
                 for: caller.carrier
             )
             let carriers = plan.carriers(erasableBy: caller)
-            guard !carriers.isEmpty else { return .failure(.notHolder) }
-            if plan.tenures.isOnHold, request.respectsHolds { return .failure(.locked(.holds)) }
-            return .success(ErasureScope(rules: carriers.flatMap(plan.rules), plan: plan))
+            guard !carriers.isEmpty else { throw Refusal.notHolder }
+            if plan.tenures.isOnHold, request.respectsHolds { throw Refusal.locked(.holds) }
+            return ErasureScope(rules: carriers.flatMap(plan.rules), plan: plan)
         }
     }
 
@@ -78,26 +82,26 @@ public final class Erasures: Sendable {
 
     /// Erases the subscriber's details, the reference and the remarks of a finished port order. Both the gaining and
     /// the losing carrier can request this erasure.
-    public func erase(portOrder id: Identifier, _ request: RegistryRequest) async -> Answer<ErasureReport> {
-        await .of {
-            let caller = request.caller
-            if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
-            // Reading the port order records any deadline that has passed. If that write fails, the check below treats the
-            // order as still open.
-            if !records.isDryRun { _ = await PortOrderRecord.latest(id, in: records) }
-            let key = RegisterKeys.key(portOrder: id)
-            var numbers: [TelephoneNumber] = []
-            try await check(key, request) { (order: PortOrderRecord, version) in
-                numbers = order.allNumbers
-                return scope(of: order, version, caller)
-            }
-            if request.respectsHolds, let failure = await checkHolds(onEach: [numbers])[0] { throw failure }
-            return await erase(
-                orders: [key],
-                unlessHeld: request.respectsHolds ? holdCheck(on: [key: numbers]) : nil,
-                request
-            )[0]
+    public func erase(portOrder id: Identifier, _ request: RegistryRequest) async throws(RequestFailure)
+        -> ErasureReport
+    {
+        let caller = request.caller
+        try refuse(denial(of: caller, for: caller.carrier))
+        // Reading the port order records any deadline that has passed. If that write fails, the check below treats the
+        // order as still open.
+        if !records.isDryRun { _ = try? await PortOrderRecord.latest(id, in: records) }
+        let key = RegisterKeys.key(portOrder: id)
+        var numbers: [TelephoneNumber] = []
+        try await check(key, request) { (order: PortOrderRecord, version) in
+            numbers = order.allNumbers
+            return try scope(of: order, version, caller)
         }
+        if request.respectsHolds, let failure = await checkHolds(onEach: [numbers])[0] { throw failure }
+        return try await erase(
+            orders: [key],
+            unlessHeld: request.respectsHolds ? holdCheck(on: [key: numbers]) : nil,
+            request
+        )[0].get()
     }
 
     func erase(orders keys: [RegisterKey], unlessHeld check: HoldCheck?, _ request: RegistryRequest) async -> [Answer<
@@ -105,58 +109,56 @@ public final class Erasures: Sendable {
     >] {
         await eraseRecords(keys, request, unlessHeld: check) { (order: PortOrderRecord, current) in
             guard await RevivablePorts(records: records).needsRouting(order, despite: request.caller.carrier) else {
-                return scope(of: order, current.number, request.caller)
+                return try scope(of: order, current.number, request.caller)
             }
             let rule =
                 "has routing that its gaining carrier can still resubmit, so only that carrier can erase it within \(records.tables.policy.porting.resubmissionDays) days"
-            return .failure(.notYet("order", rule))
+            throw Refusal.notYet("order", rule)
         }
     }
 
-    private func scope(of order: PortOrderRecord, _ version: UInt64, _ caller: Caller) -> Result<ErasureScope, Refusal>
+    private func scope(of order: PortOrderRecord, _ version: UInt64, _ caller: Caller) throws(RequestFailure)
+        -> ErasureScope
     {
         guard [order.gaining, order.losing].contains(where: { denial(of: caller, for: $0) == nil }) else {
-            return .failure(.notFound)
+            throw .rejected(.notFound)
         }
         guard !order.state.isOpen else {
-            return .failure(.notYet("order", "is still open: cancel it or wait until it is finished"))
+            throw .rejected(.notYet("order", "is still open: cancel it or wait until it is finished"))
         }
-        return .success(ErasureScope(rules: [ErasureRule(.portOrder, through: version)]))
+        return ErasureScope(rules: [ErasureRule(.portOrder, through: version)])
     }
 
     // MARK: - Customers
 
     /// Erases a removed customer's name, reference and contact, and the closed accounts of its users.
-    public func erase(_ name: CustomerName, _ request: RegistryRequest, watcher: SearchWatcher? = nil) async -> Answer<
-        ErasureReport
-    > {
-        await .of {
-            let caller = request.caller
-            if let denial = denial(of: caller, for: caller.carrier) { return .rejected(denial) }
-            if let refusal = records.refusal(ofFinding: name, at: caller.carrier) { return .rejected(refusal) }
-            guard let id = try await find(name, caller: caller), denial(of: caller, for: id.ocn) == nil else {
-                return .rejected(.notFound)
-            }
-            let key = RegisterKeys.key(id)
-            try await check(key, request, scope(ofCustomer:_:))
-            // Erase the customer's own record last, so that a request that fails halfway can be repeated with the same
-            // customer reference.
-            let users = try await closedAccounts(of: [id])
-            let holdCheck = try await checkHolds(naming: [id.code] + users.map(\.mail.text), request)
-            let people = try await erase(accounts: users.map(\.mail), unlessHeld: holdCheck, caller, watcher: watcher)
-                .value()
-            var report = try await eraseRecord(
-                key,
-                RegistryRequest(id: request.id, caller: caller),
-                unlessHeld: holdCheck
-            ) {
-                scope(ofCustomer: $0, $1.number)
-            }.value()
-            report.subjects.formUnion(people.subjects)
-            (report.accounts, report.otherRecords) = (people.accounts, people.otherRecords)
-            report.lacksOtherRecords = people.lacksOtherRecords
-            return .done(report, isReplay: false)
+    public func erase(_ name: CustomerName, _ request: RegistryRequest, watcher: SearchWatcher? = nil)
+        async throws(RequestFailure) -> ErasureReport
+    {
+        let caller = request.caller
+        try refuse(denial(of: caller, for: caller.carrier))
+        try refuse(records.refusal(ofFinding: name, at: caller.carrier))
+        guard let id = try await find(name, caller: caller), denial(of: caller, for: id.ocn) == nil else {
+            throw .rejected(.notFound)
         }
+        let key = RegisterKeys.key(id)
+        try await check(key, request, scope(ofCustomer:_:))
+        // Erase the customer's own record last, so that a request that fails halfway can be repeated with the same
+        // customer reference.
+        let users = try await closedAccounts(of: [id])
+        let holdCheck = try await checkHolds(naming: [id.code] + users.map(\.mail.text), request)
+        let people = try await erase(accounts: users.map(\.mail), unlessHeld: holdCheck, caller, watcher: watcher)
+        var report = try await eraseRecord(
+            key,
+            RegistryRequest(id: request.id, caller: caller),
+            unlessHeld: holdCheck
+        ) {
+            try scope(ofCustomer: $0, $1.number)
+        }
+        report.subjects.formUnion(people.subjects)
+        (report.accounts, report.otherRecords) = (people.accounts, people.otherRecords)
+        report.lacksOtherRecords = people.lacksOtherRecords
+        return report
     }
 
     /// Erases many removed customers and their users' closed accounts, as the node's own work. It leaves out those that
@@ -177,27 +179,31 @@ public final class Erasures: Sendable {
             )
             let removed = owners.compactMap { $0?.isRemoved == true ? $0?.id : nil }
             let everybody = removed.flatMap(names)
-            let people = await erase(
-                accounts: removed.flatMap { users[$0] ?? [] },
-                unlessHeld: held?.check { _ in everybody },
-                request.caller
-            )
-            let ready = free.filter { users[$0] == nil } + ((try? people.value()) == nil ? [] : removed)
+            let people = await Answer.of {
+                try await erase(
+                    accounts: removed.flatMap { users[$0] ?? [] },
+                    unlessHeld: held?.check { _ in everybody },
+                    request.caller
+                )
+            }
+            let ready = free.filter { users[$0] == nil } + (people.value == nil ? [] : removed)
             let keys = ready.map { RegisterKeys.key($0) }
             let namesByKey = Dictionary(zip(keys, ready.map(names))) { $1 }
             let holdCheck = held?.check { namesByKey[$0] ?? [] }
-            let answers = await eraseRecords(keys, request, unlessHeld: holdCheck) { scope(ofCustomer: $0, $1.number) }
+            let answers = await eraseRecords(keys, request, unlessHeld: holdCheck) {
+                try scope(ofCustomer: $0, $1.number)
+            }
             return Dictionary(removed.map { (RegisterKeys.key($0), people) } + zip(keys, answers)) { $1 }
         } catch {
-            return Dictionary(ids.map { (RegisterKeys.key($0), Answer(error)) }) { $1 }
+            return Dictionary(ids.map { (RegisterKeys.key($0), .failure(error)) }) { $1 }
         }
     }
 
-    private func scope(ofCustomer customer: CustomerRecord, _ version: UInt64) -> Result<ErasureScope, Refusal> {
+    private func scope(ofCustomer customer: CustomerRecord, _ version: UInt64) throws(RequestFailure) -> ErasureScope {
         guard customer.isRemoved else {
-            return .failure(.notYet("customer", "must be removed before its data can be erased"))
+            throw .rejected(.notYet("customer", "must be removed before its data can be erased"))
         }
-        return .success(ErasureScope(rules: [ErasureRule(.customer, through: version)]))
+        return ErasureScope(rules: [ErasureRule(.customer, through: version)])
     }
 
     private func closedAccounts(of customers: Set<CustomerID>) async throws(RequestFailure) -> [AccountRecord] {
@@ -232,10 +238,10 @@ public final class Erasures: Sendable {
     func check<Record: StoredRecord>(
         _ key: RegisterKey,
         _ request: RegistryRequest,
-        _ scope: (Record, UInt64) -> Result<ErasureScope, Refusal>
+        _ scope: (Record, UInt64) throws -> ErasureScope
     ) async throws(RequestFailure) {
-        let found: Versioned<Record> = try await records.existing(key).value()
-        if case .failure(let refusal) = scope(found.record, found.version) { throw .rejected(refusal) }
+        let found: Versioned<Record> = try await records.existing(key)
+        do { _ = try scope(found.record, found.version) } catch { throw RequestFailure(error) }
         guard request.expectedVersion ?? found.version == found.version else {
             throw .rejected(.versionMismatch(current: found.version))
         }

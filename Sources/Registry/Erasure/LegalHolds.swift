@@ -17,14 +17,10 @@ package final class LegalHolds: Sendable {
     package var isIndexing: Bool { backfill.isBehind }
 
     /// Lists the held numbers in the order of their digits. Only system administrators and auditors can.
-    package func list(caller: Caller) async -> Answer<[NumberRecord]> {
-        if let denial = records.denial(of: .listHoldings, caller: caller, resource: .common) {
-            return .rejected(denial)
-        }
-        return await .of {
-            let held: [NumberRecord] = try await keys().compactMap { records.local($0)?.record }
-            return .done(held.filter { caller.oversees($0.ocn) }, isReplay: false)
-        }
+    package func list(caller: Caller) async throws(RequestFailure) -> [NumberRecord] {
+        try records.authorize(.listHoldings, caller: caller, resource: .common)
+        let held: [NumberRecord] = try await keys().compactMap { records.local($0)?.record }
+        return held.filter { caller.oversees($0.ocn) }
     }
 
     func keys(besides skipped: Set<RegisterKey> = []) async throws(RequestFailure) -> [RegisterKey] {

@@ -92,13 +92,13 @@ package final class Forks: Sendable {
     // MARK: - Listing
 
     /// Returns the keys of the forked records, sorted by their cursors.
-    package func keys(caller: Caller) -> Answer<[(key: RegisterKey, cursor: String)]> {
-        if let refusal = denial(to: caller) { return .rejected(refusal) }
+    package func keys(caller: Caller) throws(RequestFailure) -> [(key: RegisterKey, cursor: String)] {
+        try refuse(denial(to: caller))
         // A key can be the email address of another member's user.
         let keys = records.forks.records.map {
             (key: $0, cursor: caller.enforcedBoundary == nil ? $0.text : Fork.hash(of: $0))
         }
-        return .done(keys.sorted { $0.cursor < $1.cursor }, isReplay: false)
+        return keys.sorted { $0.cursor < $1.cursor }
     }
 
     /// Describes one of the records that `keys` returned, from the local replica.
@@ -115,25 +115,24 @@ package final class Forks: Sendable {
     // MARK: - Resolving
 
     /// Makes the value with this ID its record's next version, and discards the other values. Returns that version.
-    package func resolve(keeping id: String, _ request: RegistryRequest) async -> Answer<UInt64> {
-        if let refusal = denial(to: request.caller) ?? records.upgradeNeeded(for: .fifth) { return .rejected(refusal) }
-        return await records.refereed(request) {
-            await keep(id, $0)
+    @discardableResult
+    package func resolve(keeping id: String, _ request: RegistryRequest) async throws(RequestFailure) -> UInt64 {
+        try refuse(denial(to: request.caller) ?? records.upgradeNeeded(for: .fifth))
+        return try await records.refereed(request) {
+            try await keep(id, $0)
         } orPropose: { _ in
             Motion(act: .resolveFork(value: id))
         }
     }
 
-    private func keep(_ id: String, _ request: RegistryRequest) async -> Answer<UInt64> {
-        await .of {
-            for key in records.forks.records where id.hasPrefix(Fork.id(of: key)) {
-                guard let type = RegisterKeys.recordType(of: key),
-                    let version = try await resolve(key, as: type, keeping: id, request)
-                else { continue }
-                return .done(version, isReplay: false)
-            }
-            return .rejected(.notFound)
+    private func keep(_ id: String, _ request: RegistryRequest) async throws(RequestFailure) -> UInt64 {
+        for key in records.forks.records where id.hasPrefix(Fork.id(of: key)) {
+            guard let type = RegisterKeys.recordType(of: key),
+                let version = try await resolve(key, as: type, keeping: id, request)
+            else { continue }
+            return version
         }
+        throw .rejected(.notFound)
     }
 
     /// Returns `nil` if the record has no value with this ID.
@@ -207,17 +206,5 @@ package final class Forks: Sendable {
                 "request.id": "\(provenance.requestID)",
             ]
         )
-    }
-}
-
-extension Outcome {
-    /// The version that the register has after the request.
-    fileprivate func version() throws(RequestFailure) -> Version? {
-        switch self {
-        case .chosen(let accepted): accepted.version
-        case .unchanged(let accepted): accepted?.version
-        case .refused(let reason): throw .unavailable(reason)
-        case .unknown: throw .unknown
-        }
     }
 }

@@ -17,15 +17,15 @@ public final class FreeNumbers: Sendable {
     public func find(
         _ query: AvailableQuery,
         caller: Caller?
-    ) async -> Answer<Page<TelephoneNumber, AvailableCursor>> {
-        if let denial = records.denial(of: .findNumbers, caller: caller, resource: .common) { return .rejected(denial) }
-        if let error = query.flaw { return .rejected(.field(error)) }
+    ) async throws(RequestFailure) -> Page<TelephoneNumber, AvailableCursor> {
+        try records.authorize(.findNumbers, caller: caller, resource: .common)
+        if let error = query.flaw { throw .rejected(.field(error)) }
         var query = query
         if caller?.administers(query.ocn) != true { query.ocn = caller?.ocn }
         let now = records.now
         let limit = query.isConsecutive ? query.limit : max(1, min(query.limit, records.limits.searchSize))
         var search = AvailableSearch(self, query: query, now: now, limit: limit)
         await search.run()
-        return .done(Page(items: search.found, next: search.next, asOf: now), isReplay: false)
+        return Page(items: search.found, next: search.next, asOf: now)
     }
 }

@@ -78,7 +78,7 @@ extension Hooks {
             else { continue }
             var request = records.ownRequest
             request.expectedVersion = hook.version
-            _ = await change(hook.record.id, HookEdit(state: .paused), request)
+            _ = try? await change(hook.record.id, HookEdit(state: .paused), request)
         }
     }
 }

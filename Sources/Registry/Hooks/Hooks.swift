@@ -36,6 +36,8 @@ public struct NewHook: Sendable {
     /// The webhook's signing secret. The value is `nil` if an earlier attempt of the request generated the secret,
     /// because only that attempt knew it.
     public let secret: HookSecret?
+
+    package var isReplay: Bool { hook.isReplay }
 }
 
 /// Manages webhooks, which notify carriers of events on their numbers.
@@ -57,17 +59,13 @@ public final class Hooks: Sendable {
     // MARK: - Changing
 
     /// Creates a webhook. The webhook's ID is derived from the request ID, so a retry does not create a second webhook.
-    public func add(_ draft: HookDraft, _ request: RegistryRequest) async -> Answer<NewHook> {
+    public func add(_ draft: HookDraft, _ request: RegistryRequest) async throws(RequestFailure) -> NewHook {
         let seed = SHA256.hash(data: Array("hook \(request.caller.principal) \(request.id)".utf8))
         let id = Base32.encode(Array(seed).prefix(10))
-        guard let key = RegisterKeys.key(hook: id) else { return .unreadable }
-        let resource = AuthorizationTable.Resource(ocn: draft.ocn)
-        if let refusal = records.denial(of: .manageHooks, caller: request.caller, resource: resource)
-            ?? refusal(of: draft.address) ?? refusalOfOneMore(draft, id, request.caller)
-        {
-            return .rejected(refusal)
-        }
-        return await withSecret(of: id) { sealed in
+        guard let key = RegisterKeys.key(hook: id) else { throw .unreadable }
+        try records.authorize(.manageHooks, caller: request.caller, resource: .init(ocn: draft.ocn))
+        try refuse(refusal(of: draft.address) ?? refusalOfOneMore(draft, id, request.caller))
+        return try await withSecret(of: id) { sealed in
             let add = AddHook(
                 context: records.context(request),
                 id: id,
@@ -76,7 +74,7 @@ public final class Hooks: Sendable {
                 kinds: draft.kinds,
                 secret: sealed
             )
-            return await records.run(key) { [self] in sealable(add.decide(current: $0, version: $1)) }
+            return try await records.run(key) { [self] in sealable(add.decide(current: $0, version: $1)) }
         }
     }
 
@@ -84,16 +82,16 @@ public final class Hooks: Sendable {
         _ id: String,
         _ edit: HookEdit,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<HookRecord>> {
-        guard let key = RegisterKeys.key(hook: id) else { return .rejected(.notFound) }
-        if let refusal = edit.address.flatMap(refusal) { return .rejected(refusal) }
+    ) async throws(RequestFailure) -> Versioned<HookRecord> {
+        guard let key = RegisterKeys.key(hook: id) else { throw .rejected(.notFound) }
+        try refuse(edit.address.flatMap(refusal))
         let change = ChangeHook(
             context: records.context(request),
             address: edit.address,
             kinds: edit.kinds,
             state: edit.state
         )
-        return await records.run(key) { [self] (current: HookRecord?, version: UInt64) in
+        return try await records.run(key) { [self] (current: HookRecord?, version: UInt64) in
             if let current, records.bars(request.caller, from: current) { return .refuse(.denied(.otherOCN)) }
             let decision = change.decide(current: current, version: version)
             return edit.address == nil ? decision : sealable(decision)
@@ -101,27 +99,25 @@ public final class Hooks: Sendable {
     }
 
     /// Rotates a webhook's signing secret. The old secret stays valid for 24 hours.
-    public func renewSecret(of id: String, _ request: RegistryRequest) async -> Answer<NewHook> {
-        guard let key = RegisterKeys.key(hook: id) else { return .rejected(.notFound) }
+    public func renewSecret(of id: String, _ request: RegistryRequest) async throws(RequestFailure) -> NewHook {
+        guard let key = RegisterKeys.key(hook: id) else { throw .rejected(.notFound) }
         // A lagging node can refuse a new webhook here. The command decides on the current record either way.
-        if case .rejected(let refusal) = show(id, visibleTo: request.caller) { return .rejected(refusal) }
-        return await withSecret(of: id) { sealed in
+        _ = try show(id, visibleTo: request.caller)
+        return try await withSecret(of: id) { sealed in
             let change = ChangeHook(context: records.context(request), secret: sealed)
-            return await records.run(key) { [self] in sealable(change.decide(current: $0, version: $1)) }
+            return try await records.run(key) { [self] in sealable(change.decide(current: $0, version: $1)) }
         }
     }
 
     private func withSecret(
         of id: String,
-        _ write: ([UInt8]) async -> Answer<Versioned<HookRecord>>
-    ) async -> Answer<NewHook> {
+        _ write: ([UInt8]) async throws -> Versioned<HookRecord>
+    ) async throws(RequestFailure) -> NewHook {
         let secret = HookSecret(bytes: records.identifiers.bytes(32))
-        return await seal.seal(secret.bytes, of: id).flatMap { sealed in
-            await write(sealed).map { hook in
-                // Another attempt of this request may have been committed first, with a different signing secret.
-                NewHook(hook: hook, secret: hook.record.secret == sealed ? secret : nil)
-            }
-        }
+        let sealed = try await seal.seal(secret.bytes, of: id)
+        let hook = try await requesting { try await write(sealed) }
+        // Another attempt of this request may have been committed first, with a different signing secret.
+        return NewHook(hook: hook, secret: hook.record.secret == sealed ? secret : nil)
     }
 
     private func refusal(of address: WebAddress) -> Refusal? {
@@ -143,26 +139,20 @@ public final class Hooks: Sendable {
     // MARK: - Reading
 
     /// Lists the webhooks that the caller manages, sorted by ID.
-    public func list(visibleTo caller: Caller) -> Answer<[Versioned<HookRecord>]> {
-        if let denial = records.denial(of: .manageHooks, caller: caller, resource: .init(ocn: caller.ocn)) {
-            return .rejected(denial)
-        }
-        let visible = records.tables.hooks.filter { hook in
+    public func list(visibleTo caller: Caller) throws(RequestFailure) -> [Versioned<HookRecord>] {
+        try records.authorize(.manageHooks, caller: caller, resource: .init(ocn: caller.ocn))
+        return records.tables.hooks.filter { hook in
             hook.record.state != .removed && !records.bars(caller, from: hook.record)
                 && records.denial(of: .manageHooks, caller: caller, resource: .init(ocn: hook.record.ocn)) == nil
         }
-        return .done(visible, isReplay: false)
     }
 
     /// Returns a webhook. A webhook that the caller cannot see is reported as not found.
-    public func show(_ id: String, visibleTo caller: Caller) -> Answer<Versioned<HookRecord>> {
-        switch list(visibleTo: caller) {
-        case .done(let hooks, _):
-            guard let hook = hooks.first(where: { $0.record.id == id }) else { return .rejected(.notFound) }
-            return .done(hook, isReplay: false)
-        case .rejected(let refusal): return .rejected(refusal)
-        case .unknown, .unavailable, .unreadable: return .rejected(.notFound)
+    public func show(_ id: String, visibleTo caller: Caller) throws(RequestFailure) -> Versioned<HookRecord> {
+        guard let hook = try list(visibleTo: caller).first(where: { $0.record.id == id }) else {
+            throw .rejected(.notFound)
         }
+        return hook
     }
 
     // MARK: - Deliveries
@@ -173,13 +163,13 @@ public final class Hooks: Sendable {
     }
 
     /// Returns a webhook's recent deliveries, as known to this node.
-    public func deliveries(of id: String, for caller: Caller) async -> Answer<[HookDelivery]> {
-        await ask(id, caller) { deliveries, hook in await deliveries.deliveries(of: hook.id) }
+    public func deliveries(of id: String, for caller: Caller) async throws(RequestFailure) -> [HookDelivery] {
+        try await ask(id, caller) { deliveries, hook in await deliveries.deliveries(of: hook.id) }
     }
 
     /// Returns the IDs of the caller's active webhooks whose receivers are not accepting events, as known to this node.
     public func failing(visibleTo caller: Caller) async -> Set<String> {
-        guard case .done(let visible, _) = list(visibleTo: caller), let deliveries = deliveries.withLock({ $0 }) else {
+        guard let visible = try? list(visibleTo: caller), let deliveries = deliveries.withLock({ $0 }) else {
             return []
         }
         return await deliveries.failingHooks().intersection(
@@ -188,13 +178,15 @@ public final class Hooks: Sendable {
     }
 
     /// Sends a test event from this node and returns the result.
-    public func test(_ id: String, _ request: RegistryRequest) async -> Answer<HookDelivery> {
-        await ask(id, request.caller) { deliveries, hook in await deliveries.test(hook, request: request.id) }
+    public func test(_ id: String, _ request: RegistryRequest) async throws(RequestFailure) -> HookDelivery {
+        try await ask(id, request.caller) { deliveries, hook in await deliveries.test(hook, request: request.id) }
     }
 
     /// Resends an event from this node and returns the result.
-    public func resend(_ delivery: String, of id: String, _ request: RegistryRequest) async -> Answer<HookDelivery> {
-        await ask(id, request.caller) { deliveries, hook in
+    public func resend(_ delivery: String, of id: String, _ request: RegistryRequest) async throws(RequestFailure)
+        -> HookDelivery
+    {
+        try await ask(id, request.caller) { deliveries, hook in
             await deliveries.resend(delivery, of: hook, request: request.id)
         }
     }
@@ -203,18 +195,13 @@ public final class Hooks: Sendable {
         _ id: String,
         _ caller: Caller,
         _ question: (any HookDeliveries, HookRecord) async -> Value?
-    ) async -> Answer<Value> {
-        switch show(id, visibleTo: caller) {
-        case .done(let hook, _):
-            if let refusal = refusalOfDelivery(hook.record) { return .rejected(refusal) }
-            guard let deliveries = deliveries.withLock({ $0 }), let value = await question(deliveries, hook.record)
-            else {
-                return .rejected(.notFound)
-            }
-            return .done(value, isReplay: false)
-        case .rejected(let refusal): return .rejected(refusal)
-        case .unknown, .unavailable, .unreadable: return .rejected(.notFound)
+    ) async throws(RequestFailure) -> Value {
+        let hook = try show(id, visibleTo: caller).record
+        try refuse(refusalOfDelivery(hook))
+        guard let deliveries = deliveries.withLock({ $0 }), let value = await question(deliveries, hook) else {
+            throw .rejected(.notFound)
         }
+        return value
     }
 
     // MARK: - Delivery
@@ -236,6 +223,6 @@ public final class Hooks: Sendable {
 
     /// Disables a webhook whose receiver reported that the URL no longer exists.
     public func markGone(_ id: String) async {
-        _ = await change(id, HookEdit(state: .gone), records.ownRequest)
+        _ = try? await change(id, HookEdit(state: .gone), records.ownRequest)
     }
 }

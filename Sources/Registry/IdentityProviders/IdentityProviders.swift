@@ -35,11 +35,11 @@ public final class IdentityProviders: Sendable {
         _ ocn: OCN,
         _ draft: IdentityProviderDraft,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<IdentityProviderRecord>> {
+    ) async throws(RequestFailure) -> Versioned<IdentityProviderRecord> {
         let request = request.proposing
-        if let denial = denial(of: .manageIdentityProvider, ocn, request.caller) { return .rejected(denial) }
-        guard await records.ocn(ocn) != nil else { return .rejected(.ocnUnknown(ocn)) }
-        if let refusal = refusal(of: draft, ocn, request.caller) { return .rejected(refusal) }
+        try refuse(denial(of: .manageIdentityProvider, ocn, request.caller))
+        guard await records.ocn(ocn) != nil else { throw .rejected(.ocnUnknown(ocn)) }
+        try refuse(refusal(of: draft, ocn, request.caller))
         var edit = IdentityProviderEdit()
         edit.issuer = draft.issuer
         edit.clientID = draft.clientID
@@ -47,32 +47,33 @@ public final class IdentityProviders: Sendable {
         edit.isRequired = draft.isRequired
         edit.acceptsUnverifiedEmail = draft.acceptsUnverifiedEmail
         switch draft.clientSecret {
-        case .some(let secret?):
-            let sealed = await seal.seal(Array(secret.utf8), of: Self.owner(ocn))
-            do { edit.clientSecret = try sealed.value() } catch { return Answer(error) }
+        case .some(let secret?): edit.clientSecret = try await seal.seal(Array(secret.utf8), of: Self.owner(ocn))
         case .some(nil): edit.clientSecret = .some(nil)
         case nil: break
         }
-        return await run(ocn, edit, request)
+        return try await run(ocn, edit, request)
     }
 
     /// Removes a carrier's identity provider and ends the sessions that were opened through that provider. The carrier
     /// keeps its email domains.
-    public func remove(_ ocn: OCN, _ request: RegistryRequest) async -> Answer<Versioned<IdentityProviderRecord>> {
+    public func remove(_ ocn: OCN, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<IdentityProviderRecord>
+    {
         var edit = IdentityProviderEdit()
         edit.isRemoval = true
-        return await run(ocn, edit, request)
+        return try await run(ocn, edit, request)
     }
 
+    @discardableResult
     func run(
         _ ocn: OCN,
         _ edit: IdentityProviderEdit,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<IdentityProviderRecord>> {
+    ) async throws(RequestFailure) -> Versioned<IdentityProviderRecord> {
         let put = PutIdentityProvider(context: records.context(request.proposing), ocn: ocn, edit: edit)
         let command = Command(key: RegisterKeys.key(identityProviderOf: ocn), decide: put.decide)
         let sponsored = Sponsors(records)?.noting(command, of: put) ?? command
-        return await records.run(sponsored, orPropose: .updateIdentityProvider(ocn, edit), request)
+        return try await records.run(sponsored, orPropose: .updateIdentityProvider(ocn, edit), request)
     }
 
     private func refusal(of draft: IdentityProviderDraft, _ ocn: OCN, _ caller: Caller) -> Refusal? {
@@ -122,39 +123,38 @@ public final class IdentityProviders: Sendable {
 
     /// Returns a carrier's identity provider, or only the carrier's email domains if there is no provider. The caller
     /// must be allowed to manage the identity provider.
-    public func show(_ ocn: OCN, visibleTo caller: Caller) -> Answer<Versioned<IdentityProviderRecord>> {
-        if let denial = denial(of: .manageIdentityProvider, ocn, caller) { return .rejected(denial) }
-        guard let entry = records.tables.identityProvider(of: ocn) else { return .rejected(.notFound) }
-        return .done(entry, isReplay: false)
+    public func show(_ ocn: OCN, visibleTo caller: Caller) throws(RequestFailure) -> Versioned<IdentityProviderRecord> {
+        try refuse(denial(of: .manageIdentityProvider, ocn, caller))
+        guard let entry = records.tables.identityProvider(of: ocn) else { throw .rejected(.notFound) }
+        return entry
     }
 
     public func history(
         of ocn: OCN,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<TableHistory> {
+    ) async throws(RequestFailure) -> TableHistory {
         let key = RegisterKeys.key(identityProviderOf: ocn)
         let reading = TableReading<IdentityProviderRecord>(key, .readHistory) { _ in .init(ocn: ocn) }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 
     /// Checks the identity provider's configuration as far as possible without a login. The result is `nil` if no
     /// problem is found.
     ///
     /// `returnAddress` is the same redirect URL that a real login uses.
-    public func test(_ ocn: OCN, returnAddress: String, caller: Caller) async -> Answer<ProviderProblem?> {
-        await show(ocn, visibleTo: caller).flatMap { entry in
-            guard entry.record.issuer != nil else { return .rejected(.notFound) }
-            if let refusal = records.refusalOfPrivateData(of: ocn) { return .rejected(refusal) }
-            guard !entry.record.mailDomains.isEmpty else {
-                let sentence = "The carrier has no email domain. Ask a system administrator to assign one."
-                return .done(ProviderProblem(sentence), isReplay: false)
-            }
-            let trip = ProviderRoundTrip(secret: "test", returnAddress: returnAddress)
-            return switch await logIn(entry.record, trip, slot: trip.slots(at: records.now)[0]) {
-            case .success(let logIn): .done(await access.check(logIn), isReplay: false)
-            case .failure(let problem): .done(problem, isReplay: false)
-            }
+    public func test(_ ocn: OCN, returnAddress: String, caller: Caller) async throws(RequestFailure) -> ProviderProblem?
+    {
+        let entry = try show(ocn, visibleTo: caller)
+        guard entry.record.issuer != nil else { throw .rejected(.notFound) }
+        try refuse(records.refusalOfPrivateData(of: ocn))
+        guard !entry.record.mailDomains.isEmpty else {
+            return ProviderProblem("The carrier has no email domain. Ask a system administrator to assign one.")
+        }
+        let trip = ProviderRoundTrip(secret: "test", returnAddress: returnAddress)
+        return switch await logIn(entry.record, trip, slot: trip.slots(at: records.now)[0]) {
+        case .success(let logIn): await access.check(logIn)
+        case .failure(let problem): problem
         }
     }
 

@@ -75,10 +75,10 @@ public struct ImportReport: Sendable {
         request: RegistryRequest
     ) {
         switch answer {
-        case .done(let entry, let isReplay):
+        case .success(let entry):
             let isOwn = entry.record.requests.entry(for: request.id, of: Requester(request.caller)) != nil
-            if isReplay, !isOwn { unchanged += 1 } else { changed += 1 }
-        default: note(failure: answer, line: line)
+            if entry.isReplay, !isOwn { unchanged += 1 } else { changed += 1 }
+        case .failure(let failure): note(failure: failure, line: line)
         }
     }
 
@@ -95,12 +95,11 @@ public struct ImportReport: Sendable {
         if overwrite.isRelease { released.append(overwrite.number) } else { updated += 1 }
     }
 
-    mutating func note<Value>(failure: Answer<Value>, line: Int) {
+    mutating func note(failure: RequestFailure, line: Int) {
         switch failure {
-        case .done: break
         case .rejected(let refusal): problems.append(RowFailure(line: line, reason: .rejected(refusal)))
         case .unknown: problems.append(RowFailure(line: line, reason: .unknown))
-        case .unavailable, .unreadable: problems.append(RowFailure(line: line, reason: .unavailable))
+        case .unavailable, .unreadable, .tooLarge: problems.append(RowFailure(line: line, reason: .unavailable))
         }
     }
 }

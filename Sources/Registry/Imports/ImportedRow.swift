@@ -118,10 +118,7 @@ final class ImportedRow: Sendable {
     }
 
     func isAccepted(_ answer: BulkAnswer<NumberRecord>) -> Bool {
-        switch answer {
-        case .written, .other(.done): true
-        case .other: false
-        }
+        answer.failure == nil
     }
 
     func note(_ answer: BulkAnswer<NumberRecord>, in report: inout ImportReport) {
@@ -130,13 +127,13 @@ final class ImportedRow: Sendable {
         case .written:
             report.note(changed: progress.overwrite)
             if row.state == .aging, progress.overwrite == nil { report.aged += 1 }
-        case .other(.done(let entry, _)):
+        case .other(.success(let entry)):
             progress.lacksCustomer = sync.held(entry.record)?.lacksCustomer == true
             if sync.hasChanged(entry.record) { report.note(changed: progress.overwrite) } else { report.unchanged += 1 }
             // The answer to the first attempt may have been lost.
             if progress.overwrite == nil, sync.hasReleased(entry.record) { report.released.append(row.number) }
-        case .other(.rejected(.notAssigned)) where row.state == .aging: report.unchanged += 1
-        case .other(let failure): report.note(failure: failure, line: line)
+        case .other(.failure(.rejected(.notAssigned))) where row.state == .aging: report.unchanged += 1
+        case .other(.failure(let failure)): report.note(failure: failure, line: line)
         }
         // Only the number's carrier may know about its customers.
         if isAccepted(answer), progress.lacksCustomer, row.hasCustomerColumn,

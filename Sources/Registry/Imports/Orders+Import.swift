@@ -11,23 +11,20 @@ extension Orders {
     /// With `listsOverwrites`, the report has the old and new values of each update. For a preview, set it and call this
     /// method on `Registry.dryRun()`.
     public func importNumbers(_ rows: [NumberImportRow], listsOverwrites: Bool = false, _ request: RegistryRequest)
-        async -> Answer<ImportReport>
+        async throws(RequestFailure) -> ImportReport
     {
-        let resource = AuthorizationTable.Resource(ocn: request.caller.ocn)
-        if let denial = records.denial(of: .importNumbers, caller: request.caller, resource: resource) {
-            return .rejected(denial)
-        }
+        try records.authorize(.importNumbers, caller: request.caller, resource: .init(ocn: request.caller.ocn))
         let doubts = numbers.doubts(
             about: rows.lazy.map { ($0.number, $0.ocn ?? request.caller.ocn) },
             rows.compactMap(\.changes.alternativeProvider)
         )
-        return await records.deciding(confirming: doubts) {
-            await .of { try await write(rows, listsOverwrites: listsOverwrites, request) }
+        return try await records.deciding(confirming: doubts) { () async throws(RequestFailure) in
+            try await write(rows, listsOverwrites: listsOverwrites, request)
         }
     }
 
     private func write(_ rows: [NumberImportRow], listsOverwrites: Bool, _ request: RegistryRequest)
-        async throws(RequestFailure) -> Answer<ImportReport>
+        async throws(RequestFailure) -> ImportReport
     {
         let customers = try await ImportedCustomers(rows, numbers.customers, request)
         var report = ImportReport()
@@ -64,7 +61,7 @@ extension Orders {
             if case .rejected(let refusal) = problem.reason { report.problems[index].advice = Self.advice(on: refusal) }
         }
         report.problems.sort { $0.line < $1.line }
-        return .done(report, isReplay: false)
+        return report
     }
 
     private static func advice(on refusal: Refusal) -> String? {
@@ -150,8 +147,8 @@ extension Orders {
             guard !places.isEmpty else { return answers }
             for (place, answer) in zip(places, await records.runInBulk(places.map { rows[$0].item.command })) {
                 // A part of the row has been written, so the client must not hear that nothing was.
-                if case .other(.unavailable) = answer {
-                    answers[place] = .other(.unknown)
+                if case .unavailable? = answer.failure {
+                    answers[place] = .other(.failure(.unknown))
                 } else {
                     answers[place] = answer
                 }

@@ -54,10 +54,8 @@ extension Orders {
         from source: String?,
         isDryRun: Bool,
         _ request: RegistryRequest
-    ) async -> Answer<InventoryMigrationReport> {
-        if let denial = records.denial(of: .takeOverNumber, caller: request.caller, resource: .common) {
-            return .rejected(denial)
-        }
+    ) async throws(RequestFailure) -> InventoryMigrationReport {
+        try records.authorize(.takeOverNumber, caller: request.caller, resource: .common)
         let doubts = numbers.doubts(
             about: rows.lazy.map { ($0.number, $0.ocn) },
             rows.compactMap(\.entry.changes.alternativeProvider)
@@ -79,16 +77,16 @@ extension Orders {
                 for (item, answer) in zip(items, answers) {
                     report.rows.note(answer, line: item.line, request: request)
                     switch answer {
-                    case .done(let entry, _): count(entry.record, of: item, in: &report)
-                    case .rejected: countPresent(item, in: &report)
-                    case .unknown, .unavailable, .unreadable: break
+                    case .success(let entry): count(entry.record, of: item, in: &report)
+                    case .failure(.rejected): countPresent(item, in: &report)
+                    case .failure: break
                     }
                 }
             }
             await watch.observing { watch.note(report.unrouted) }
             report.rows.note(watch, isDryRun: isDryRun)
             report.rows.problems.sort { $0.line < $1.line }
-            return .done(report, isReplay: false)
+            return report
         }
     }
 
@@ -174,18 +172,18 @@ extension Orders {
     }
 
     private func note(
-        _ answer: Answer<NumberRecord?>,
+        _ answer: Answer<Versioned<NumberRecord>>,
         of item: MigrationItem,
         in report: inout InventoryMigrationReport
     ) {
         switch answer {
-        case .done(let record, let isUnchanged):
-            if isUnchanged { report.rows.unchanged += 1 } else { report.rows.changed += 1 }
-            if let record { count(record, of: item, in: &report) }
-        case .rejected(let refusal):
+        case .success(let entry):
+            if entry.isReplay { report.rows.unchanged += 1 } else { report.rows.changed += 1 }
+            count(entry.record, of: item, in: &report)
+        case .failure(.rejected(let refusal)):
             report.rows.problems.append(.init(line: item.line, reason: .rejected(refusal)))
             countPresent(item, in: &report)
-        case .unknown, .unavailable, .unreadable:
+        case .failure:
             report.rows.problems.append(.init(line: item.line, reason: .unavailable))
         }
     }

@@ -30,9 +30,8 @@ struct CarrierMergers {
                         checked[id] = others.contains { $0.record.id == id && $0.record.state == .running }
                     }
                 )
-                if try await records.run(RegisterKeys.key(ocn), claim.decide).finalRefusal() == nil {
-                    continue carriers
-                }
+                let command = Command(key: RegisterKeys.key(ocn), decide: claim.decide)
+                if try await records.finalRefusal(ofRunning: command) == nil { continue carriers }
             }
             throw Setback.temporary("other mergers keep claiming a carrier")
         }
@@ -120,7 +119,7 @@ struct CarrierMergers {
         let sold = try await records.read(copies.map { RegisterKeys.key($0.copy) }, as: CustomerRecord.self)
         let found = Set(zip(copies, sold).compactMap { $1?.isRemoved == false ? $0.id : nil })
         let keys = ids.filter { !found.contains($0) }.map { RegisterKeys.key($0) }
-        let own = try await records.latest(keys, as: CustomerRecord.self).compactMap { try $0.value() }
+        let own = try await records.latest(keys, as: CustomerRecord.self).compactMap { try $0.get() }
         return found.union(own.filter { !$0.record.isRemoved }.map(\.record.id))
             .union(try await restore(own.filter(\.record.isRemoved), isTrial))
     }
@@ -227,7 +226,7 @@ struct CarrierMergers {
         let open = ids.indices.filter { found[$0]?.record.state ?? .running == .running }
         let keys = open.map { RegisterKeys.key(merger: ids[$0]) }
         for (index, answer) in zip(open, await records.latest(keys, as: MergerRecord.self)) {
-            found[index] = try answer.value()
+            found[index] = try answer.get()
         }
         return found.compactMap(\.self)
     }

@@ -99,7 +99,7 @@ extension MergerInventory {
             return Command(key: RegisterKeys.key(user.mail)) { current, _ in step.link(current, of: id) }
         }
         for answer in await records.run(links) { _ = try answer.finalRefusal() }
-        for answer in await records.run(copies) { _ = try answer.value() }
+        for answer in await records.run(copies) { _ = try answer.get() }
         return copied
     }
 

@@ -9,7 +9,7 @@ extension MergerRun {
         if inventory.completedAt != nil {
             // A number that has long moved must not cause its customer to be copied again.
             page = zip(listed, await records.dryRun(mergeCommands(for: listed))).compactMap {
-                if case .done(_, isReplay: false) = $1 { $0 } else { nil }
+                $1.value?.isReplay == false ? $0 : nil
             }
         }
         try await copy(Set(page.compactMap(\.customer)).subtracting(copied.keys))

@@ -18,7 +18,7 @@ extension MergerRun {
     /// Returns the latest versions of the orders that the merger can change now.
     private func movable(among ids: [Identifier]) async throws -> [PortOrderRecord] {
         let step = inventory.step
-        return try await PortOrderRecord.latest(ids, in: records).map { try $0.value().record }.filter { order in
+        return try await PortOrderRecord.latest(ids, in: records).map { try $0.get().record }.filter { order in
             let fate = step.fate(of: order)
             guard fate == .moves || fate == .shrinks, inventory.predates(order) else { return false }
             // Binding compares each number's carrier with the order's. Both states end within a minute.

@@ -31,7 +31,7 @@ final class MergerRun {
 
     static func resume(_ key: RegisterKey, records: Records, erasures: Erasures) async throws {
         // The local replica may have missed the heartbeats of another node.
-        guard let entry = try await records.latest(key, as: MergerRecord.self).value(), let due = entry.record.due,
+        guard let entry = try await records.latest(key, as: MergerRecord.self), let due = entry.record.due,
             Turns(records).turn(for: due) != nil
         else { return }
         guard try await claim(entry.record, records: records) == nil else { return }
@@ -42,7 +42,9 @@ final class MergerRun {
     static func claim(_ merger: MergerRecord, records: Records) async throws -> Versioned<MergerRecord>? {
         guard let rival = try await CarrierMergers(records: records).claim(for: merger) else { return nil }
         let stop = StopMerger(context: records.context(records.ownRequest))
-        _ = try await records.run(RegisterKeys.key(merger: merger.id), stop.decide).finalRefusal()
+        try await records.finalRefusal(
+            ofRunning: Command(key: RegisterKeys.key(merger: merger.id), decide: stop.decide)
+        )
         return rival
     }
 
@@ -102,8 +104,7 @@ final class MergerRun {
 
     /// Regulators go on listing a carrier that was bought, and importing such a list must not undo the merger.
     private func moveListedNames() async throws {
-        let names = try await records.latest(RegisterKeys.key(scope.source), as: OCNRecord.self).value()?.record
-            .listedAs
+        let names = try await records.read(RegisterKeys.key(scope.source), as: OCNRecord.self)?.listedAs
         guard let names, !names.isEmpty else { return }
         // This finds out whether the merger was stopped.
         try await save()
@@ -111,11 +112,11 @@ final class MergerRun {
             $0.adding(listings: names)
         }
         // A carrier that has no room for the names leaves them with the old one.
-        guard try await records.run(add).finalRefusal() == nil else { return }
+        guard try await records.finalRefusal(ofRunning: add) == nil else { return }
         let remove = OCNs.relisting(scope.source, context: records.context(records.ownRequest)) {
             $0.filter { !names.contains($0) }
         }
-        _ = try await records.run(remove).finalRefusal()
+        try await records.finalRefusal(ofRunning: remove)
     }
 
     /// An interrupted run loses the count of its last writes, so `recounting` derives it from what is left.
@@ -135,9 +136,8 @@ final class MergerRun {
     /// A write that was retried reports a repetition, so only the record shows whether it has moved.
     func write<Record>(_ commands: [Command<Record>]) async throws -> [Record] {
         try await admitted(commands).compactMap { answer in
-            guard try answer.finalRefusal() != nil else { return try answer.value().record }
-            wasOvertaken = true
-            return nil
+            if try answer.finalRefusal() != nil { wasOvertaken = true }
+            return answer.value?.record
         }
     }
 
@@ -165,11 +165,11 @@ final class MergerRun {
     func save() async throws {
         guard inventory.completedAt == nil else { return }
         let save = SaveMerger(context: records.context(records.ownRequest), merger: merger, version: version)
-        let answer = await records.run(RegisterKeys.key(merger: merger.id), save.decide)
-        guard try answer.finalRefusal() == nil, try answer.value().record.state != .stopped else {
+        let answer = await Answer.of { try await records.run(RegisterKeys.key(merger: merger.id), save.decide) }
+        guard try answer.finalRefusal() == nil, let saved = answer.value, saved.record.state != .stopped else {
             throw Setback.temporary("the merger was stopped, or another node has taken over")
         }
-        version = try answer.value().version
+        version = saved.version
         savedAt = .now
     }
 }

@@ -24,96 +24,93 @@ public final class Mergers: Sendable {
     ///
     /// If the same merger is already running, the result is that merger. If it has completed, a new one moves whatever
     /// the old carrier has gained since.
-    public func start(_ scope: MergerScope, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
+    @discardableResult
+    public func start(_ scope: MergerScope, _ request: RegistryRequest) async throws(RequestFailure) -> Versioned<
+        MergerRecord
+    > {
         // A client may not wait as long as the survey of many blocks takes, and only a dry run is then in vain.
-        let answer =
-            records.isDryRun ? await begin(scope, request) : await Reading.withoutClient { await begin(scope, request) }
-        return answer.map { $0.shown(to: request.caller) }
+        if records.isDryRun { return try await begin(scope, request).shown(to: request.caller) }
+        let answer = await Reading.withoutClient { await Answer.of { try await begin(scope, request) } }
+        return try answer.get().shown(to: request.caller)
     }
 
-    private func begin(_ scope: MergerScope, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
-        await .of {
-            if let refusal = denial(of: request.caller) ?? records.upgradeNeeded(for: .third) {
-                return .rejected(refusal)
+    private func begin(_ scope: MergerScope, _ request: RegistryRequest) async throws(RequestFailure) -> Versioned<
+        MergerRecord
+    > {
+        try refuse(denial(of: request.caller) ?? records.upgradeNeeded(for: .third))
+        let id = Identifier("merger", of: request)
+        let key = RegisterKeys.key(merger: id)
+        var start = StartMerger(context: records.context(request), id: id, scope: scope)
+        let (inventory, routeGuard) = (MergerInventory(records: records, id: id, scope: scope), RouteGuard(records))
+        if let earlier = try await records.read(key, as: MergerRecord.self) {
+            if earlier.state == .running, !scope.isWhole {
+                routeGuard.report(stranded: (try? await inventory.survey())?.stranded ?? [])
             }
-            let id = Identifier("merger", of: request)
-            let key = RegisterKeys.key(merger: id)
-            var start = StartMerger(context: records.context(request), id: id, scope: scope)
-            let (inventory, routeGuard) = (MergerInventory(records: records, id: id, scope: scope), RouteGuard(records))
-            if let earlier = try await records.read(key, as: MergerRecord.self) {
-                if earlier.state == .running, !scope.isWhole {
-                    routeGuard.report(stranded: (try? await inventory.survey())?.stranded ?? [])
-                }
-                await routeGuard.reportAgain(scope.blocks)
-                return await records.run(key, start.decide)
-            }
-            _ = await records.ask(for: [RegisterKeys.key(scope.source), RegisterKeys.key(scope.target)])
-            let (source, target) = (records.tables.ocn(scope.source), records.tables.ocn(scope.target))
-            if let refusal = scope.refusal(source: source?.record, target: target?.record) { return .rejected(refusal) }
-            // Any other range would move numbers without their block. On a lagging node, the survey reports it as not held.
-            for block in scope.blocks {
-                guard let other = records.tables.blocks.overlapping(block).first else { continue }
-                return .rejected(
-                    .field(
-                        FieldError(
-                            field: "blocks",
-                            value: block.written,
-                            rule: "must be whole blocks, such as \(other.written)"
-                        )
+            await routeGuard.reportAgain(scope.blocks)
+            return try await records.run(key, start.decide)
+        }
+        _ = await records.ask(for: [RegisterKeys.key(scope.source), RegisterKeys.key(scope.target)])
+        let (source, target) = (records.tables.ocn(scope.source), records.tables.ocn(scope.target))
+        try refuse(scope.refusal(source: source?.record, target: target?.record))
+        // Any other range would move numbers without their block. On a lagging node, the survey reports it as not held.
+        for block in scope.blocks {
+            guard let other = records.tables.blocks.overlapping(block).first else { continue }
+            throw .rejected(
+                .field(
+                    FieldError(
+                        field: "blocks",
+                        value: block.written,
+                        rule: "must be whole blocks, such as \(other.written)"
                     )
                 )
+            )
+        }
+        func answer(besides other: Versioned<MergerRecord>) throws(RequestFailure) -> Versioned<MergerRecord> {
+            if other.record.scope == scope { return Versioned(other.record, version: other.version, isReplay: true) }
+            let rule = "must wait until merger \(other.record.id.uuid) has completed"
+            throw .rejected(.field(FieldError(field: "from", value: "\(scope.source)", rule: rule)))
+        }
+        let rival: Versioned<MergerRecord>?
+        do { rival = try await CarrierMergers(records: records).rival(of: scope) } catch {
+            throw .unavailable(.noQuorum)
+        }
+        if let rival { return try answer(besides: rival) }
+        // Only a block that leaves its CO code can take routes with it.
+        let withdrawn = RouteScope(covering: scope.blocks.map(RouteScope.init(changing:)))
+        return try await RouteClaims(records: records).holding(withdrawn) { isUnclaimed in
+            let isCurrent = await records.catchUp(forWithdrawal: !scope.isWhole)
+            guard isCurrent || !routeGuard.isRouteRequired else { throw RequestFailure.unavailable(.overloaded) }
+            if !isCurrent { routeGuard.reportUnchecked() }
+            guard var survey = try? await firstSurvey(of: inventory) else {
+                throw RequestFailure.unavailable(.stopping)
             }
-            func answer(besides other: Versioned<MergerRecord>) -> Answer<Versioned<MergerRecord>> {
-                if other.record.scope == scope { return .done(other, isReplay: true) }
-                let rule = "must wait until merger \(other.record.id.uuid) has completed"
-                return .rejected(.field(FieldError(field: "from", value: "\(scope.source)", rule: rule)))
+            try refuse(routeGuard.refusal(ofMergerStranding: survey.stranded))
+            try refuse(await inventory.refusal(ofMoving: survey.customers))
+            let fate = records.fate(
+                ofPrivateDataOf: scope.source,
+                at: records.knownCharter?.company(of: scope.target)
+            )
+            survey.note(fate, "\(scope.source)")
+            start.planned = survey.counts
+            // A blocking conflict is never stored, but the refusal quotes it.
+            start.conflicts = survey.conflicts.compactMap {
+                $0.kind.isBlocking ? $0.shown(to: request.caller, in: scope) : $0
             }
-            do {
-                if let other = try await CarrierMergers(records: records).rival(of: scope) {
-                    return answer(besides: other)
-                }
-            } catch {
-                return .unavailable(.noQuorum)
-            }
-            // Only a block that leaves its CO code can take routes with it.
-            let withdrawn = RouteScope(covering: scope.blocks.map(RouteScope.init(changing:)))
-            return await RouteClaims(records: records).holding(withdrawn) { isUnclaimed in
-                let isCurrent = await records.catchUp(forWithdrawal: !scope.isWhole)
-                guard isCurrent || !routeGuard.isRouteRequired else { return .unavailable(.overloaded) }
-                if !isCurrent { routeGuard.reportUnchecked() }
-                guard var survey = try? await firstSurvey(of: inventory) else { return .unavailable(.stopping) }
-                if let refusal = routeGuard.refusal(ofMergerStranding: survey.stranded) {
-                    return .rejected(refusal)
-                }
-                if let refusal = await inventory.refusal(ofMoving: survey.customers) { return .rejected(refusal) }
-                let fate = records.fate(
-                    ofPrivateDataOf: scope.source,
-                    at: records.knownCharter?.company(of: scope.target)
-                )
-                survey.note(fate, "\(scope.source)")
-                start.planned = survey.counts
-                // A blocking conflict is never stored, but the refusal quotes it.
-                start.conflicts = survey.conflicts.compactMap {
-                    $0.kind.isBlocking ? $0.shown(to: request.caller, in: scope) : $0
-                }
-                if records.isDryRun { return .done(Versioned(start.plan, version: 0), isReplay: false) }
-                start.conflicts.removeAll { records.confirmsGuess($0, in: scope) }
-                let (command, notes) = (
-                    Command(key: key, decide: start.decide),
-                    RouteImpact(lost: survey.stranded.count).preview + records.notes(onPrivateData: fate?.explanation)
-                )
-                let started = await records.run(command, orPropose: .merge(scope), noting: notes, request)
-                guard case .done(let entry, _) = started, let due = entry.record.due else { return started }
-                // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
-                // the run repeats it.
-                do {
-                    if let other = try await MergerRun.claim(entry.record, records: records) {
-                        return answer(besides: other)
-                    }
-                } catch { isUnclaimed = true }
-                scheduler.start(progress, key, due)
-                return started
-            }
+            if records.isDryRun { return Versioned(start.plan, version: 0) }
+            start.conflicts.removeAll { records.confirmsGuess($0, in: scope) }
+            let (command, notes) = (
+                Command(key: key, decide: start.decide),
+                RouteImpact(lost: survey.stranded.count).preview + records.notes(onPrivateData: fate?.explanation)
+            )
+            let started = try await records.run(command, orPropose: .merge(scope), noting: notes, request)
+            guard let due = started.record.due else { return started }
+            // The record comes first, so that every claim has a merger that some node will end. If the claim fails for now,
+            // the run repeats it.
+            var faster: Versioned<MergerRecord>?
+            do { faster = try await MergerRun.claim(started.record, records: records) } catch { isUnclaimed = true }
+            if let faster { return try answer(besides: faster) }
+            scheduler.start(progress, key, due)
+            return started
         }
     }
 
@@ -130,10 +127,12 @@ public final class Mergers: Sendable {
     }
 
     /// Stops a running merger. Its node finishes the records that it is writing, and moves no others.
-    public func stop(_ id: Identifier, _ request: RegistryRequest) async -> Answer<Versioned<MergerRecord>> {
-        if let denial = denial(of: request.caller) { return .rejected(denial) }
-        return await records.run(RegisterKeys.key(merger: id), StopMerger(context: records.context(request)).decide)
-            .map { $0.shown(to: request.caller) }
+    public func stop(_ id: Identifier, _ request: RegistryRequest) async throws(RequestFailure) -> Versioned<
+        MergerRecord
+    > {
+        try refuse(denial(of: request.caller))
+        return try await records.run(RegisterKeys.key(merger: id), StopMerger(context: records.context(request)).decide)
+            .shown(to: request.caller)
     }
 
     /// Whether the caller could stop a merger that was just read.
@@ -149,10 +148,10 @@ public final class Mergers: Sendable {
     // MARK: - Reading
 
     /// Returns a merger's progress from a quorum read.
-    public func show(_ id: Identifier, caller: Caller) async -> Answer<Versioned<MergerRecord>> {
-        if let denial = denial(of: caller) { return .rejected(denial) }
-        let answer: Answer<Versioned<MergerRecord>> = await records.existing(RegisterKeys.key(merger: id))
-        return answer.map { $0.shown(to: caller) }
+    public func show(_ id: Identifier, caller: Caller) async throws(RequestFailure) -> Versioned<MergerRecord> {
+        try refuse(denial(of: caller))
+        let entry: Versioned<MergerRecord> = try await records.existing(RegisterKeys.key(merger: id))
+        return entry.shown(to: caller)
     }
 
     /// Lists mergers from the local replica, newest first.
@@ -160,8 +159,8 @@ public final class Mergers: Sendable {
         after last: Identifier? = nil,
         limit: Int,
         caller: Caller
-    ) async -> Answer<Page<Versioned<MergerRecord>, Identifier>> {
-        if let denial = denial(of: caller) { return .rejected(denial) }
+    ) async throws(RequestFailure) -> Page<Versioned<MergerRecord>, Identifier> {
+        try refuse(denial(of: caller))
         let limit = max(1, min(limit, records.limits.pageSize))
         let after = last.flatMap(local).map { RegistryIndex.mergerRows(of: $0.record)[0] }
         let rows = await records.registers.scan(index: RegistryIndex.mergers, after: after).first(limit + 1)
@@ -169,7 +168,7 @@ public final class Mergers: Sendable {
             $0.shown(to: caller)
         }
         let next = rows.count > limit ? items.last?.record.id : nil
-        return .done(Page(items: items, next: next, asOf: records.now), isReplay: false)
+        return Page(items: items, next: next, asOf: records.now)
     }
 
     private func local(_ id: Identifier) -> Versioned<MergerRecord>? { records.local(RegisterKeys.key(merger: id)) }
@@ -218,7 +217,7 @@ public final class Mergers: Sendable {
 }
 
 extension Versioned<MergerRecord> {
-    fileprivate func shown(to caller: Caller) -> Self { Versioned(record.shown(to: caller), version: version) }
+    fileprivate func shown(to caller: Caller) -> Self { map { $0.shown(to: caller) } }
 }
 
 extension MergerRecord {

@@ -82,11 +82,11 @@ public final class DevelopmentOutbox: Messenger {
 }
 
 extension Messages {
-    /// Returns the messages that this node would have sent, newest first, or `.notFound` if the node sends real
+    /// Returns the messages that this node would have sent, newest first. Throws `.notFound` if the node sends real
     /// messages.
-    public func outbox(for caller: Caller) -> Answer<[DevelopmentOutbox.Entry]> {
-        if let denial = records.denial(onThisNodeOf: .readOutbox, caller: caller) { return .rejected(denial) }
-        guard let outbox = messenger as? DevelopmentOutbox else { return .rejected(.notFound) }
-        return .done(outbox.entries, isReplay: false)
+    public func outbox(for caller: Caller) throws(RequestFailure) -> [DevelopmentOutbox.Entry] {
+        try refuse(records.denial(onThisNodeOf: .readOutbox, caller: caller))
+        guard let outbox = messenger as? DevelopmentOutbox else { throw .rejected(.notFound) }
+        return outbox.entries
     }
 }

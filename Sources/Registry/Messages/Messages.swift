@@ -103,19 +103,16 @@ public final class Messages: Sendable {
     ///   for example by another node.
     public func keep(_ mark: MessageMark) async -> Bool {
         guard let key = MessageMarks.key(of: mark.id) else { return false }
-        let change = Change(remembered: nil) { base in
+        let result = try? await records.update(key) { base in
             // Treat an unreadable record as having no message marks.
             var marks = base.flatMap { MessageMarks(content: $0.content) } ?? MessageMarks()
             if let present = marks[mark.id], present.isDone || present == mark { return nil }
             marks.keep(mark)
             return marks.content
         }
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)):
-            let present = MessageMarks(content: accepted.version.content)?[mark.id]
-            return present.map { !$0.isDone || $0 == mark } ?? true
-        case .unchanged(nil), .refused, .unknown: return false
-        }
+        guard let version = result?.version else { return false }
+        let present = MessageMarks(content: version.content)?[mark.id]
+        return present.map { !$0.isDone || $0 == mark } ?? true
     }
 
     /// Replicates the progress of many messages, as when they expire or change owner. Returns whether all were stored.
@@ -136,31 +133,31 @@ public final class Messages: Sendable {
         return MessageMarks(content: accepted.version.content)?[id]
     }
 
-    /// Returns the messages of the last few days and their states, newest first, or `.notFound` if the node does not
-    /// send messages.
-    public func list(for caller: Caller) async -> Answer<[MessageState]> {
-        await answer(to: caller) { await $0.messages.filter { !records.bars(caller, fromNode: $0.owner) } }
+    /// Returns the messages of the last few days and their states, newest first. Throws `.notFound` if the node does
+    /// not send messages.
+    public func list(for caller: Caller) async throws(RequestFailure) -> [MessageState] {
+        try await answer(to: caller) { await $0.messages.filter { !records.bars(caller, fromNode: $0.owner) } }
     }
 
-    /// Returns the status of this node's messaging providers, or `.notFound` if the node has none.
-    public func services(for caller: Caller) async -> Answer<[MessageServiceState]> {
-        await answer(to: caller) { await $0.services }
+    /// Returns the status of this node's messaging providers. Throws `.notFound` if the node has none.
+    public func services(for caller: Caller) async throws(RequestFailure) -> [MessageServiceState] {
+        try await answer(to: caller) { await $0.services }
     }
 
-    /// Sends a test message and returns the result, or `.notFound` if this node sends no messages.
-    public func test(_ address: ContactAddress, for caller: Caller) async -> Answer<MessageState> {
-        await answer(to: caller) { await $0.test(address) }
+    /// Sends a test message and returns the result. Throws `.notFound` if this node sends no messages.
+    public func test(_ address: ContactAddress, for caller: Caller) async throws(RequestFailure) -> MessageState {
+        try await answer(to: caller) { await $0.test(address) }
     }
 
     private func answer<Value>(
         to caller: Caller,
         _ ask: (any MessageDeliveries) async -> Value?
-    ) async -> Answer<Value> {
-        if let denial = records.denial(onThisNodeOf: .readOutbox, caller: caller) { return .rejected(denial) }
+    ) async throws(RequestFailure) -> Value {
+        try refuse(records.denial(onThisNodeOf: .readOutbox, caller: caller))
         guard let deliveries = deliveries.withLock({ $0 }), let value = await ask(deliveries) else {
-            return .rejected(.notFound)
+            throw .rejected(.notFound)
         }
-        return .done(value, isReplay: false)
+        return value
     }
 
     /// Registers the source of delivery status.

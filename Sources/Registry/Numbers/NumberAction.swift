@@ -78,14 +78,16 @@ extension Numbers {
         _ action: NumberAction,
         on number: TelephoneNumber,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let isOnHold = await holds(liftedBy: action, among: [number], request.caller).contains(number)
         let command = {
             action.watchedCommand(on: number, self.records.context($0), isOnHold: isOnHold, in: self.records)
         }
-        return await records.refereed(request) { request in
-            guard let exit = action.exit(orderBook, request.caller) else { return await records.run(command(request)) }
-            return await exit.run(command(request), on: number)
+        return try await records.refereed(request) { request in
+            guard let exit = action.exit(orderBook, request.caller) else {
+                return try await records.run(command(request))
+            }
+            return try await exit.run(command(request), on: number)
         } orPropose: { request in
             guard let step = action.refereedStep else { return nil }
             return try await records.motion(to: step, command(request))

@@ -9,22 +9,22 @@ extension Numbers {
     /// Filters by carrier, digits and state use the kept counts. Otherwise, most numbers are counted from their index
     /// rows alone, up to about `ListTotal.limit`. A record is read only if its row can't tell whether the number
     /// matches, such as when its aging period may have ended.
-    public func count(_ query: HoldingsQuery, caller: Caller) async -> Answer<ListTotal> {
+    public func count(_ query: HoldingsQuery, caller: Caller) async throws(RequestFailure) -> ListTotal {
         var query = query
-        if let refusal = await refusalOfSearch(&query, caller: caller) { return .rejected(refusal) }
-        guard let digits = query.digits else { return .done(ListTotal(count: 0), isReplay: false) }
+        try refuse(await refusalOfSearch(&query, caller: caller))
+        guard let digits = query.digits else { return ListTotal(count: 0) }
         if query.lacksRoute {
             (query.after, query.limit) = (nil, records.limits.pageSize)
-            return await list(query, caller: caller).map { ListTotal(count: $0.items.count, isExact: $0.next == nil) }
+            let page = try await list(query, caller: caller)
+            return ListTotal(count: page.items.count, isExact: page.next == nil)
         }
-        if let total = await keptTotal(query, digits: digits) { return .done(total, isReplay: false) }
+        if let total = await keptTotal(query, digits: digits) { return total }
         query.isDescending = false
         let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
         let most = query.examinedRecords(records.limits)
-        let total = await records.registers.reading { [now = records.now] view in
+        return await records.registers.reading { [now = records.now] view in
             search.total(of: search.firstBatch(in: view, reading: most), in: view, at: now, reading: most)
         }
-        return .done(total, isReplay: false)
     }
 
     /// Adds up the kept counts. Returns `nil` if they don't know a filter, or the node has much left to count.

@@ -62,8 +62,8 @@ extension Numbers {
         let lapsed = numbers.filter { $0.hasLapsed(at: now) }
         guard !lapsed.isEmpty, records.isTimeCertain else { return [:] }
         var expired: [TelephoneNumber: Versioned<NumberRecord>] = [:]
-        for case .done(let entry, _) in await records.run(lapsed.map { expiration(of: $0.number) }) {
-            expired[entry.record.number] = entry
+        for case .success(let entry) in await records.run(lapsed.map { expiration(of: $0.number) }) {
+            expired[entry.record.number] = Versioned(entry.record, version: entry.version)
         }
         return expired
     }

@@ -15,12 +15,12 @@ extension Numbers {
         of number: TelephoneNumber,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<NumberHistory> {
+    ) async throws(RequestFailure) -> NumberHistory {
         let key = RegisterKeys.key(number)
-        do { try await checkHistoryAccess(to: number, caller) } catch { return Answer(error) }
-        guard records.registers.local(key) != nil else { return .rejected(.notAssigned) }
+        try await checkHistoryAccess(to: number, caller)
+        guard records.registers.local(key) != nil else { throw .rejected(.notAssigned) }
         guard let part = await records.part(of: key, window, as: NumberRecord.self) else {
-            return .done(NumberHistory(entries: [], flaw: nil, next: nil, asOf: records.now), isReplay: false)
+            return NumberHistory(entries: [], flaw: nil, next: nil, asOf: records.now)
         }
         var entries: [HistoryEntry<TableChange>] = []
         var versions: [NumberRecord] = []
@@ -42,10 +42,7 @@ extension Numbers {
                 entries[index].initiator?.actor = Role.customer.words
             }
         }
-        return .done(
-            NumberHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: records.now),
-            isReplay: false
-        )
+        return NumberHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: records.now)
     }
 
     /// Whether a number has a history that the caller may read.
@@ -67,9 +64,9 @@ extension Numbers {
         guard denial(entry) != nil || caller.enforcedBoundary != nil else { return }
         // Erasures and migrated deletions can follow the version that made the number available.
         while let later = entry, later.record.state == .available, later.version > 1 {
-            entry = try await version(later.version - 1, of: key).value()
+            entry = try await version(later.version - 1, of: key)
         }
-        if let denial = denial(entry) { throw .rejected(denial) }
+        try refuse(denial(entry))
     }
 
     /// Returns a function that gives a version as a caller with access to the number's history may see it, or `nil` if

@@ -12,10 +12,10 @@ extension Numbers {
         for ocn: OCN?,
         days: Int = ReserveNumber.standardDays,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        guard let ocn = ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
         let context = records.context(request)
-        return await records.deciding(about: number) {
+        return try await records.deciding(about: number) {
             let reserve = ReserveNumber(
                 context: context,
                 claim: claim(of: ocn, to: number),
@@ -24,7 +24,7 @@ extension Numbers {
                 gusi: records.identifiers.gusi()
             )
             let command = Command(key: RegisterKeys.key(number), decide: reserve.decide)
-            if let refusal = earlyRefusal(reserve.refusalWithoutRecord, of: command) { return .rejected(refusal) }
+            try refuse(earlyRefusal(reserve.refusalWithoutRecord, of: command))
             return try await run(command, countedFor: quotaHolder(number, ocn, reserve.claim.facts, context))
         }
     }
@@ -37,9 +37,9 @@ extension Numbers {
         _ number: TelephoneNumber,
         for ocn: OCN?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let context = records.context(request)
-        return await records.deciding(about: number) {
+        return try await records.deciding(about: number) {
             let set = SetAdministrative(
                 context: context,
                 claim: claim(of: ocn ?? request.caller.ocn, to: number),
@@ -47,8 +47,8 @@ extension Numbers {
                 gusi: records.identifiers.gusi()
             )
             let command = Command(key: RegisterKeys.key(number), decide: set.decide)
-            if let refusal = earlyRefusal(set.refusalWithoutRecord, of: command) { return .rejected(refusal) }
-            return await records.run(command)
+            try refuse(earlyRefusal(set.refusalWithoutRecord, of: command))
+            return try await records.run(command)
         }
     }
 
@@ -57,30 +57,33 @@ extension Numbers {
         _ number: TelephoneNumber,
         for ocn: OCN?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        return await records.deciding(about: number) {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        guard let ocn = ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
+        return try await records.deciding(about: number) {
             let reclaims = Reclaims(
                 numbers: self,
                 context: records.context(request),
                 ocn: ocn,
                 isTrial: records.isDryRun
             )
-            return await records.run(try await reclaims.commands(for: [number])[0])
+            return try await records.run(try await reclaims.commands(for: [number])[0])
         }
     }
 
     // MARK: - Held numbers
 
     /// Takes a number out of service.
-    public func suspend(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<Versioned<NumberRecord>>
+    public func suspend(_ number: TelephoneNumber, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<NumberRecord>
     {
-        await perform(.suspend, on: number, request)
+        try await perform(.suspend, on: number, request)
     }
 
     /// Returns a number to service for its holder.
-    public func resume(_ number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<Versioned<NumberRecord>> {
-        await perform(.resume, on: number, request)
+    public func resume(_ number: TelephoneNumber, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<NumberRecord>
+    {
+        try await perform(.resume, on: number, request)
     }
 
     /// Records that a number was delegated to another carrier or a reseller.
@@ -90,15 +93,15 @@ extension Numbers {
         _ number: TelephoneNumber,
         delegate: OCN?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await records.deciding(about: number) {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        try await records.deciding(about: number) {
             let set = SetIntermediate(
                 context: records.context(request),
                 number: number,
                 delegate: delegate,
                 delegateRecord: delegate.flatMap { records.tables.ocn($0)?.record }
             )
-            return await records.run(RegisterKeys.key(number), set.decide)
+            return try await records.run(RegisterKeys.key(number), set.decide)
         }
     }
 
@@ -107,8 +110,8 @@ extension Numbers {
         _ number: TelephoneNumber,
         _ locks: NumberLocks?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await perform(.lock(locks), on: number, request)
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        try await perform(.lock(locks), on: number, request)
     }
 
     /// Removes locks from a number. If `locks` is `nil`, removes the lock that belongs to the caller's role.
@@ -116,8 +119,8 @@ extension Numbers {
         _ number: TelephoneNumber,
         _ locks: NumberLocks?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await perform(.unlock(locks), on: number, request)
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        try await perform(.unlock(locks), on: number, request)
     }
 
     // MARK: - Quarantine
@@ -126,7 +129,7 @@ extension Numbers {
     public func quarantine(
         _ number: TelephoneNumber,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         func command(_ request: RegistryRequest) -> Command<NumberRecord> {
             let context = records.context(request)
             let quarantine = QuarantineNumber(
@@ -137,8 +140,8 @@ extension Numbers {
             )
             return Command(key: RegisterKeys.key(number), decide: quarantine.decide)
         }
-        return await records.refereed(request) {
-            await PortOrderExit(orderBook, caller: $0.caller).run(command($0), on: number)
+        return try await records.refereed(request) {
+            try await PortOrderExit(orderBook, caller: $0.caller).run(command($0), on: number)
         } orPropose: {
             try await records.motion(to: .quarantine, command($0))
         }

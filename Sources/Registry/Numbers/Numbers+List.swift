@@ -11,13 +11,13 @@ extension Numbers {
     public func list(
         _ query: HoldingsQuery,
         caller: Caller
-    ) async -> Answer<Page<Versioned<NumberRecord>, HoldingsCursor>> {
+    ) async throws(RequestFailure) -> Page<Versioned<NumberRecord>, HoldingsCursor> {
         var query = query
-        if let refusal = await refusalOfSearch(&query, caller: caller) { return .rejected(refusal) }
+        try refuse(await refusalOfSearch(&query, caller: caller))
         let now = records.now
         let instant = query.asOf ?? now
         var page = Page<Versioned<NumberRecord>, HoldingsCursor>(items: [], next: nil, asOf: instant)
-        guard let digits = query.digits else { return .done(page, isReplay: false) }
+        guard let digits = query.digits else { return page }
         let search = HoldingsSearch(query: query, source: HoldingsSource(query, digits: digits))
         let limit = max(1, min(query.limit, records.limits.pageSize))
         var budget = HoldingsBudget(records.limits, for: query)
@@ -35,7 +35,7 @@ extension Numbers {
             for candidate in batch.candidates {
                 guard page.items.count < limit, budget.hasRecords else {
                     page.next = last
-                    return .done(page, isReplay: false)
+                    return page
                 }
                 last = candidate.cursor
                 guard let found = await record(candidate, query), query.admits(found.record, at: instant),
@@ -47,12 +47,12 @@ extension Numbers {
                 }
                 page.items.append(found)
             }
-            guard let end = batch.end else { return .done(page, isReplay: false) }
+            guard let end = batch.end else { return page }
             last = end
             budget.rows -= batch.rows
             guard budget.hasRows else {
                 page.next = last
-                return .done(page, isReplay: false)
+                return page
             }
         }
     }
@@ -172,9 +172,7 @@ extension Numbers {
         let present = candidate.record
         guard let time = query.asOf else { return present }
         if let present, present.record.updatedAt <= time { return present }
-        let key = RegisterKeys.key(candidate.cursor.number)
-        guard case .done(let past, _) = await standing(at: time, of: key) else { return nil }
-        return past
+        return try? await standing(at: time, of: RegisterKeys.key(candidate.cursor.number))
     }
 }
 

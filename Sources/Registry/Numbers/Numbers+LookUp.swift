@@ -27,10 +27,8 @@ extension Numbers {
         _ numbers: [TelephoneNumber],
         since: Timestamp? = nil,
         caller: Caller
-    ) async -> Answer<[NumberFinding]> {
-        if let denial = records.denial(of: .showNumber, caller: caller, resource: .common) {
-            return .rejected(denial)
-        }
+    ) async throws(RequestFailure) -> [NumberFinding] {
+        try records.authorize(.showNumber, caller: caller, resource: .common)
         let now = records.now
         let own = caller.carrier
         var facts: [BlockPrefix: CodeFacts] = [:]
@@ -62,7 +60,7 @@ extension Numbers {
             if let since { finding.disconnected = await disconnection(key, record, since: since) }
             findings.append(finding)
         }
-        return .done(findings, isReplay: false)
+        return findings
     }
 
     /// Returns the record that a caller's port request would give a number that nobody has, if its block's holder answers.

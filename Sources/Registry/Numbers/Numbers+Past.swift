@@ -19,41 +19,40 @@ extension Numbers {
         _ number: TelephoneNumber,
         _ past: PastVersion,
         caller: Caller
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let key = RegisterKeys.key(number)
-        do { try await checkHistoryAccess(to: number, caller) } catch { return Answer(error) }
-        let answer: Answer<Versioned<NumberRecord>>
-        switch past {
-        case .number(let wanted): answer = await version(wanted, of: key)
-        case .asOf(let time): answer = await standing(at: time, of: key)
-        }
-        guard case .done(let entry, _) = answer else { return answer }
+        try await checkHistoryAccess(to: number, caller)
+        let entry =
+            switch past {
+            case .number(let wanted): try await version(wanted, of: key)
+            case .asOf(let time): try await standing(at: time, of: key)
+            }
         let shown = await view(of: key, for: caller)
-        guard let record = shown(entry.record, entry.version) else { return .rejected(.notAssigned) }
-        if case .asOf(let time) = past, record.isAvailable(at: time) { return .rejected(.notAssigned) }
-        return answer.map { Versioned(record.pastVersion(for: caller), version: $0.version) }
+        guard let record = shown(entry.record, entry.version) else { throw .rejected(.notAssigned) }
+        if case .asOf(let time) = past, record.isAvailable(at: time) { throw .rejected(.notAssigned) }
+        return Versioned(record.pastVersion(for: caller), version: entry.version)
     }
 
-    func version(_ wanted: UInt64, of key: RegisterKey) async -> Answer<Versioned<NumberRecord>> {
+    func version(_ wanted: UInt64, of key: RegisterKey) async throws(RequestFailure) -> Versioned<NumberRecord> {
         guard wanted > 0, wanted <= records.registers.local(key)?.version.number ?? 0 else {
-            return .rejected(.notAssigned)
+            throw .rejected(.notAssigned)
         }
         // The version exists, but no reachable node has it.
         guard let version = await records.registers.history(key, wanted...wanted).first else {
-            return .unavailable(.noQuorum)
+            throw .unavailable(.noQuorum)
         }
-        guard let record = NumberRecord(content: version.content) else { return .unreadable }
-        return .done(Versioned(record, version: wanted), isReplay: false)
+        guard let record = NumberRecord(content: version.content) else { throw .unreadable }
+        return Versioned(record, version: wanted)
     }
 
-    /// Returns the version that was current at the given time, or `.rejected(.notAssigned)` if the record did not exist
-    /// yet.
+    /// Returns the version that was current at the given time. Throws `.rejected(.notAssigned)` if the record did not
+    /// exist yet.
     ///
     /// Timestamps never decrease from one version to the next, so the result is the last version written at or before
     /// the given time. The lookup fails if the version right after that one is missing. Histories can be
     /// long, so this method uses binary search.
-    func standing(at time: Timestamp, of key: RegisterKey) async -> Answer<Versioned<NumberRecord>> {
-        guard let last = records.registers.local(key)?.version.number else { return .rejected(.notAssigned) }
+    func standing(at time: Timestamp, of key: RegisterKey) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        guard let last = records.registers.local(key)?.version.number else { throw .rejected(.notAssigned) }
         var standing: Versioned<NumberRecord>?
         /// The lowest version known to have been written after the requested time.
         var later = last + 1
@@ -65,7 +64,7 @@ extension Numbers {
                 high = middle - 1
                 continue
             }
-            guard let record = NumberRecord(content: version.content) else { return .unreadable }
+            guard let record = NumberRecord(content: version.content) else { throw .unreadable }
             if record.updatedAt <= time {
                 standing = Versioned(record, version: version.number)
                 low = version.number + 1
@@ -74,8 +73,9 @@ extension Numbers {
                 high = middle - 1
             }
         }
-        guard later == (standing?.version ?? 0) + 1 else { return .unavailable(.noQuorum) }
-        return standing.map { .done($0, isReplay: false) } ?? .rejected(.notAssigned)
+        guard later == (standing?.version ?? 0) + 1 else { throw .unavailable(.noQuorum) }
+        guard let standing else { throw .rejected(.notAssigned) }
+        return standing
     }
 
     /// Returns the lowest version in the range that any node has.

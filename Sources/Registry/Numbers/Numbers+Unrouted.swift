@@ -7,9 +7,7 @@ extension Numbers {
     package func hasUnrouted(caller: Caller) async -> Bool {
         var query = HoldingsQuery(limit: 1)
         query.lacksRoute = true
-        guard let ocn = caller.carrier, case .done(let page, _) = await list(query, caller: caller) else {
-            return false
-        }
+        guard let ocn = caller.carrier, let page = try? await list(query, caller: caller) else { return false }
         guard page.items.isEmpty, page.next != nil else { return !page.items.isEmpty }
         // The search ended early, and the latest port-ins are the likeliest.
         let rows = await records.registers.scan(index: RegistryIndex.ports(.gaining, isEnded: true, of: ocn)).first(

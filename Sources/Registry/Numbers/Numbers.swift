@@ -53,9 +53,9 @@ public final class Numbers: Sendable {
         contact: MailAddress? = nil,
         password: [UInt8]? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        guard let ocn = ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        return await records.deciding(about: number) {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        guard let ocn = ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
+        return try await records.deciding(about: number) {
             let located = await located(changes, for: CollectionOfOne(number))
             let directory = request.caller.customerDirectory(for: ocn)
             let named = try await customers.naming(located, at: directory, for: [number], request)
@@ -69,7 +69,7 @@ public final class Numbers: Sendable {
             )
             allocate.contact = contact
             allocate.password = password
-            if let refusal = earlyRefusal(allocate) { return .rejected(refusal) }
+            try refuse(earlyRefusal(allocate))
             let counted = quotaHolder(number, ocn, allocate.facts, allocate.context)
             return try await run(Self.command(allocate).obeying(rule), countedFor: counted)
         }
@@ -83,8 +83,8 @@ public final class Numbers: Sendable {
         changes: NumberChanges,
         certificate: String? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await records.deciding(about: number) {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        try await records.deciding(about: number) {
             let context = records.context(request)
             var changes = await located(changes, for: CollectionOfOne(number))
             var refusal: Refusal?
@@ -97,10 +97,8 @@ public final class Numbers: Sendable {
             let update = updating(number, changes: changes, context: context)
             let rule = await routes.rule(for: changes.routingNumber, at: request.caller.carrier, routing: number)
             let command = Command(key: RegisterKeys.key(number), decide: update.decide).obeying(rule)
-            if let refusal = earlyRefusal(refusal ?? self.refusal(of: update.changes), of: command) {
-                return .rejected(refusal)
-            }
-            return await records.run(command)
+            try refuse(earlyRefusal(refusal ?? self.refusal(of: update.changes), of: command))
+            return try await records.run(command)
         }
     }
 
@@ -108,9 +106,9 @@ public final class Numbers: Sendable {
     public func release(
         _ number: TelephoneNumber,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await records.refereed(request) {
-            await records.run(releaseCommand(number, context: records.context($0)))
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        try await records.refereed(request) {
+            try await records.run(releaseCommand(number, context: records.context($0)))
         } orPropose: {
             try await records.motion(to: .release, releaseCommand(number, context: records.context($0)))
         }
@@ -127,41 +125,41 @@ public final class Numbers: Sendable {
         consistency: Consistency = .linearizable,
         caller: Caller?,
         from origin: @autoclosure () -> RequestOrigin? = nil
-    ) async -> Answer<NumberStatus> {
-        if let refusal = refusal(toShow: number, caller, origin()) { return .rejected(refusal) }
+    ) async throws(RequestFailure) -> NumberStatus {
+        try refuse(refusal(toShow: number, caller, origin()))
         let key = RegisterKeys.key(number)
-        let answer: Answer<Versioned<NumberRecord>?> =
+        let found: Versioned<NumberRecord>? =
             switch consistency {
-            case .local: Records.record(in: .unchanged(records.registers.local(key)))
-            case .linearizable: await records.latest(key)
+            case .local: try Records.record(in: .unchanged(records.registers.local(key)))
+            case .linearizable: try await records.latest(key)
             }
-        return await answer.flatMap { found in
-            guard var entry = found else { return await available(number, version: 0, consistency) }
-            if consistency == .linearizable, records.isTimeCertain {
-                // If the number's port is due, any access to the number completes the port.
-                if entry.record.port?.isOpen ?? false { return await completed(entry).map { .held($0) } }
-                // The number is available even if its expiration cannot be stored, as on a node with a full disk.
-                if entry.record.hasLapsed(at: records.now) {
-                    entry = await expire([entry.record])[number] ?? entry
-                }
+        guard var entry = found else { return .available(try await available(number, version: 0, consistency)) }
+        if consistency == .linearizable, records.isTimeCertain {
+            // If the number's port is due, any access to the number completes the port.
+            if entry.record.port?.isOpen ?? false {
+                entry = try await completed(entry)
+                return .held(Versioned(entry.record, version: entry.version))
             }
-            guard entry.record.isAvailable(at: records.now) else { return .done(.held(entry), isReplay: false) }
-            return await available(number, version: entry.version, consistency).map { status in
-                guard case .available(var number) = status else { return status }
-                number.holds = entry.record.locks.intersection(.holds)
-                return .available(number)
+            // The number is available even if its expiration cannot be stored, as on a node with a full disk.
+            if entry.record.hasLapsed(at: records.now) {
+                entry = await expire([entry.record])[number] ?? entry
             }
         }
+        guard entry.record.isAvailable(at: records.now) else { return .held(entry) }
+        var free = try await available(number, version: entry.version, consistency)
+        free.holds = entry.record.locks.intersection(.holds)
+        return .available(free)
     }
 
     /// Returns the name that called parties see, or `nil` if there is none. A call is waiting, so this reads the local
     /// replica as a route lookup does, and a port that is due takes effect even if no node has recorded it yet.
-    public func callerName(of number: TelephoneNumber, caller: Caller?, from origin: RequestOrigin?) -> Answer<String?>
+    public func callerName(of number: TelephoneNumber, caller: Caller?, from origin: RequestOrigin?)
+        throws(RequestFailure) -> String?
     {
-        if let refusal = refusal(toShow: number, caller, origin) { return .rejected(refusal) }
+        try refuse(refusal(toShow: number, caller, origin))
         let record = orderBook.localNumber(RegisterKeys.key(number), at: records.now)
         // The name is for display, so not even the number's carrier gets a former subscriber's name.
-        return .done(record?.deliveredCNAM(for: nil), isReplay: false)
+        return record?.deliveredCNAM(for: nil)
     }
 
     /// Returns a field as it appears in plain text and CSV.
@@ -199,16 +197,15 @@ public final class Numbers: Sendable {
         _ number: TelephoneNumber,
         version: UInt64,
         _ consistency: Consistency
-    ) async -> Answer<NumberStatus> {
-        guard consistency == .linearizable else { return available(number, version: version) }
-        return await records.deciding(about: number) { available(number, version: version) }
+    ) async throws(RequestFailure) -> AvailableNumber {
+        guard consistency == .linearizable else { return try available(number, version: version) }
+        return try await records.deciding(about: number) { try available(number, version: version) }
     }
 
-    private func available(_ number: TelephoneNumber, version: UInt64) -> Answer<NumberStatus> {
+    private func available(_ number: TelephoneNumber, version: UInt64) throws(RequestFailure) -> AvailableNumber {
         let facts = facts(about: number)
-        if let refusal = refusalToAnyCarrier(of: number, facts: facts) { return .rejected(refusal) }
-        let available = AvailableNumber(number: number, version: version, blockHolder: facts.blockHolder)
-        return .done(.available(available), isReplay: false)
+        try refuse(refusalToAnyCarrier(of: number, facts: facts))
+        return AvailableNumber(number: number, version: version, blockHolder: facts.blockHolder)
     }
 
     // MARK: - Making commands
@@ -284,20 +281,22 @@ public final class Numbers: Sendable {
     // MARK: - Shared
 
     /// Returns the number's current record, first completing any port that is due.
-    func held(_ number: TelephoneNumber) async -> Answer<Versioned<NumberRecord>> {
-        let answer: Answer<Versioned<NumberRecord>> =
-            await records.existing(RegisterKeys.key(number), orElse: .notAssigned) { !$0.isAvailable(at: records.now) }
-        return records.isTimeCertain ? await answer.flatMap(completed) : answer
+    func held(_ number: TelephoneNumber) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        let entry: Versioned<NumberRecord> =
+            try await records.existing(RegisterKeys.key(number), orElse: .notAssigned) {
+                !$0.isAvailable(at: records.now)
+            }
+        return records.isTimeCertain ? try await completed(entry) : entry
     }
 
     /// Brings a number that was just read up to date, first writing any port transition that a deadline or a port order
     /// has caused.
-    private func completed(_ entry: Versioned<NumberRecord>) async -> Answer<Versioned<NumberRecord>> {
-        if let id = entry.record.boundOrder { return await orderBook.settled(entry, under: id) }
+    private func completed(_ entry: Versioned<NumberRecord>) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        if let id = entry.record.boundOrder { return try await orderBook.settled(entry, under: id) }
         guard entry.record.settled(at: records.now) != entry.record,
             !records.forks.freezes(RegisterKeys.key(entry.record.number))
-        else { return .done(entry, isReplay: false) }
-        return await records.run(portCompletion(of: entry.record.number))
+        else { return entry }
+        return try await records.run(portCompletion(of: entry.record.number))
     }
 
     /// Returns the command that writes a number's port transitions whose time has come.

@@ -19,15 +19,15 @@ actor PoolQuota {
     private var leases: [OCN: Lease] = [:]
     /// The requests for a quota lease that are in progress. Callers that need a lease for the same carrier wait for the
     /// existing request, which ends within the command timeout.
-    private var asked: [OCN: Task<Answer<Int>, Never>] = [:]
+    private var asked: [OCN: Task<RequestFailure?, Never>] = [:]
 
     init(records: Records) {
         self.records = records
     }
 
     /// Deducts up to `count` numbers from a carrier's quota and returns how many were deducted.
-    func take(_ count: Int, for ocn: OCN) async -> Answer<Int> {
-        guard let limit, count > 0 else { return .done(count, isReplay: false) }
+    func take(_ count: Int, for ocn: OCN) async throws(RequestFailure) -> Int {
+        guard let limit, count > 0 else { return count }
         // What is left of a lease could exceed a quota that has since been lowered.
         if let lease = leases[ocn], lease.limit > limit { leases[ocn] = nil }
         var taken = 0
@@ -39,29 +39,24 @@ actor PoolQuota {
                 taken += part
                 leases[ocn] = lease
             }
-            guard taken < count else { return .done(taken, isReplay: false) }
+            guard taken < count else { return taken }
             let task = asked[ocn] ?? lease(count - taken, for: ocn, limit)
-            switch await task.value {
-            case .done: continue
+            guard let failure = await task.value else { continue }
             // If only part of the requested quota is available, return that part instead of failing.
-            case .rejected(.poolLimit): return .done(taken, isReplay: false)
-            case let other:
-                giveBack(taken, for: ocn)
-                return other
-            }
+            if case .rejected(.poolLimit) = failure { return taken }
+            giveBack(taken, for: ocn)
+            throw failure
         }
     }
 
     /// Returns what `take` would after `spent` other numbers, and deducts nothing.
-    func room(for count: Int, after spent: Int, of ocn: OCN) async -> Answer<Int> {
-        guard let limit else { return .done(count, isReplay: false) }
-        let latest: Answer<Versioned<OCNRecord>> = await records.existing(RegisterKeys.key(ocn))
+    func room(for count: Int, after spent: Int, of ocn: OCN) async throws(RequestFailure) -> Int {
+        guard let limit else { return count }
+        let entry: Versioned<OCNRecord> = try await records.existing(RegisterKeys.key(ocn))
         let month = PoolUse.month(of: records.now)
         let own = leases[ocn].map { $0.month >= month && $0.limit <= limit ? $0.left : 0 } ?? 0
-        return latest.map { entry in
-            let leased = entry.record.poolUse.map { $0.month >= month ? Int($0.leased) : 0 } ?? 0
-            return max(0, min(count, own + max(0, limit - leased) - spent))
-        }
+        let leased = entry.record.poolUse.map { $0.month >= month ? Int($0.leased) : 0 } ?? 0
+        return max(0, min(count, own + max(0, limit - leased) - spent))
     }
 
     /// The refusal for the numbers that exceed the quota.
@@ -73,18 +68,20 @@ actor PoolQuota {
         leases[ocn, default: Lease(month: PoolUse.month(of: records.now), left: 0, limit: limit)].left += count
     }
 
-    private func lease(_ count: Int, for ocn: OCN, _ limit: Int) -> Task<Answer<Int>, Never> {
+    private func lease(_ count: Int, for ocn: OCN, _ limit: Int) -> Task<RequestFailure?, Never> {
         let lease = LeaseFromPool(context: records.context(records.ownRequest), count: count, limit: limit)
-        let task = Task {
-            let answer = await records.run(RegisterKeys.key(ocn), lease.decide)
-            asked[ocn] = nil
-            if case .done(let entry, _) = answer, let use = entry.record.poolUse {
-                let left = leases[ocn].flatMap { $0.month == use.month ? $0.left : nil } ?? 0
-                leases[ocn] = Lease(month: use.month, left: left + Int(use.last), limit: limit)
+        let task = Task { () -> RequestFailure? in
+            defer { asked[ocn] = nil }
+            do throws(RequestFailure) {
+                if let use = try await records.run(RegisterKeys.key(ocn), lease.decide).record.poolUse {
+                    let left = leases[ocn].flatMap { $0.month == use.month ? $0.left : nil } ?? 0
+                    leases[ocn] = Lease(month: use.month, left: left + Int(use.last), limit: limit)
+                }
+                return nil
+            } catch {
+                // No number was allocated, so an unknown outcome at worst wastes one batch of leased quota.
+                return error.unwritten
             }
-            // No number was allocated, so an unknown outcome at worst wastes one batch of leased quota.
-            if case .unknown = answer { return Answer<Int>.unavailable(.noQuorum) }
-            return answer.map { Int($0.record.poolUse?.last ?? 0) }
         }
         asked[ocn] = task
         return task
@@ -110,9 +107,9 @@ extension Numbers {
     }
 
     /// Returns how many of `count` numbers the quota allows, and deducts them unless this is a dry run or a trial.
-    func charge(_ count: Int, to ocn: OCN, inTrialAfter spent: Int? = nil) async -> Answer<Int> {
-        guard records.isDryRun || spent != nil else { return await quota.take(count, for: ocn) }
-        return await quota.room(for: count, after: spent ?? 0, of: ocn)
+    func charge(_ count: Int, to ocn: OCN, inTrialAfter spent: Int? = nil) async throws(RequestFailure) -> Int {
+        guard records.isDryRun || spent != nil else { return try await quota.take(count, for: ocn) }
+        return try await quota.room(for: count, after: spent ?? 0, of: ocn)
     }
 
     func refund(_ count: Int, to ocn: OCN) async {
@@ -120,17 +117,22 @@ extension Numbers {
     }
 
     /// Runs an allocating command unless the carrier has exhausted its open pool quota.
-    func run(_ command: Command<NumberRecord>, countedFor ocn: OCN?) async throws(RequestFailure) -> Answer<
-        Versioned<NumberRecord>
-    > {
-        guard let ocn else { return await records.run(command) }
-        guard try await charge(1, to: ocn).value() == 1 else {
+    func run(_ command: Command<NumberRecord>, countedFor ocn: OCN?) async throws(RequestFailure)
+        -> Versioned<NumberRecord>
+    {
+        guard let ocn else { return try await records.run(command) }
+        guard try await charge(1, to: ocn) == 1 else {
             // An idempotent retry has already allocated its number, so the retry must not be refused.
-            guard let refusal = earlyRefusal(quota.refusal, of: command) else { return await records.run(command) }
-            return .rejected(refusal)
+            try refuse(earlyRefusal(quota.refusal, of: command))
+            return try await records.run(command)
         }
-        let answer = await records.run(command)
-        if !answer.mayBeWritten || answer.isReplay { await refund(1, to: ocn) }
-        return answer
+        do throws(RequestFailure) {
+            let entry = try await records.run(command)
+            if entry.isReplay { await refund(1, to: ocn) }
+            return entry
+        } catch {
+            if error != .unknown { await refund(1, to: ocn) }
+            throw error
+        }
     }
 }

@@ -31,12 +31,7 @@ struct Reclaims {
     func commands(for list: [TelephoneNumber]) async throws -> [Command<NumberRecord>] {
         var plans: [Plan] = []
         for (number, outcome) in zip(list, await records.outcomes(ofReading: list.map { RegisterKeys.key($0) })) {
-            switch outcome {
-            case .chosen(let accepted): plans.append(try await plan(number, accepted.version))
-            case .unchanged(let accepted): plans.append(try await plan(number, accepted?.version))
-            case .refused(let reason): throw RequestFailure.unavailable(reason)
-            case .unknown: throw RequestFailure.unavailable(.noQuorum)
-            }
+            plans.append(try await plan(number, outcome.agreedVersion()))
         }
         try await findFormers(&plans)
         do { try await followMergers(&plans) } catch { throw RequestFailure.unavailable(.noQuorum) }

@@ -86,11 +86,11 @@ struct ListedHolders {
         let additions = pass.additions.values.sorted { $0.ocn < $1.ocn }
         for (addition, answer) in zip(additions, await records.run(oneOrMore: additions.map(command))) {
             switch answer {
-            case .done(let entry, _):
+            case .success(let entry):
                 if !entry.record.listedAs.includes(listing: addition.listings[0]) { taken.insert(addition) }
-            case .rejected(let refusal): refused[addition] = refusal
-            case .unavailable(let reason): throw .unavailable(reason)
-            case .unknown, .unreadable: throw .unavailable(.noQuorum)
+            case .failure(.rejected(let refusal)): refused[addition] = refusal
+            case .failure(.unreadable): throw .unavailable(.noQuorum)
+            case .failure(let failure): throw failure.unwritten
             }
         }
         let isComplete = additions.allSatisfy { !taken.contains($0) && refused[$0] == nil }

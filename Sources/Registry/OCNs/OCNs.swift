@@ -22,9 +22,9 @@ public final class OCNs: Sendable {
         _ draft: OCNDraft,
         mustExist: Bool = false,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<OCNRecord>> {
-        await records.refereed(request) {
-            await store(draft, of: ocn, mustExist: mustExist, $0)
+    ) async throws(RequestFailure) -> Versioned<OCNRecord> {
+        try await records.refereed(request) {
+            try await store(draft, of: ocn, mustExist: mustExist, $0)
         } orPropose: { request in
             guard
                 let (old, new) = try await records.votable(
@@ -48,9 +48,9 @@ public final class OCNs: Sendable {
         }
     }
 
-    private func store(_ draft: OCNDraft, of ocn: OCN, mustExist: Bool, _ request: RegistryRequest) async -> Answer<
-        Versioned<OCNRecord>
-    > {
+    private func store(_ draft: OCNDraft, of ocn: OCN, mustExist: Bool, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Versioned<OCNRecord>
+    {
         let command = Self.command(ocn, draft, mustExist: mustExist, context: records.context(request))
         let rules = ([draft.routingNumber ?? nil] + draft.areaRouting.values).compactMap(\.self).reduce(into: [:]) {
             $0[$1] = LRNRule(declaring: $1, records.tables.policy)
@@ -63,8 +63,7 @@ public final class OCNs: Sendable {
             if let lrn = next.routing.standard, lrn != current?.routing.standard { uses.append((lrn, lrn.callingCode)) }
             return uses.compactMap { rules[$0]?.refusal(in: $1) }.first
         }
-        let answer = await records.run(checked)
-        return await deactivations.closed(answer, RegisterKeys.key(ocn))
+        return try await deactivations.closed(records.run(checked), RegisterKeys.key(ocn))
     }
 
     static func command(
@@ -94,8 +93,8 @@ public final class OCNs: Sendable {
         of ocn: OCN,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async -> Answer<TableHistory> {
+    ) async throws(RequestFailure) -> TableHistory {
         let reading = TableReading<OCNRecord>(RegisterKeys.key(ocn), .readHistory) { .init(ocn: $0?.ocn) }
-        return await records.history(reading, window, caller)
+        return try await records.history(reading, window, caller)
     }
 }

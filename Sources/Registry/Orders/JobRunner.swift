@@ -61,23 +61,21 @@ struct JobRunner {
     ///
     /// - Returns: The current job, or `nil` if another node has taken the job over.
     private func save(_ job: OrderJob, after before: OrderJob) async throws -> OrderJob? {
-        let change = Change(remembered: nil) { base in
+        let change: @Sendable (Version?) -> [UInt8]? = { base in
             guard let base, let current = OrderJob(content: base.content), current.isAt(before) else { return nil }
             var next = job
             (next.isCancelled, next.problem) = (job.isCancelled || current.isCancelled, job.problem ?? current.problem)
             return next.content
         }
         for _ in 0..<Self.attempts {
-            switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-            case .chosen(let accepted):
-                return OrderJob(content: accepted.version.content)
-            case .unchanged(let accepted):
+            do throws(RequestFailure) {
+                let (version, isWritten) = try await records.update(key, change)
+                guard let version, let current = OrderJob(content: version.content) else { return nil }
                 // An earlier attempt with an unknown outcome may have written this same change.
-                guard let accepted, let current = OrderJob(content: accepted.version.content), current.isAt(job)
-                else { return nil }
-                return current
-            case .refused(.stopping): throw Setback.stopping
-            case .refused, .unknown: try await Task.sleep(for: .seconds(1))
+                return isWritten || current.isAt(job) ? current : nil
+            } catch {
+                if error == .unavailable(.stopping) { throw Setback.stopping }
+                try await Task.sleep(for: .seconds(1))
             }
         }
         throw Setback.temporary("the job's progress could not be saved")
@@ -91,10 +89,10 @@ struct JobRunner {
         if job.step != .undoing, !job.isCancelled, try await !authorize(&next) {
             next.problem = "The account or API key that placed the job no longer has the right to it."
         }
-        do throws(OrderError) {
+        do throws(RequestFailure) {
             if job.step == .undoing || !job.isCancelled && next.problem == nil { try await advance(&next) }
         } catch {
-            guard case .refused(let refusal) = error else {
+            guard let refusal = error.refusal else {
                 throw Setback.temporary("some numbers could not be changed yet")
             }
             // Trying again would let the job act much later, when its words may mean something else.
@@ -135,12 +133,12 @@ struct JobRunner {
         return author.principal == job.caller.principal && orders.denial(of: job.carriedOut, to: author) == nil
     }
 
-    private func advance(_ job: inout OrderJob) async throws(OrderError) {
+    private func advance(_ job: inout OrderJob) async throws(RequestFailure) {
         if case .holdings(let query) = job.selection, job.step == .listing {
             let count = try await orders.listedPart(job.position / OrderJob.partSize, of: job, query).count
             job.position += count
             if job.position == 0, query.release != nil {
-                throw .refused(.notYet("releasedBy", "names no release whose numbers are still aging"))
+                throw .rejected(.notYet("releasedBy", "names no release whose numbers are still aging"))
             }
             guard count < OrderJob.partSize || job.position >= job.total else { return }
             job.total = job.position
@@ -150,7 +148,7 @@ struct JobRunner {
         if case .matching(let query) = job.selection, job.step == .checking { return try await check(query, of: &job) }
 
         let results = try await results(of: &job)
-        guard !results.contains(where: \.outcome.isTemporary) else { throw .unavailable }
+        guard !results.contains(where: \.outcome.isTemporary) else { throw .unavailable(.noQuorum) }
         try await orders.store(results, of: job)
         if job.isDryRun { job.changedCarriers.formUnion(orders.carriers(changedIn: results, by: job.caller)) }
         job.partlyRestored += orders.partlyRestored(by: job.carriedOut, results)
@@ -158,7 +156,7 @@ struct JobRunner {
     }
 
     /// The numbers are not known until they are picked, so the whole order is checked at once, in the local replica.
-    private func check(_ search: AvailableQuery, of job: inout OrderJob) async throws(OrderError) {
+    private func check(_ search: AvailableQuery, of job: inout OrderJob) async throws(RequestFailure) {
         let query = AvailableQuery(
             place: search.place,
             pattern: search.pattern,
@@ -169,7 +167,7 @@ struct JobRunner {
             let items = try await orders.deciding(job.order(.numbers([])), Array(part), job.request) {
                 await orders.counted($0, inTrialAfter: job.quota)
             }
-            guard !items.contains(where: \.isUnavailable) else { throw .unavailable }
+            guard !items.contains(where: \.isUnavailable) else { throw .unavailable(.noQuorum) }
             job.quota += items.count(where: \.usesQuota)
             job.counts.possible += items.count { item in
                 guard item.refusal == nil else { return false }
@@ -180,7 +178,7 @@ struct JobRunner {
         (job.counts.rejected, job.position) = (job.total - job.counts.possible, job.total)
     }
 
-    private func results(of job: inout OrderJob) async throws(OrderError) -> [OrderReport.Result] {
+    private func results(of job: inout OrderJob) async throws(RequestFailure) -> [OrderReport.Result] {
         let count = min(OrderJob.partSize, job.total - job.position)
         let (part, order) = (job.position / OrderJob.partSize, job.order(.numbers([])))
         let numbers: [TelephoneNumber]
@@ -197,13 +195,13 @@ struct JobRunner {
 
         // A lock takes its watch when its command is built. The watch collects nothing until it observes.
         let watch = RouteWatch(isCounting: job.countsRoutes)
-        return try await RouteWatch.$current.binding(watch) { () async throws(OrderError) in
+        return try await RouteWatch.$current.binding(watch) { () async throws(RequestFailure) in
             try await decide(numbers, of: order, in: &job, watch)
         }
     }
 
     private func decide(_ numbers: [TelephoneNumber], of order: Order, in job: inout OrderJob, _ watch: RouteWatch)
-        async throws(OrderError) -> [OrderReport.Result]
+        async throws(RequestFailure) -> [OrderReport.Result]
     {
         try await orders.deciding(order, numbers, job.request) { listed in
             var items = listed

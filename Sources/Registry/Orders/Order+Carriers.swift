@@ -19,13 +19,13 @@ extension Order {
     }
 
     /// Returns the order for the carriers of the caller's company, unless it names a carrier or its numbers.
-    func limited(toCompanyOf caller: Caller) throws(OrderError) -> Order {
+    func limited(toCompanyOf caller: Caller) throws(RequestFailure) -> Order {
         guard caller.role == .systemAdministrator, ocn == nil, carriers == nil, spansCarriers,
             let own = caller.boundary?.ownCarriers
         else { return self }
         guard !own.isEmpty || selection.followsRelease else {
             let rule = "is required, because your company has no carrier of its own"
-            throw .refused(.field(FieldError(field: "ocn", value: "", rule: rule)))
+            throw .rejected(.field(FieldError(field: "ocn", value: "", rule: rule)))
         }
         var order = self
         order.carriers = Set(own)

@@ -1,4 +1,5 @@
 import Numbering
+import Replication
 
 /// A bulk operation on many numbers.
 public struct Order: Sendable {
@@ -127,16 +128,11 @@ public struct OrderReport: Sendable {
     }
 }
 
-/// Why an order as a whole was refused.
-public enum OrderError: Error, Hashable, Sendable {
-    case refused(Refusal)
-    /// The order has more numbers than allowed.
-    case tooLarge(count: Int, limit: Int)
-    /// The outcome is unknown. Retry with the same request ID.
-    case unknown
-    case unavailable
-    /// The node is too busy to start the order.
-    case overloaded
+extension RequestFailure {
+    /// An order reports a lack of quorum, whatever kept this node from storing its job or plan.
+    var ofOrder: RequestFailure {
+        if case .unavailable = self { .unavailable(.noQuorum) } else { self }
+    }
 }
 
 extension Order.Selection {

@@ -24,15 +24,14 @@ struct OrderVerdict {
 
     /// Stores a state unless there is a verdict already, and returns the state that applies. `nil` only reads.
     @discardableResult
-    func propose(_ state: State?) async throws(OrderError) -> State? {
-        let change = Change(remembered: nil) { base in
-            base == nil || base?.content == State.open.content && state != .open ? state?.content : nil
-        }
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)):
-            return [State.open, .kept, .undone].first { $0.content == accepted.version.content }
-        case .unchanged(nil): return nil
-        case .refused, .unknown: throw state ?? .open == .open ? .unavailable : .unknown
+    func propose(_ state: State?) async throws(RequestFailure) -> State? {
+        do throws(RequestFailure) {
+            let stored = try await records.update(key) { base in
+                base == nil || base?.content == State.open.content && state != .open ? state?.content : nil
+            }
+            return [State.open, .kept, .undone].first { $0.content == stored.version?.content }
+        } catch {
+            throw state ?? .open == .open ? .unavailable(.noQuorum) : .unknown
         }
     }
 }

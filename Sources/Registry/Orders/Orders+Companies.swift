@@ -4,14 +4,14 @@ import Paxos
 /// Decides which member company's nodes read and run a job.
 extension Orders {
     /// Has a new job sealed if it needs private data, or refuses it if this node lacks a key for that.
-    func keepPrivate(_ job: inout OrderJob) throws(OrderError) {
+    func keepPrivate(_ job: inout OrderJob) throws(RequestFailure) {
         guard job.touchesPrivateData, case let holders = keyHolders(of: job), !holders.isEmpty else { return }
         if let other = holders.first(where: { !records.keyring.has($0.key) }) {
-            throw .refused(.sealed(company: other.company))
+            throw .rejected(.sealed(company: other.company))
         }
         job.company = holders[0].company
         guard job.content.count + JobSummary(job).content.count <= SealedJob.byteLimit else {
-            throw .refused(
+            throw .rejected(
                 .field(FieldError(field: "fields", value: "", rule: "are too long for one job; set fewer at a time"))
             )
         }

@@ -15,7 +15,7 @@ extension Orders {
         of job: OrderJob,
         _ query: HoldingsQuery,
         isNew: Bool = false
-    ) async throws(OrderError) -> [TelephoneNumber] {
+    ) async throws(RequestFailure) -> [TelephoneNumber] {
         if let written = try await writtenPart(part, of: job) { return written }
         var query = job.resolved(query)
         let findsFreed = job.operation == .reclaim && query.state == nil
@@ -23,21 +23,20 @@ extension Orders {
         if query.ocn == nil, let release = query.release {
             query.release?.formerCarrier = await carrier(of: release, job.caller)
         }
-        if query.custom != nil || query.release != nil,
-            let refusal = await numbers.refusalOfSearch(&query, caller: job.caller)
-        {
-            throw .refused(refusal)
+        if query.custom != nil || query.release != nil {
+            try refuse(await numbers.refusalOfSearch(&query, caller: job.caller))
         }
         if part > 0 {
-            guard let last = try await writtenPart(part - 1, of: job)?.last else { throw .unavailable }
+            guard let last = try await writtenPart(part - 1, of: job)?.last else { throw .unavailable(.noQuorum) }
             query.after = HoldingsCursor(number: last)
         }
         // The filters are applied to the local replica. Each command checks again whose number it is.
         var found: [TelephoneNumber] = []
         while found.count < OrderJob.partSize {
             query.limit = OrderJob.partSize - found.count
-            let answer = await numbers.list(query, caller: job.caller)
-            guard case .done(let page, _) = answer else { throw answer.refusal.map(OrderError.refused) ?? .unavailable }
+            let answer = await Answer.of { try await numbers.list(query, caller: job.caller) }
+            try refuse(answer.refusal)
+            guard let page = answer.value else { throw .unavailable(.noQuorum) }
             for record in page.items.map(\.record) {
                 if !isNew, try await !matched(record, query, at: job.createdAt) { continue }
                 found.append(record.number)
@@ -47,42 +46,38 @@ extension Orders {
         }
         // The job already records the request, so the plan needs no digest.
         let content = OrderPlan(digest: 0, numbers: found).content
-        let change = Change(remembered: nil) { base in base == nil ? content : nil }
         let key = OrderPlan.key(job.request, part: part + 1)
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
         // If another node wrote the plan first, use the numbers in that node's plan.
-        case .chosen(let accepted), .unchanged(.some(let accepted)): return try Self.numbers(accepted)
-        case .unchanged(nil), .unknown, .refused: throw .unavailable
-        }
+        guard let version = try? await records.writeOnce(key, content) else { throw .unavailable(.noQuorum) }
+        return try Self.numbers(version)
     }
 
-    private func matched(_ record: NumberRecord, _ query: HoldingsQuery, at time: Timestamp) async throws(OrderError)
-        -> Bool
+    private func matched(_ record: NumberRecord, _ query: HoldingsQuery, at time: Timestamp)
+        async throws(RequestFailure) -> Bool
     {
         guard record.updatedAt > time else { return true }
-        switch await numbers.standing(at: time, of: RegisterKeys.key(record.number)) {
-        case .done(let past, _):
-            return past.record.gusi == record.gusi && query.admits(past.record, at: time)
-                && (!query.lacksRoute || numbers.routes.lacksRoute(past.record))
-        case .rejected: return false
-        case .unknown, .unavailable, .unreadable: throw .unavailable
+        do throws(RequestFailure) {
+            let past = try await numbers.standing(at: time, of: RegisterKeys.key(record.number)).record
+            return past.gusi == record.gusi && query.admits(past, at: time)
+                && (!query.lacksRoute || numbers.routes.lacksRoute(past))
+        } catch {
+            guard case .rejected = error else { throw .unavailable(.noQuorum) }
+            return false
         }
     }
 
     /// Returns the numbers in one part of a job from a quorum read, or `nil` if they have not been stored yet.
     ///
     /// - Throws: An error if too few nodes are reachable.
-    func writtenPart(_ part: Int, of job: OrderJob) async throws(OrderError) -> [TelephoneNumber]? {
+    func writtenPart(_ part: Int, of job: OrderJob) async throws(RequestFailure) -> [TelephoneNumber]? {
         let key = OrderPlan.key(job.request, part: part + 1)
-        switch await records.registers.read(key, timeout: records.limits.commandTimeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)): return try Self.numbers(accepted)
-        case .unchanged(nil): return nil
-        case .unknown, .refused: throw .unavailable
-        }
+        let outcome = await records.registers.read(key, timeout: records.limits.commandTimeout)
+        guard let version = try outcome.agreedVersion() else { return nil }
+        return try Self.numbers(version)
     }
 
-    private static func numbers(_ accepted: Accepted) throws(OrderError) -> [TelephoneNumber] {
-        guard let plan = OrderPlan(content: accepted.version.content) else { throw .unavailable }
+    private static func numbers(_ version: Version) throws(RequestFailure) -> [TelephoneNumber] {
+        guard let plan = OrderPlan(content: version.content) else { throw .unavailable(.noQuorum) }
         return plan.numbers
     }
 }

@@ -57,7 +57,7 @@ extension Orders {
         let wanted = items.indices.filter { items[$0].usesQuota }
         guard let first = wanted.first, let ocn = items[first].countedFor else { return items }
         var items = items
-        guard case .done(let taken, _) = await numbers.charge(wanted.count, to: ocn, inTrialAfter: spent) else {
+        guard let taken = try? await numbers.charge(wanted.count, to: ocn, inTrialAfter: spent) else {
             for place in wanted { (items[place].isUnavailable, items[place].countedFor) = (true, nil) }
             return items
         }
@@ -65,9 +65,9 @@ extension Orders {
         let excess = wanted.dropFirst(taken)
         for (place, answer) in zip(excess, await records.dryRun(excess.map { items[$0].command })) {
             switch answer {
-            case .done(_, isReplay: true): break
-            case .done, .rejected: items[place].refusal = numbers.quota.refusal
-            case .unknown, .unavailable, .unreadable: items[place].isUnavailable = true
+            case .success(let entry) where entry.isReplay: break
+            case .success, .failure(.rejected): items[place].refusal = numbers.quota.refusal
+            case .failure: items[place].isUnavailable = true
             }
             items[place].countedFor = nil
         }
@@ -89,16 +89,16 @@ extension Orders {
         _ list: [TelephoneNumber],
         _ request: RegistryRequest,
         _ work: ([Item]) async -> Value
-    ) async throws(OrderError) -> Value {
+    ) async throws(RequestFailure) -> Value {
         let (claims, ocn) = (order.operation == .allocate ? list : [], order.ocn ?? request.caller.ocn)
         let doubts = numbers.doubts(
             about: claims.lazy.map { ($0, ocn) },
             order.changes.alternativeProvider.map { [$0] } ?? []
         )
-        return try await records.deciding(confirming: doubts) { () async throws(OrderError) in
+        return try await records.deciding(confirming: doubts) { () async throws(RequestFailure) in
             var items = try await items(order, list, request)
             if let ocn = order.ocn, order.operation != .allocate, request.caller.role == .systemAdministrator {
-                guard await records.ocn(ocn) != nil else { throw .refused(.ocnUnknown(ocn)) }
+                guard await records.ocn(ocn) != nil else { throw .rejected(.ocnUnknown(ocn)) }
                 for index in items.indices { items[index].require(ocn, at: records.now) }
             }
             if let carriers = order.carriers {
@@ -109,24 +109,20 @@ extension Orders {
     }
 
     /// Returns an order's fields, with its postal code located and its customer resolved.
-    func changes(of order: Order, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(OrderError)
+    func changes(of order: Order, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(RequestFailure)
         -> NumberChanges
     {
         let (changes, ocn) = (
             await numbers.located(order.changes, for: list), request.caller.customerDirectory(for: order.ocn)
         )
-        do throws(Refusal) {
-            return try await numbers.customers.naming(changes, at: ocn, for: list, request)
-        } catch {
-            throw .refused(error)
-        }
+        return try await requesting { try await numbers.customers.naming(changes, at: ocn, for: list, request) }
     }
 
     private func items(
         _ order: Order,
         _ numbers: [TelephoneNumber],
         _ request: RegistryRequest
-    ) async throws(OrderError) -> [Item] {
+    ) async throws(RequestFailure) -> [Item] {
         let context = records.context(request)
         var order = order
         if order.operation == .allocate { _ = try holder(order, request) }
@@ -155,7 +151,7 @@ extension Orders {
         case .reclaim:
             let (ocn, isTrial) = (order.ocn ?? request.caller.ocn, order.isDryRun || records.isDryRun)
             let reclaims = Reclaims(numbers: self.numbers, context: context, ocn: ocn, isTrial: isTrial)
-            guard let commands = try? await reclaims.commands(for: numbers) else { throw .unavailable }
+            guard let commands = try? await reclaims.commands(for: numbers) else { throw .unavailable(.noQuorum) }
             return zip(numbers, commands).map { Item(number: $0, command: $1) }
         }
     }

@@ -7,30 +7,28 @@ extension Orders {
     /// Submits an order as a background job and starts it.
     ///
     /// Submitting the same order with the same request ID on any node returns the existing job's progress.
-    public func submit(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderJob {
+    public func submit(_ order: Order, _ request: RegistryRequest) async throws(RequestFailure) -> OrderJob {
         var job = try job(order.limited(toCompanyOf: request.caller), request)
         try keepPrivate(&job)
         let key = ownKey(ofJob: request.id, request.caller)
-        do throws(OrderError) {
+        do throws(RequestFailure) {
             try await resolve(order, in: &job)
         } catch {
             // A retry gets its job even if the customer is gone by now.
             guard await latest(key) != nil else { throw error }
         }
-        let content = job.content
-        let change = Change(remembered: nil) { base in base == nil ? content : nil }
-        let known: OrderJob
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)):
-            if accepted.version.content == Redaction.erasedContent { throw .refused(.requestIDReused(.allocateNumber)) }
-            guard let found = OrderJob(content: accepted.version.content) else {
-                throw refusal(ofSealed: accepted.version).map(OrderError.refused) ?? .unavailable
-            }
-            known = found
-        case .unchanged(nil), .unknown: throw .unknown
-        case .refused: throw .unavailable
+        let version: Version
+        do throws(RequestFailure) {
+            version = try await records.writeOnce(key, job.content)
+        } catch {
+            throw error.ofOrder
         }
-        guard known.isSameOrder(as: job) else { throw .refused(.requestIDReused(.allocateNumber)) }
+        if version.content == Redaction.erasedContent { throw .rejected(.requestIDReused(.allocateNumber)) }
+        guard let known = OrderJob(content: version.content) else {
+            try refuse(refusal(ofSealed: version))
+            throw .unavailable(.noQuorum)
+        }
+        guard known.isSameOrder(as: job) else { throw .rejected(.requestIDReused(.allocateNumber)) }
         if case .holdings(let query) = known.selection, known.step == .listing {
             // What the caller does after the response must not change the selection. The job lists any further numbers.
             for part in 0..<max(1, records.limits.orderSize / OrderJob.partSize) {
@@ -43,28 +41,28 @@ extension Orders {
     }
 
     /// Finds the customers that an order names, and refuses it if it has a problem that would affect every number.
-    private func resolve(_ order: Order, in job: inout OrderJob) async throws(OrderError) {
+    private func resolve(_ order: Order, in job: inout OrderJob) async throws(RequestFailure) {
         if case .id(let id) = try await changes(of: order, [], job.request).customer { job.newCustomer = id }
         guard case .holdings(var query) = job.selection else { return }
-        if let refusal = await numbers.refusalOfSearch(&query, caller: job.caller) { throw .refused(refusal) }
+        try refuse(await numbers.refusalOfSearch(&query, caller: job.caller))
         if let release = query.release { try await requireEnd(of: release, job.caller) }
         guard case .id(let id) = query.customer else { return }
         // A removed customer can still be selected. A carrier learns nothing about the customers of others.
         guard job.caller.carrier ?? id.ocn == id.ocn, await latest(RegisterKeys.key(id)) != nil else {
-            throw .refused(.field(FieldError(field: "customer", value: "\(id)", rule: "is not the ID of a customer")))
+            throw .rejected(.field(FieldError(field: "customer", value: "\(id)", rule: "is not the ID of a customer")))
         }
         job.selectedCustomer = id
     }
 
     /// A job lists its numbers once, from the local replica, which must therefore have all of a release.
-    private func requireEnd(of release: ReleaseFilter, _ caller: Caller) async throws(OrderError) {
+    private func requireEnd(of release: ReleaseFilter, _ caller: Caller) async throws(RequestFailure) {
         if let job = await latest(ownKey(ofJob: release.id, caller)), JobSummary(content: job.content) != nil,
             records.endedJob(job) == nil
         {
-            throw .refused(.notYet("releasedBy", "names a job that is still running; cancel it or wait until it ends"))
+            throw .rejected(.notYet("releasedBy", "names a job that is still running; cancel it or wait until it ends"))
         }
         guard await records.registers.catchUpWithMajority(timeout: records.limits.commandTimeout) else {
-            throw .unavailable
+            throw .unavailable(.noQuorum)
         }
     }
 
@@ -87,8 +85,8 @@ extension Orders {
         }
     }
 
-    private func job(_ order: Order, _ request: RegistryRequest) throws(OrderError) -> OrderJob {
-        if let error = order.flaw { throw .refused(.field(error)) }
+    private func job(_ order: Order, _ request: RegistryRequest) throws(RequestFailure) -> OrderJob {
+        if let error = order.flaw { throw .rejected(.field(error)) }
         let selection: OrderJob.Selection
         let total: Int
         switch order.selection {
@@ -97,32 +95,32 @@ extension Orders {
             (selection, total) = (.range(first: block.numbers.lowerBound), block.size)
         case .matching(let query, _) where query.isConsecutive:
             let rule = "must be at most \(AvailableQuery.longestRun) numbers, and cannot be ordered as a background job"
-            throw .refused(.field(FieldError(field: "consecutive", value: "", rule: rule)))
+            throw .rejected(.field(FieldError(field: "consecutive", value: "", rule: rule)))
         case .matching(var query, let count):
             query.cursor = nil
             query.ocn = nil
             query.limit = OrderJob.partSize
             (selection, total) = (.matching(query), count)
         case .holdings(var query):
-            if query.range != nil, let refusal = records.upgradeNeeded(for: .fifth) { throw .refused(refusal) }
+            if query.range != nil { try refuse(records.upgradeNeeded(for: .fifth)) }
             query.after = nil
             query.limit = OrderJob.partSize
             query.isByNumber = true
             if request.caller.role == .systemAdministrator, let ocn = order.ocn {
                 guard query.ocn ?? ocn == ocn else {
-                    throw .refused(
+                    throw .rejected(
                         .field(FieldError(field: "ocn", value: "\(ocn)", rule: "must be the same as where.ocn"))
                     )
                 }
                 query.ocn = ocn
             }
-            if let refusal = numbers.refusalOfListing(&query, caller: request.caller) { throw .refused(refusal) }
+            try refuse(numbers.refusalOfListing(&query, caller: request.caller))
             (selection, total) = (.holdings(query), records.limits.jobSize)
         case .numbers(let numbers): throw .tooLarge(count: numbers.count, limit: records.limits.orderSize)
         }
         guard total <= records.limits.jobSize else { throw .tooLarge(count: total, limit: records.limits.jobSize) }
         if case .range(let first) = selection, first.advanced(by: total - 1) == nil {
-            throw .refused(
+            throw .rejected(
                 .field(
                     FieldError(
                         field: "range",
@@ -135,7 +133,7 @@ extension Orders {
         switch order.operation {
         case .allocate: _ = try holder(order, request)
         case .release, .update, .lock, .unlock, .suspend, .resume, .reclaim:
-            if let denial = denial(of: order, to: request.caller) { throw .refused(denial) }
+            try refuse(denial(of: order, to: request.caller))
         }
         return OrderJob(
             order,
@@ -157,13 +155,15 @@ extension Orders {
     /// Returns a job of the caller's carrier. A system administrator can see the progress of any job that it oversees.
     ///
     /// If the node that runs the job has not sent a heartbeat for a while, this node continues the job.
-    public func job(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
-        await key(ofJob: id, caller).flatMap { shown(await latest($0), at: $0, to: caller) }
+    public func job(_ id: RequestID, caller: Caller) async throws(RequestFailure) -> OrderJob {
+        let key = try await key(ofJob: id, caller)
+        return try shown(await latest(key), at: key, to: caller)
     }
 
     /// Asks the node that is running a job to stop. The job stops between two parts.
-    public func cancel(_ id: RequestID, caller: Caller) async -> Answer<OrderJob> {
-        let change = Change(remembered: nil) { base in
+    public func cancel(_ id: RequestID, caller: Caller) async throws(RequestFailure) -> OrderJob {
+        let key = try await key(ofJob: id, caller)
+        let stored = try await records.update(key) { base in
             guard let base, var job = OrderJob(content: base.content), !job.step.isEnd, !job.isCancelled,
                 Self.denial(of: job, to: caller) == nil
             else { return nil }
@@ -171,25 +171,19 @@ extension Orders {
             if job.caller.principal != caller.principal { job.problem = "A system administrator canceled the job." }
             return job.content
         }
-        return await key(ofJob: id, caller).flatMap { key in
-            switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-            case .chosen(let accepted): shown(accepted.version, at: key, to: caller)
-            case .unchanged(let accepted): shown(accepted?.version, at: key, to: caller)
-            case .unknown: .unknown
-            case .refused(let reason): .unavailable(reason)
-            }
-        }
+        return try shown(stored.version, at: key, to: caller)
     }
 
-    private func shown(_ version: Version?, at key: RegisterKey, to caller: Caller) -> Answer<OrderJob> {
-        guard let version, version.content != Redaction.erasedContent else { return .rejected(.notFound) }
+    private func shown(_ version: Version?, at key: RegisterKey, to caller: Caller) throws(RequestFailure) -> OrderJob {
+        guard let version, version.content != Redaction.erasedContent else { throw .rejected(.notFound) }
         guard let job = OrderJob(content: version.content) else {
-            return refusal(ofSealed: version).map { .rejected($0) } ?? .unreadable
+            try refuse(refusal(ofSealed: version))
+            throw .unreadable
         }
-        if let denial = Self.denial(of: job, to: caller) { return .rejected(denial) }
+        try refuse(Self.denial(of: job, to: caller))
         ensureRunning(key, job)
         let isForeign = caller.role == .systemAdministrator && job.caller.principal != caller.principal
-        return .done(isForeign ? job.foreign(key) : job, isReplay: false)
+        return isForeign ? job.foreign(key) : job
     }
 
     /// Returns the unfinished jobs of others that a system administrator can cancel, from the local replica.
@@ -216,16 +210,16 @@ extension Orders {
     }
 
     /// A system administrator can name another's job by its key, or by its ID while no other running job has that ID.
-    private func key(ofJob id: RequestID, _ caller: Caller) async -> Answer<RegisterKey> {
+    private func key(ofJob id: RequestID, _ caller: Caller) async throws(RequestFailure) -> RegisterKey {
         let own = ownKey(ofJob: id, caller)
-        guard caller.role == .systemAdministrator, await latest(own) == nil else { return .done(own, isReplay: false) }
+        guard caller.role == .systemAdministrator, await latest(own) == nil else { return own }
         if let key = RegisterKey(checking: id.text), let job = local(key), !isHidden(job, from: caller) {
-            return .done(key, isReplay: false)
+            return key
         }
         let found = await foreignJobs(for: caller).filter { $0.job.requestID == id }
-        guard found.count > 1 else { return .done(found.first?.key ?? own, isReplay: false) }
+        guard found.count > 1 else { return found.first?.key ?? own }
         let rule = "belongs to several running jobs; use the ID that the list of jobs shows"
-        return .rejected(.field(FieldError(field: "id", value: id.text, rule: rule)))
+        throw .rejected(.field(FieldError(field: "id", value: id.text, rule: rule)))
     }
 
     /// An API key may view or cancel a job only if the key's scopes include the job's operation.

@@ -7,12 +7,10 @@ import Synchronization
 extension Orders {
     /// Lists the jobs of the caller's carrier from the local replica, newest first. A system administrator's first page
     /// starts with everybody else's running jobs.
-    public func list(after cursor: String?, limit: Int, withPreviews: Bool = true, caller: Caller) async -> Answer<
-        Page<JobSummary, String>
-    > {
-        if let denial = records.denial(of: .importNumbers, caller: caller, resource: .init(ocn: caller.ocn)) {
-            return .rejected(denial)
-        }
+    public func list(after cursor: String?, limit: Int, withPreviews: Bool = true, caller: Caller)
+        async throws(RequestFailure) -> Page<JobSummary, String>
+    {
+        try records.authorize(.importNumbers, caller: caller, resource: .init(ocn: caller.ocn))
         let prefix = RegistryIndex.jobs(of: JobSummary.owner(caller))
         let limit = max(1, min(limit, records.limits.pageSize))
         let after = cursor.map { prefix + $0.utf8 }
@@ -26,7 +24,7 @@ extension Orders {
         }
         let next = rows.count > limit ? String(decoding: rows[limit - 1].dropFirst(prefix.count), as: UTF8.self) : nil
         let others = cursor == nil ? await foreignJobs(for: caller).map { JobSummary($0.job.foreign($0.key)) } : []
-        return .done(Page(items: others + jobs, next: next, asOf: records.now), isReplay: false)
+        return Page(items: others + jobs, next: next, asOf: records.now)
     }
 
     /// Counts the jobs of the caller's carrier, without previews.
@@ -114,12 +112,11 @@ extension Orders {
     private func write(_ job: JobSummary, merge: @escaping @Sendable (JobSummary) -> JobSummary) async {
         // An older node would not erase the summary together with its author's account.
         guard !records.isDryRun, records.upgradeNeeded(for: .third) == nil else { return }
-        let change = Change(remembered: nil) { base in
+        _ = try? await records.update(job.key) { base in
             guard let base else { return job.content }
             guard let known = JobSummary(content: base.content) else { return nil }
             let merged = merge(known)
             return merged == known ? nil : merged.content
         }
-        _ = await records.registers.propose(job.key, change, timeout: records.limits.commandTimeout)
     }
 }

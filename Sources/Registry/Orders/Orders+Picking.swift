@@ -13,7 +13,7 @@ extension Orders {
     private static let pickingPages = 1_000
 
     func orderMatching(_ order: Order, _ query: AvailableQuery, count: Int, _ request: RegistryRequest, part: Int = 0)
-        async throws(OrderError) -> OrderReport
+        async throws(RequestFailure) -> OrderReport
     {
         var query = query
         let ocn = try holder(order, request)
@@ -75,12 +75,12 @@ extension Orders {
     /// Allocates the first available run, or the next one if another caller takes one of its numbers first. A run is given
     /// up before the next one is added to the plan, so a retry continues with the last.
     func orderRun(_ order: Order, _ query: AvailableQuery, count: Int, _ request: RegistryRequest)
-        async throws(OrderError) -> OrderReport
+        async throws(RequestFailure) -> OrderReport
     {
         var query = query
         let ocn = try holder(order, request)
         (query.ocn, query.limit) = (ocn, count)
-        if let error = query.flaw { throw .refused(.field(error)) }
+        if let error = query.flaw { throw .rejected(.field(error)) }
 
         var digest = RequestDigest()
         digest.combine("\(ocn) \(count) \(query.place) \(query.pattern) consecutive")
@@ -111,18 +111,18 @@ extension Orders {
         }
         guard let report else {
             let rule = "is more numbers in a row than the search found. Order fewer numbers, or widen the search"
-            throw .refused(.field(FieldError(field: "count", value: "\(count)", rule: rule)))
+            throw .rejected(.field(FieldError(field: "count", value: "\(count)", rule: rule)))
         }
         return report
     }
 
     private func allocate(_ picked: [TelephoneNumber], for order: Order, _ request: RegistryRequest)
-        async throws(OrderError) -> [OrderReport.Result]
+        async throws(RequestFailure) -> [OrderReport.Result]
     {
         let results = try await deciding(order, picked, request, decide)
         // Reusing a request ID with different fields must not allocate a second set of numbers.
         for case .rejected(.requestIDReused(let operation)) in results.map(\.outcome) {
-            throw .refused(.requestIDReused(operation))
+            throw .rejected(.requestIDReused(operation))
         }
         return results
     }
@@ -135,7 +135,7 @@ extension Orders {
         besides tried: Set<TelephoneNumber> = [],
         noting own: inout [TelephoneNumber],
         _ request: RegistryRequest
-    ) async throws(OrderError) -> [OrderReport.Result] {
+    ) async throws(RequestFailure) -> [OrderReport.Result] {
         var (excluded, trial) = (tried, [OrderReport.Result]())
         for _ in 0..<Self.pickingRounds {
             // Each round picks all numbers again.
@@ -227,7 +227,7 @@ extension Orders {
         _ request: RegistryRequest,
         part: Int,
         picking: () async -> [TelephoneNumber]
-    ) async throws(OrderError) -> OrderPlan {
+    ) async throws(RequestFailure) -> OrderPlan {
         let key = planKey(request, part: part)
         var longer = plan
         if knownPlan(request, part: part).map({ $0.numbers.count <= plan.numbers.count }) ?? true {
@@ -235,22 +235,19 @@ extension Orders {
         }
         let content = longer == plan ? nil : longer.content
         let length = plan.numbers.count
-        let change = Change(remembered: nil) { base in
-            guard let base else { return length == 0 ? content : nil }
-            guard let current = OrderPlan(content: base.content), current.numbers.count == length else { return nil }
-            return content
+        let version: Version?
+        do throws(RequestFailure) {
+            version = try await records.update(key) { base in
+                guard let base else { return length == 0 ? content : nil }
+                return OrderPlan(content: base.content)?.numbers.count == length ? content : nil
+            }.version
+        } catch {
+            throw error.ofOrder
         }
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)):
-            guard let chosen = OrderPlan(content: accepted.version.content) else { throw .unavailable }
-            guard chosen.digest == plan.digest else { throw .refused(.requestIDReused(.allocateNumber)) }
-            return chosen
-        case .unchanged(nil):
-            return plan
-        case .unknown:
-            throw .unknown
-        case .refused: throw .unavailable
-        }
+        guard let version else { return plan }
+        guard let chosen = OrderPlan(content: version.content) else { throw .unavailable(.noQuorum) }
+        guard chosen.digest == plan.digest else { throw .rejected(.requestIDReused(.allocateNumber)) }
+        return chosen
     }
 }
 

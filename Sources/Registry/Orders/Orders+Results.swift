@@ -5,17 +5,14 @@ import Wire
 
 /// Stores and reads the results of jobs.
 extension Orders {
-    func store(_ results: [OrderReport.Result], of job: OrderJob) async throws(OrderError) {
+    func store(_ results: [OrderReport.Result], of job: OrderJob) async throws(RequestFailure) {
         let new = JobResults(step: job.step, results: results)
-        let change = Change(remembered: nil) { base in
+        let key = JobResults.key(job, part: job.position / OrderJob.partSize)
+        let stored = try? await records.update(key) { base in
             let content = new.following(base.flatMap { JobResults(content: $0.content) })?.content
             return content.flatMap { $0.count <= RecordCodec.byteLimit ? $0 : nil }
         }
-        let key = JobResults.key(job, part: job.position / OrderJob.partSize)
-        switch await records.registers.propose(key, change, timeout: records.limits.commandTimeout) {
-        case .chosen, .unchanged: break
-        case .unknown, .refused: throw .unavailable
-        }
+        guard stored != nil else { throw .unavailable(.noQuorum) }
     }
 
     private func stored(_ job: OrderJob, from first: Int, count: Int) async -> [OrderReport.Result]? {

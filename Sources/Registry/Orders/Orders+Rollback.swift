@@ -1,5 +1,6 @@
 import Numbering
 import Paxos
+import Replication
 import Wire
 
 /// Takes back what an all-or-nothing order has allocated, if it has lost a race after its check.
@@ -13,14 +14,14 @@ extension Orders {
         _ order: Order,
         _ request: RegistryRequest
     )
-        async throws(OrderError) -> OrderReport
+        async throws(RequestFailure) -> OrderReport
     {
         let hits = results.filter { !$0.outcome.isRejected }
         guard !hits.isEmpty else { return OrderReport(state: .notDone, results: results) }
         let isComplete = hits.count >= count
         // Only a refusal is a reason to take anything back.
         if isComplete, !hits.allSatisfy(\.isDone) {
-            throw hits.allSatisfy { $0.outcome == .unavailable } ? .unavailable : .unknown
+            throw hits.allSatisfy { $0.outcome == .unavailable } ? .unavailable(.noQuorum) : .unknown
         }
         let isKept =
             (isComplete || hits.contains { isLongAllocated($0, before: start) })
@@ -41,7 +42,7 @@ extension Orders {
     }
 
     /// Reports on an order that has succeeded, without writing. Returns `nil` if none of its numbers remembers it.
-    func replay(_ order: Order, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(OrderError)
+    func replay(_ order: Order, _ list: [TelephoneNumber], _ request: RegistryRequest) async throws(RequestFailure)
         -> OrderReport?
     {
         let results = try await deciding(order, list, request) { items in
@@ -97,9 +98,9 @@ extension Orders {
         var ready: [(number: TelephoneNumber, command: Command<NumberRecord>)] = []
         for (index, number) in list.enumerated() where trial[index].refusal == nil {
             outcomes[number] = .unknown
-            guard case .done(let record?, let isReplay) = trial[index] else { continue }
+            guard let entry = trial[index].value else { continue }
             var undo = undos[index]
-            if !isReplay, let version = undo.allocatedVersion(of: record), version > 1 {
+            if !entry.isReplay, let version = undo.allocatedVersion(of: entry.record), version > 1 {
                 let earlier = await records.registers.history(RegisterKeys.key(number), version - 1...version - 1)
                 undo.former = earlier.first.flatMap { NumberRecord(content: $0.content) }
                 // The missing version may be a reservation.
@@ -111,10 +112,10 @@ extension Orders {
         var refund = 0
         for (number, answer) in zip(ready.map(\.number), await records.run(ready.map(\.command))) {
             if answer.refusal != nil { outcomes[number] = nil }
-            guard case .done(let entry, let isReplay) = answer else { continue }
+            guard let entry = answer.value else { continue }
             outcomes[number] = .released
             let isCounted = numbers.usesQuota(numbers.facts(about: number, knowing: &facts), request.caller)
-            if isCounted, !isReplay, entry.record.state == .available { refund += 1 }
+            if isCounted, !entry.isReplay, entry.record.state == .available { refund += 1 }
         }
         if let ocn = order.ocn ?? request.caller.ocn { await numbers.refund(refund, to: ocn) }
         return outcomes

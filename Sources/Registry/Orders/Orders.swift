@@ -24,8 +24,8 @@ public final class Orders: Sendable {
     ///
     /// Each number is decided independently, so some can succeed while others fail. A retry with the same request ID
     /// returns the same result, because each number's record stores the request ID.
-    public func place(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderReport {
-        if let error = order.flaw { throw .refused(.field(error)) }
+    public func place(_ order: Order, _ request: RegistryRequest) async throws(RequestFailure) -> OrderReport {
+        if let error = order.flaw { throw .rejected(.field(error)) }
         var report = try await run(order.limited(toCompanyOf: request.caller), request)
         if order.isDryRun || records.isDryRun {
             report.carriers = carriers(changedIn: report.results, by: request.caller)
@@ -34,7 +34,7 @@ public final class Orders: Sendable {
         return report
     }
 
-    private func run(_ order: Order, _ request: RegistryRequest) async throws(OrderError) -> OrderReport {
+    private func run(_ order: Order, _ request: RegistryRequest) async throws(RequestFailure) -> OrderReport {
         switch order.selection {
         case .numbers(let numbers):
             return try await carryOut(order, numbers.isAscending ? numbers : numbers.withoutRepeats, request)
@@ -52,7 +52,7 @@ public final class Orders: Sendable {
             let numbers = (range.lowerBound.value...range.upperBound.value).compactMap { TelephoneNumber(value: $0) }
             return try await carryOut(order, numbers, request)
         case .holdings:
-            throw .refused(
+            throw .rejected(
                 .field(FieldError(field: "job", value: "", rule: "must be true when selecting numbers by filter"))
             )
         case .matching(let query, let count) where query.isConsecutive:
@@ -66,16 +66,14 @@ public final class Orders: Sendable {
     /// The most numbers that `place` works on for an order.
     package func weight(of order: Order) -> Int { min(order.selection.count ?? 0, records.limits.orderSize) }
 
-    private func check(_ count: Int) throws(OrderError) {
+    private func check(_ count: Int) throws(RequestFailure) {
         guard count <= records.limits.orderSize else { throw .tooLarge(count: count, limit: records.limits.orderSize) }
     }
 
     /// Returns the carrier that an allocation is for, if the caller may allocate to it.
-    func holder(_ order: Order, _ request: RegistryRequest) throws(OrderError) -> OCN {
-        guard let ocn = order.ocn ?? request.caller.ocn else { throw .refused(.field(.missingOCN)) }
-        if let denial = records.denial(of: .allocateNumber, caller: request.caller, resource: .init(ocn: ocn)) {
-            throw .refused(denial)
-        }
+    func holder(_ order: Order, _ request: RegistryRequest) throws(RequestFailure) -> OCN {
+        guard let ocn = order.ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
+        try records.authorize(.allocateNumber, caller: request.caller, resource: .init(ocn: ocn))
         return ocn
     }
 
@@ -85,7 +83,7 @@ public final class Orders: Sendable {
         _ order: Order,
         _ numbers: [TelephoneNumber],
         _ request: RegistryRequest
-    ) async throws(OrderError) -> OrderReport {
+    ) async throws(RequestFailure) -> OrderReport {
         try check(numbers.count)
         let verdict =
             order.isAllOrNothing && order.operation == .allocate ? OrderVerdict(on: numbers, request, in: records) : nil
@@ -132,10 +130,10 @@ public final class Orders: Sendable {
     static func outcome(_ answer: BulkAnswer<NumberRecord>) -> OrderReport.Outcome {
         switch answer {
         case .written(let version): .done(version: version)
-        case .other(.done(let entry, _)): .done(version: entry.version)
-        case .other(.rejected(let refusal)): .rejected(refusal)
-        case .other(.unknown): .unknown
-        case .other(.unavailable), .other(.unreadable): .unavailable
+        case .other(.success(let entry)): .done(version: entry.version)
+        case .other(.failure(.rejected(let refusal))): .rejected(refusal)
+        case .other(.failure(.unknown)): .unknown
+        case .other(.failure): .unavailable
         }
     }
 
@@ -150,10 +148,14 @@ public final class Orders: Sendable {
                 outcome = early
             } else {
                 switch answers.next() {
-                case .done(let record, _):
-                    return OrderReport.Result(number: item.number, outcome: .done(version: 0), carrier: record?.ocn)
-                case .rejected(let refusal): outcome = .rejected(refusal)
-                case .unknown, .unavailable, .unreadable, nil: outcome = .unavailable
+                case .success(let entry):
+                    return OrderReport.Result(
+                        number: item.number,
+                        outcome: .done(version: 0),
+                        carrier: entry.record.ocn
+                    )
+                case .failure(.rejected(let refusal)): outcome = .rejected(refusal)
+                case .failure, nil: outcome = .unavailable
                 }
             }
             return OrderReport.Result(number: item.number, outcome: outcome)

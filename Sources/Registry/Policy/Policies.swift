@@ -12,6 +12,8 @@ public struct PolicyReport: Sendable {
 
     /// The record's version, or 0 if there is none.
     public var version: UInt64 { record?.version ?? 0 }
+
+    package var isReplay: Bool { record?.isReplay ?? false }
 }
 
 /// Shows and changes the cluster's policy.
@@ -40,55 +42,55 @@ public final class Policies: Sendable {
     }
 
     /// Returns the latest policy, or this node's copy of it if no quorum is reachable.
-    public func show(to caller: Caller) async -> Answer<PolicyReport> {
-        if let denial = records.denial(of: .showCluster, caller: caller, resource: .common) { return .rejected(denial) }
+    public func show(to caller: Caller) async throws(RequestFailure) -> PolicyReport {
+        try records.authorize(.showCluster, caller: caller, resource: .common)
         if records.status.isQuorumReachable,
-            case .done(let latest?, _) = await records.latest(RegisterKeys.policy, as: PolicyRecord.self)
+            let latest = try? await records.latest(RegisterKeys.policy, as: PolicyRecord.self)
         {
             records.take(latest)
         }
-        return .done(report, isReplay: false)
+        return report
     }
 
     /// Changes the given settings on every node.
     ///
     /// The first change takes all other settings from the nodes' files, and is refused if the files disagree on one.
-    public func set(_ changes: [String: String], _ request: RegistryRequest) async -> Answer<PolicyReport> {
+    public func set(_ changes: [String: String], _ request: RegistryRequest) async throws(RequestFailure)
+        -> PolicyReport
+    {
+        try records.authorize(.managePolicy, caller: request.caller, resource: .common)
         // An older node would ignore the record and go on following its file.
-        if let refusal = records.denial(of: .managePolicy, caller: request.caller, resource: .common)
-            ?? records.upgradeNeeded(for: .third)
-        {
-            return .rejected(refusal)
-        }
+        try refuse(records.upgradeNeeded(for: .third))
         var changes = changes
-        do throws(FieldError) { try nameHomePlan(in: &changes) } catch { return .rejected(.field(error)) }
+        do throws(FieldError) { try nameHomePlan(in: &changes) } catch { throw .rejected(.field(error)) }
         var files: [UInt16: [String: String]] = [:]
         // If this node has missed the first change, the command finds the record and ignores the files.
         let (configured, record) = records.tables.policy.current
         if record == nil {
-            do { files = try await filesOfPeers().value() } catch { return Answer(error) }
+            files = try await filesOfPeers()
             files[records.node] = configured.settings
         }
         let set = SetPolicy(context: records.context(request), changes: changes, files: files)
-        return await .of { [changes] in
-            let isChanged = changes.keys.contains {
-                (try? PolicySetting.named($0))?.name == PolicySetting.approval.name
-            }
-            let companies = isChanged ? try await records.charter()?.companies.count ?? 0 : .max
-            let command = Command(key: RegisterKeys.policy, decide: set.decide).refusing { current, next in
-                let isTurnedOn = next.policy.requiresApproval && current?.policy.requiresApproval != true
-                return isTurnedOn && companies < Charter.fewestForApprovals ? Self.tooFewCompanies : nil
-            }
-            let answer = await records.run(command, orPropose: .updatePolicy(changes), request)
-            return answer.map { report($0.record.policy, $0) }
+        let isChanged = changes.keys.contains {
+            (try? PolicySetting.named($0))?.name == PolicySetting.approval.name
         }
+        let companies = isChanged ? try await records.charter()?.companies.count ?? 0 : .max
+        let command = Command(key: RegisterKeys.policy, decide: set.decide).refusing { current, next in
+            let isTurnedOn = next.policy.requiresApproval && current?.policy.requiresApproval != true
+            return isTurnedOn && companies < Charter.fewestForApprovals ? Self.tooFewCompanies : nil
+        }
+        let entry = try await records.run(command, orPropose: .updatePolicy(changes), request)
+        return report(entry.record.policy, entry)
     }
 
-    public func history(_ window: HistoryWindow = .first, caller: Caller) async -> Answer<TableHistory> {
+    public func history(_ window: HistoryWindow = .first, caller: Caller) async throws(RequestFailure) -> TableHistory {
         let reading = TableReading<PolicyRecord>(RegisterKeys.policy, .showCluster) { _ in .common }
-        let answer = await records.history(reading, window, caller)
-        guard answer.refusal == .notFound else { return answer }
-        return .done(TableHistory(entries: [], flaw: nil, next: nil, asOf: records.now), isReplay: false)
+        do throws(RequestFailure) {
+            return try await records.history(reading, window, caller)
+        } catch {
+            guard error.refusal == .notFound else { throw error }
+            return TableHistory(entries: [], flaw: nil, next: nil, asOf: records.now)
+        }
     }
 
     /// Replaces the home country with the letters of its plan, by which every release finds that plan.
@@ -118,25 +120,22 @@ public final class Policies: Sendable {
 
     /// Reads the other members' files from a quorum. A learner or a node that has never started has applied no rules
     /// yet, so it is left out if its file is unknown.
-    private func filesOfPeers() async -> Answer<[UInt16: [String: String]]> {
+    private func filesOfPeers() async throws(RequestFailure) -> [UInt16: [String: String]] {
         var files: [UInt16: [String: String]] = [:]
         for member in records.roster.members where member.node != records.registers.node {
             let key = RegisterKeys.key(node: member.node)
             for attempt in 1...Self.retries.attempts {
-                switch await records.registers.read(key, timeout: records.limits.commandTimeout) {
-                case .chosen(let accepted), .unchanged(let accepted?):
-                    files[member.node.rawValue] = NodeRecord(accepted.version, of: member)?.file?.policy
-                case .unchanged(nil): break
-                case .refused(let reason): return .unavailable(reason)
-                case .unknown: return .unavailable(.noQuorum)
+                let outcome = await records.registers.read(key, timeout: records.limits.commandTimeout)
+                if let version = try outcome.agreedVersion() {
+                    files[member.node.rawValue] = NodeRecord(version, of: member)?.file?.policy
                 }
                 let isRunning = member.isVoter && records.roster.programs.program(of: member.node) != nil
                 guard files[member.node.rawValue] == nil, isRunning else { break }
-                guard attempt < Self.retries.attempts else { return .unavailable(.overloaded) }
+                guard attempt < Self.retries.attempts else { throw .unavailable(.overloaded) }
                 // The node has just started, and is about to describe its file.
                 try? await Task.sleep(for: Self.retries.pause)
             }
         }
-        return .done(files, isReplay: false)
+        return files
     }
 }

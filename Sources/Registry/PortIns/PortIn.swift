@@ -37,7 +37,7 @@ package struct PortInPlan: Sendable {
         package internal(set) var losing: OCN?
         /// The portable numbers, in ascending order.
         package internal(set) var numbers: [TelephoneNumber]
-        package internal(set) var outcome = Answer.done(Stage.planned, isReplay: false)
+        package internal(set) var outcome: Answer<Stage> = .success(.planned)
         /// It is `nil` until the PIN of a single port has been tried, because a hold period is a secret.
         package internal(set) var dueAt: Timestamp?
         /// What follows if the losing carrier doesn't answer, unless there is a PIN.
@@ -57,9 +57,11 @@ package struct PortInPlan: Sendable {
         var outline: PortOrders.Outline?
         /// What an order's PIN covers. Placing the order takes no second hash.
         var verified: WantedNumbers?
+        /// Whether its port or order comes from an earlier attempt of the request.
+        var isReplay = false
 
         package var isOrder: Bool { orderRequest != nil }
-        package var stage: Stage? { try? outcome.value() }
+        package var stage: Stage? { outcome.value }
         package var isPlanned: Bool { if case .planned? = stage { true } else { false } }
         package var isPlaced: Bool { stage != nil && !isPlanned }
         package var hasWrongPIN: Bool { outcome.isWrongPIN }
@@ -71,6 +73,8 @@ package struct PortInPlan: Sendable {
     package internal(set) var obstacles: [TelephoneNumber: [Refusal]] = [:]
     /// The customer that the carrier doesn't have yet.
     package internal(set) var newCustomer: ListedCustomer?
+    /// Whether placing it found that an earlier attempt of the request had placed every group.
+    package internal(set) var isReplay = false
     var intake: CustomerIntake?
     let isSimple: Bool
 

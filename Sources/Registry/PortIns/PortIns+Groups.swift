@@ -124,9 +124,9 @@ extension PortIns {
         let keys = slots.map { RegisterKeys.key(portOrder: PortOrders.id(of: $0)) }
         var placed: [Int: PortOrderRecord] = [:]
         for (slot, outcome) in await records.outcomes(ofReading: keys).enumerated() {
-            guard let entry: Versioned<PortOrderRecord> = try Records.record(in: outcome).value() else { continue }
-            let shown = await records.shown(.done(entry, isReplay: true), at: keys[slot], to: slots[slot])
-            placed[slot] = try shown.value().record
+            guard var entry: Versioned<PortOrderRecord> = try Records.record(in: outcome) else { continue }
+            entry.isReplay = true
+            placed[slot] = try await records.shown(entry, at: keys[slot], to: slots[slot]).record
         }
         return placed
     }

@@ -7,22 +7,18 @@ package struct PortIns: Sendable {
     var records: Records { orders.records }
 
     /// Says what would happen. This verifies the PIN of an order, and counts it if it is wrong.
-    package func check(_ portIn: PortIn, _ request: RegistryRequest) async -> Answer<PortInPlan> {
-        guard let gaining = portIn.draft.ocn ?? request.caller.carrier else { return .rejected(.field(.missingOCN)) }
+    package func check(_ portIn: PortIn, _ request: RegistryRequest) async throws(RequestFailure) -> PortInPlan {
+        guard let gaining = portIn.draft.ocn ?? request.caller.carrier else { throw .rejected(.field(.missingOCN)) }
         let caller = request.caller
         let resource = AuthorizationTable.Resource(
             ocn: gaining,
             number: portIn.draft.numbers?.first,
             customer: caller.customer
         )
-        if let denial = records.denial(of: .requestPort, caller: caller, resource: resource) {
-            return .rejected(denial)
-        }
-        return await records.deciding(for: gaining) {
+        try records.authorize(.requestPort, caller: caller, resource: resource)
+        return try await records.deciding(for: gaining) {
             let carrier = records.tables.ocn(gaining)?.record
-            if let refusal = carrier.refusalAsHolder(gaining) ?? carrier?.refusal(ofPortBy: caller) {
-                return .rejected(refusal)
-            }
+            try refuse(carrier.refusalAsHolder(gaining) ?? carrier?.refusal(ofPortBy: caller))
             var (portIn, plan) = (portIn, PortInPlan(gaining: gaining, isSimple: portIn.isSimple))
             if let customer = portIn.newCustomer {
                 portIn.draft.routing.common = portIn.draft.routing.common.naming(
@@ -60,18 +56,19 @@ package struct PortIns: Sendable {
                 )
             }
             plan.groups.removeAll { $0.numbers.isEmpty && $0.isPlanned }
-            return .done(plan, isReplay: false)
+            return plan
         }
     }
 
     /// Carries out a plan that `check` returned for the same request. Each group succeeds or fails on its own.
-    package func place(_ checked: PortInPlan, _ request: RegistryRequest) async -> Answer<PortInPlan> {
-        if let intake = checked.intake, await !intake.add(Array(intake.missing.keys)).failed.isEmpty { return .unknown }
+    package func place(_ checked: PortInPlan, _ request: RegistryRequest) async throws(RequestFailure) -> PortInPlan {
+        if let intake = checked.intake, await !intake.add(Array(intake.missing.keys)).failed.isEmpty { throw .unknown }
         var plan = checked
         async let singles = placeSingles(of: checked, request)
         await placeOrders(of: &plan)
         for (index, group) in await singles { plan.groups[index] = group }
-        return .done(plan, isReplay: plan.groups.allSatisfy(\.outcome.isReplay))
+        plan.isReplay = plan.groups.allSatisfy { $0.isPlaced && $0.isReplay }
+        return plan
     }
 
     /// Places all orders together, under one route claim.
@@ -85,7 +82,7 @@ package struct PortIns: Sendable {
             await update(&plan, where: \.isOrder) { try await place(orderOf: &$0, in: &$1, routes) }
             await claims.end(turn, isUnknown: new.contains { plan.groups[$0].mayBindLater })
         } catch {
-            for index in new { plan.groups[index].outcome = Answer(error) }
+            for index in new { plan.groups[index].outcome = .failure(error) }
         }
     }
 
@@ -94,13 +91,12 @@ package struct PortIns: Sendable {
     {
         guard let request = group.orderRequest else { return }
         let groundwork = PortOrders.Groundwork(verified: group.verified, routes: routes)
-        let answer = await orders.place(group.draft, to: plan.gaining, on: groundwork, request)
-        let report = try answer.value()
+        let report = try await orders.place(group.draft, to: plan.gaining, on: groundwork, request)
         plan.obstacles.merge(report.obstacles) { $1 }
         guard let order = report.order?.record else {
             throw .rejected(report.obstacles.min { $0.key < $1.key }?.value.first ?? .notAssigned)
         }
-        group.note(order, isReplay: answer.isReplay)
+        group.note(order, isReplay: report.isReplay)
     }
 
     /// Requests the ports that are not orders, and returns their groups by position.
@@ -119,10 +115,11 @@ package struct PortIns: Sendable {
         var groups: [Int: PortInPlan.Group] = [:]
         for ((index, var group), answer) in zip(singles, answers) {
             do throws(RequestFailure) {
-                guard let port = try answer.value().record.port else { throw .unknown }
-                group.note(port, isReplay: answer.isReplay)
+                let entry = try answer.get()
+                guard let port = entry.record.port else { throw .unknown }
+                group.note(port, isReplay: entry.isReplay)
             } catch {
-                group.outcome = Answer(error)
+                group.outcome = .failure(error)
             }
             groups[index] = group
         }
@@ -140,11 +137,7 @@ package struct PortIns: Sendable {
         let results = await indices.concurrentMap { [plan] index in
             var (group, own) = (plan.groups[index], plan)
             own.obstacles = [:]
-            let outcome = await Answer.of {
-                try await step(&group, &own)
-                return group.outcome
-            }
-            group.outcome = outcome
+            do { try await step(&group, &own) } catch { group.outcome = .failure(RequestFailure(error)) }
             return (group, own.obstacles)
         }
         for (index, (group, obstacles)) in zip(indices, results) {
@@ -179,7 +172,10 @@ package struct PortIns: Sendable {
         }
         let answers = await orders.verify(trials.map(\.trial), for: plan.gaining, by: caller)
         for (index, answer) in zip(trials.map(\.index), answers) {
-            do { plan.groups[index].verified = try answer.value() } catch { plan.groups[index].outcome = Answer(error) }
+            switch answer {
+            case .success(let wanted): plan.groups[index].verified = wanted
+            case .failure(let failure): plan.groups[index].outcome = .failure(failure)
+            }
         }
     }
 
@@ -225,7 +221,7 @@ package struct PortIns: Sendable {
             (plan.obstacles[number], group.numbers) = ([.notAssigned], [])
         case .write(let next), .repeated(let next, _):
             let routing = PortOrderRouting(common: port.routing.applied(to: .none))
-            if let refusal = routes.refusal(of: [number], with: routing) { throw .rejected(refusal) }
+            try refuse(routes.refusal(of: [number], with: routing))
             if draft.pin == nil { (group.dueAt, group.silence) = (next.port?.dueAt, next.port?.silence) }
             group.routing = routing
             group.unrouted = ports.routes.unrouted([number], portedTo: gaining, with: group.routing)
@@ -255,12 +251,14 @@ extension PortInPlan.Group {
     }
 
     mutating func note(_ port: NumberPort, isReplay: Bool) {
-        (outcome, losing) = (.done(.port(port), isReplay: isReplay), port.losing)
+        (outcome, losing) = (.success(.port(port)), port.losing)
+        self.isReplay = isReplay
         (dueAt, silence) = (port.dueAt, port.hasPIN ? nil : port.silence)
     }
 
     mutating func note(_ order: PortOrderRecord, isReplay: Bool) {
-        (outcome, losing, numbers) = (.done(.order(order), isReplay: isReplay), order.losing, order.numbers)
+        (outcome, losing, numbers) = (.success(.order(order)), order.losing, order.numbers)
+        self.isReplay = isReplay
         (dueAt, silence) = (order.dueAt, order.pin == nil ? order.silence : nil)
     }
 }

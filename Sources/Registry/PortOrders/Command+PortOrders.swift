@@ -37,8 +37,9 @@ extension PortOrderRecord {
 
     /// Returns an order from a quorum read. Any time-based transitions that are due are written first, because they
     /// take effect only after they are written.
-    static func latest(_ id: Identifier, in records: Records) async -> Answer<Versioned<PortOrderRecord>> {
-        await latest([id], in: records)[0]
+    static func latest(_ id: Identifier, in records: Records) async throws(RequestFailure) -> Versioned<PortOrderRecord>
+    {
+        try await latest([id], in: records)[0].get()
     }
 
     static func latest(_ ids: [Identifier], in records: Records) async -> [Answer<Versioned<PortOrderRecord>>] {
@@ -46,15 +47,15 @@ extension PortOrderRecord {
         var answers: [Answer<Versioned<PortOrderRecord>>] = []
         var due: [Int] = []
         for (index, read) in await records.latest(keys, as: Self.self).enumerated() {
-            let answer: Answer<Versioned<PortOrderRecord>> = await read.flatMap { entry in
-                guard let entry else { return .rejected(.notFound) }
+            let answer: Answer<Versioned<PortOrderRecord>> = read.flatMap { entry in
+                guard let entry else { return .failure(.rejected(.notFound)) }
                 let isDue = entry.record.isOvertaken(by: records.now)
                 // A node with a skewed clock cannot tell whether the numbers have been ported yet.
                 guard records.isTimeCertain || !isDue && entry.record.state != .moving else {
-                    return .rejected(.clockOff)
+                    return .failure(.rejected(.clockOff))
                 }
                 if isDue, !records.forks.freezes(keys[index]) { due.append(index) }
-                return .done(entry, isReplay: false)
+                return .success(entry)
             }
             answers.append(answer)
         }

@@ -29,7 +29,7 @@ extension OrderBook {
     func fetchReferences(of numbers: [NumberRecord]) async {
         let keys = numbers.compactMap { $0.port?.order }.withoutRepeats.filter { references[$0] == nil }
             .map { RegisterKeys.key(portOrder: $0) }.filter { records.registers.local($0) == nil }
-        for case .done(let order?, _) in await records.latest(keys, as: PortOrderRecord.self) {
+        for case .success(let order?) in await records.latest(keys, as: PortOrderRecord.self) {
             references[order.record.id] = (order.version, order.record.reference)
         }
     }

@@ -23,15 +23,14 @@ public final class OrderBook: Sendable {
     func settled(
         _ entry: Versioned<NumberRecord>,
         under id: Identifier
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await PortOrderRecord.latest(id, in: records).flatMap { order in
-            let settle = SettleNumber(context: records.context(records.ownRequest), order: order.record)
-            let key = RegisterKeys.key(entry.record.number)
-            let answer: Answer<Versioned<NumberRecord>> =
-                settle.isDone(for: entry.record) || records.forks.freezes(key)
-                ? .done(entry, isReplay: false) : await records.attempt(Command(key: key, decide: settle.decide))
-            return answer.map { Versioned($0.record.showing(order.record), version: $0.version) }
-        }
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        let order = try await PortOrderRecord.latest(id, in: records).record
+        let settle = SettleNumber(context: records.context(records.ownRequest), order: order)
+        let key = RegisterKeys.key(entry.record.number)
+        let settled =
+            settle.isDone(for: entry.record) || records.forks.freezes(key)
+            ? entry : try await records.attempt(Command(key: key, decide: settle.decide))
+        return settled.map { $0.showing(order) }
     }
 
     /// Returns the numbers' records from a quorum read.
@@ -45,7 +44,7 @@ public final class OrderBook: Sendable {
                 }
             }
             for answer in await records.dryRun(commands) {
-                found.append(answer.refusal == .notAssigned ? nil : try answer.value())
+                found.append(answer.refusal == .notAssigned ? nil : try answer.get().record)
             }
         }
         return found

@@ -62,6 +62,9 @@ public struct PortOrderReport: Sendable {
     var pin: PortOrderPIN?
     /// The portable numbers that are released or unregistered.
     package var idle: [TelephoneNumber] = []
+
+    /// Whether an earlier attempt of the request placed the order.
+    package var isReplay: Bool { order?.isReplay == true }
 }
 
 /// The numbers requested for an order, from a quorum read.

@@ -24,11 +24,18 @@ final class PortOrderExit: Sendable {
 
     // MARK: - One number
 
-    func run(_ command: Command<NumberRecord>, on number: TelephoneNumber) async -> Answer<Versioned<NumberRecord>> {
-        let answer = await records.run(command)
-        guard case .rejected(.portOrdered(let id)) = answer else { return answer }
-        return await records.run(removal(of: [number], from: id)).flatMap { order in
-            await RouteGuard(records).run([command]) { [await records.attempt(retry($0[0], after: order.record))] }[0]
+    func run(_ command: Command<NumberRecord>, on number: TelephoneNumber) async throws(RequestFailure) -> Versioned<
+        NumberRecord
+    > {
+        do throws(RequestFailure) {
+            return try await records.run(command)
+        } catch {
+            guard case .rejected(.portOrdered(let id)) = error else { throw error }
+            let order = try await records.run(removal(of: [number], from: id)).record
+            let answers = await RouteGuard(records).run([command]) { gated in
+                [await Answer.of { try await records.attempt(retry(gated[0], after: order)) }]
+            }
+            return try answers[0].get()
         }
     }
 
@@ -41,7 +48,7 @@ final class PortOrderExit: Sendable {
     ) async -> [OrderReport.Result] {
         var results = results
         let retries = await remove(blockedIn: &results) { await records.run(oneOrMore: $0) }.flatMap { indices, order in
-            indices.map { (index: $0, command: retry(commands[$0], after: order.record)) }
+            indices.map { (index: $0, command: retry(commands[$0], after: order)) }
         }
         for part in retries.parts(of: Records.batchSize) {
             for ((index, command), outcome) in zip(part, await records.outcomes(of: part.map(\.command))) {
@@ -63,7 +70,7 @@ final class PortOrderExit: Sendable {
         var results = results
         let removed = await remove(blockedIn: &results) { await records.run(oneOrMore: $0) }
         await orderBook.settleFirst(
-            removed.map { indices, order in (indices.map { results[$0].number }, order.record) }
+            removed.map { indices, order in (indices.map { results[$0].number }, order) }
         )
         return results
     }
@@ -71,21 +78,21 @@ final class PortOrderExit: Sendable {
     /// Has `run` remove the blocked numbers from all of their port orders, and gives each number its removal's outcome.
     ///
     /// - Returns: The orders that have let their numbers go, each with the indices of those numbers.
-    private func remove<Changed>(
+    private func remove(
         blockedIn results: inout [OrderReport.Result],
-        _ run: ([Command<PortOrderRecord>]) async -> [Answer<Changed>]
-    ) async -> [(indices: [Int], order: Changed)] {
+        _ run: ([Command<PortOrderRecord>]) async -> [Answer<Versioned<PortOrderRecord>>]
+    ) async -> [(indices: [Int], order: PortOrderRecord)] {
         var blocked: [Identifier: [Int]] = [:]
         for (index, result) in results.enumerated() {
             if case .rejected(.portOrdered(let id)) = result.outcome { blocked[id, default: []].append(index) }
         }
         let groups = blocked.sorted { $0.value[0] < $1.value[0] }
         let answers = await run(groups.map { id, indices in removal(of: indices.map { results[$0].number }, from: id) })
-        var removed: [(indices: [Int], order: Changed)] = []
+        var removed: [(indices: [Int], order: PortOrderRecord)] = []
         for (indices, answer) in zip(groups.map(\.value), answers) {
             var outcome = OrderReport.Outcome.done(version: 0)
-            do { removed.append((indices, try answer.value())) } catch {
-                outcome = Orders.outcome(.other(Answer(error)))
+            do { removed.append((indices, try answer.get().record)) } catch {
+                outcome = Orders.outcome(.other(.failure(error)))
             }
             for index in indices { results[index].outcome = outcome }
         }

@@ -40,60 +40,63 @@ extension PortOrders {
 
     /// Fills in what a correcting draft omits from the order that it corrects: the gaining carrier, the reference, the
     /// CSR details and, unless the draft has a PIN, the numbers that still need a correction.
-    public func completing(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderDraft> {
-        guard let id = draft.corrects else { return .done(draft, isReplay: false) }
-        return await original(id, gaining: draft.ocn ?? request.caller.ocn, request.caller).flatMap { original in
-            var draft = draft
-            draft.ocn = original.gaining
-            let readable = original.readable
-            // Only values that the gaining carrier's own node can't read may be left behind.
-            if (readable.details, readable.reference) != (original.details, original.reference),
-                let refusal = records.refusalOfPrivateData(of: original.gaining)
-            {
-                return .rejected(refusal)
-            }
-            draft.reference = draft.reference ?? readable.reference
-            draft.details = draft.details.completed(from: readable.details)
-            guard draft.numbers == nil, draft.pin == nil else { return .done(draft, isReplay: false) }
-            // If this node has missed another correction, placing the order reports that one's numbers as not portable.
-            // A retry must arrive at the same numbers, so ignore the order that this request may already have placed.
-            let own = Self.id(of: request)
-            let open = await records.registers.reading { PortOrderCorrections(of: original, except: own, in: $0) }
-            guard !open.uncorrected.isEmpty else {
-                let rule = "must name an order with rejected, expired or stopped numbers that were not resubmitted"
-                return .rejected(.field(FieldError(field: "corrects", value: id.uuid, rule: rule)))
-            }
-            draft.numbers = open.uncorrected
-            return .done(draft, isReplay: false)
+    public func completing(_ draft: PortOrderDraft, _ request: RegistryRequest) async throws(RequestFailure)
+        -> PortOrderDraft
+    {
+        guard let id = draft.corrects else { return draft }
+        let original = try await self.original(id, gaining: draft.ocn ?? request.caller.ocn, request.caller)
+        var draft = draft
+        draft.ocn = original.gaining
+        let readable = original.readable
+        // Only values that the gaining carrier's own node can't read may be left behind.
+        if (readable.details, readable.reference) != (original.details, original.reference),
+            let refusal = records.refusalOfPrivateData(of: original.gaining)
+        {
+            throw .rejected(refusal)
         }
+        draft.reference = draft.reference ?? readable.reference
+        draft.details = draft.details.completed(from: readable.details)
+        guard draft.numbers == nil, draft.pin == nil else { return draft }
+        // If this node has missed another correction, placing the order reports that one's numbers as not portable.
+        // A retry must arrive at the same numbers, so ignore the order that this request may already have placed.
+        let own = Self.id(of: request)
+        let open = await records.registers.reading { PortOrderCorrections(of: original, except: own, in: $0) }
+        guard !open.uncorrected.isEmpty else {
+            let rule = "must name an order with rejected, expired or stopped numbers that were not resubmitted"
+            throw .rejected(.field(FieldError(field: "corrects", value: id.uuid, rule: rule)))
+        }
+        draft.numbers = open.uncorrected
+        return draft
     }
 
     /// Reads the order that a draft corrects. `gaining` is the draft's gaining carrier, if it is known.
-    func original(_ id: Identifier, gaining: OCN?, _ caller: Caller) async -> Answer<PortOrderRecord> {
-        switch await PortOrderRecord.latest(id, in: records) {
-        case .done(let entry, _)
-        where entry.record.gaining == gaining ?? entry.record.gaining
-            && records.denial(of: .requestPort, caller: caller, resource: .init(ocn: entry.record.gaining)) == nil:
-            return .done(entry.record, isReplay: false)
-        case .done, .rejected(.notFound):
-            let rule = "must be the ID of a port order of the same gaining carrier"
-            return .rejected(.field(FieldError(field: "corrects", value: id.uuid, rule: rule)))
-        case let other: return other.map(\.record)
+    func original(_ id: Identifier, gaining: OCN?, _ caller: Caller) async throws(RequestFailure) -> PortOrderRecord {
+        do throws(RequestFailure) {
+            let order = try await PortOrderRecord.latest(id, in: records).record
+            if order.gaining == gaining ?? order.gaining,
+                records.denial(of: .requestPort, caller: caller, resource: .init(ocn: order.gaining)) == nil
+            {
+                return order
+            }
+        } catch {
+            guard error == .rejected(.notFound) else { throw error }
         }
+        let rule = "must be the ID of a port order of the same gaining carrier"
+        throw .rejected(.field(FieldError(field: "corrects", value: id.uuid, rule: rule)))
     }
 
     /// Returns the time zone of the numbers that a draft orders, in which its due date is meant. The draft's own due
     /// date is ignored. A draft without numbers takes them from its PIN, and a wrong PIN counts as an attempt.
-    public func zone(of draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<CivilZone> {
+    public func zone(of draft: PortOrderDraft, _ request: RegistryRequest) async throws(RequestFailure) -> CivilZone {
         if let numbers = draft.numbers {
-            return .done(calendar(of: .sortedOnce(numbers)).zone, isReplay: false)
+            return calendar(of: .sortedOnce(numbers)).zone
         }
         // On a retry, the PIN has already been used.
-        if case .done(let placed, _) = await show(Self.id(of: request), caller: request.caller) {
-            return .done(zone(of: placed.record), isReplay: false)
+        if let placed = try? await show(Self.id(of: request), caller: request.caller) {
+            return zone(of: placed.record)
         }
         var anytime = draft
         anytime.dueAt = nil
-        return await check(anytime, request).map { calendar(of: $0.numbers).zone }
+        return calendar(of: try await check(anytime, request).numbers).zone
     }
 }

@@ -46,11 +46,9 @@ extension PortOrders {
     public func list(
         _ query: PortOrdersQuery,
         caller: Caller
-    ) async -> Answer<Page<Versioned<PortOrderRecord>, PortOrdersCursor>> {
+    ) async throws(RequestFailure) -> Page<Versioned<PortOrderRecord>, PortOrdersCursor> {
         let ocn = query.ocn ?? caller.ocn
-        if let denial = records.denial(of: .listPorts, caller: caller, resource: .init(ocn: ocn)) {
-            return .rejected(denial)
-        }
+        try records.authorize(.listPorts, caller: caller, resource: .init(ocn: ocn))
         let prefix = RegistryIndex.portOrders(query.side, isEnded: query.isEnded, of: ocn)
         let limit = max(1, min(query.limit, Self.pageSize))
         let last = query.after.flatMap { $0.row.starts(with: prefix) ? $0.row : nil }
@@ -65,6 +63,6 @@ extension PortOrders {
             page.items.append(entry.visible(to: caller))
         }
         if rows.count > limit { page.next = PortOrdersCursor(row: rows[limit - 1]) }
-        return .done(page, isReplay: false)
+        return page
     }
 }

@@ -25,7 +25,9 @@ extension PortOrders {
     func verify(_ trials: [PINTrial], for gaining: OCN, by caller: Caller) async -> [Answer<WantedNumbers>] {
         let start = ContinuousClock.now
         let matches = await compareAll(trials, for: gaining, by: caller)
-        let answers = await matches.concurrentMap { await $0.flatMap { await self.confirm($0, of: .generated) } }
+        let answers = await matches.concurrentMap { match in
+            await Answer.of { try await self.confirm(match.get(), of: .generated) }
+        }
         let refused = answers.count(where: \.isWrongPIN) - matches.count(where: \.isWrongPIN)
         await ports.allowance.count(wrong: refused, taken: 0, for: gaining, by: caller)
         if answers.contains(where: \.isWrongPIN) { await ports.secrets.pause(since: start) }
@@ -42,15 +44,17 @@ extension PortOrders {
                 let next = limit.admitted(open) { trials[$0].pin }
                 let taken = try await ports.allowance.take(upTo: next.count, for: gaining)
                 let compared = await Array(next.prefix(taken)).concurrentMap { index in
-                    await Answer.of { .done(try await self.compare(trials[index], gaining), isReplay: false) }
+                    await Answer.of { try await self.compare(trials[index], gaining) }
                 }
                 for (index, answer) in zip(next, compared) { answers[index] = answer }
                 let wrong = next.filter { answers[$0]?.isWrongPIN == true }.map { trials[$0].pin }
                 await ports.allowance.count(wrong: wrong.count, taken: taken, for: gaining, by: caller)
                 limit.wrong += wrong
-                for index in open { answers[index] = limit.refusal(of: trials[index].pin).map { .rejected($0) } }
+                for index in open {
+                    answers[index] = limit.refusal(of: trials[index].pin).map { .failure(.rejected($0)) }
+                }
             } catch {
-                for index in open { answers[index] = Answer(error) }
+                for index in open { answers[index] = .failure(error) }
             }
         }
         return answers.compactMap(\.self)
@@ -108,27 +112,29 @@ extension PortOrders {
         let miss = miss(at: first, gaining, trial.request)
         let match = Match(wanted: wanted, miss: miss)
         // A guessable PIN takes one path, right or wrong, so that neither a failure nor the rest of its list reveals it.
-        if trial.mayBeChosen { return Match(wanted: try await confirm(match, of: .chosen, isRight: isRight).value()) }
+        if trial.mayBeChosen { return Match(wanted: try await confirm(match, of: .chosen, isRight: isRight)) }
         if isRight { return match }
-        throw .rejected(refusal(after: await records.run(RegisterKeys.key(first.number), miss.decide), gaining))
+        let answer = await Answer.of { try await records.run(RegisterKeys.key(first.number), miss.decide) }
+        throw .rejected(refusal(after: answer, gaining))
     }
 
     /// Makes a correct PIN take its turn behind the wrong ones that were compared at the same time. Otherwise, parallel
     /// guesses would get around the number's limit. A read would not wait for their writes, so this is a command.
-    private func confirm(_ match: Match, of kind: PortingPIN.Kind, isRight: Bool = true) async -> Answer<WantedNumbers>
+    private func confirm(_ match: Match, of kind: PortingPIN.Kind, isRight: Bool = true) async throws(RequestFailure)
+        -> WantedNumbers
     {
-        guard let miss = match.miss else { return .done(match.wanted, isReplay: false) }
+        guard let miss = match.miss else { return match.wanted }
         let passes: @Sendable (NumberRecord) -> Bool = { isRight && miss.admitsCorrectPIN(kind, at: $0) }
-        let answer = await records.run(RegisterKeys.key(miss.number)) { (current: NumberRecord?, version: UInt64) in
+        let command = Command<NumberRecord>(key: RegisterKeys.key(miss.number)) { current, version in
             if let current, passes(current) { return .repeated(current) }
             return miss.decide(current: current, version: version)
         }
+        let answer = await Answer.of { try await records.run(command) }
         switch answer {
-        case .done(let entry, _) where passes(entry.record): return .done(match.wanted, isReplay: false)
-        case .done, .rejected: return .rejected(refusal(after: answer, miss.gaining))
+        case .success(let entry) where passes(entry.record): return match.wanted
+        case .success, .failure(.rejected): throw .rejected(refusal(after: answer, miss.gaining))
         // No order was placed, so the client can safely retry.
-        case .unknown: return .unavailable(.noQuorum)
-        case .unavailable, .unreadable: return answer.map { _ in match.wanted }
+        case .failure(let failure): throw failure.unwritten
         }
     }
 
@@ -148,13 +154,13 @@ extension PortOrders {
     private func refusal(after miss: Answer<Versioned<NumberRecord>>, _ gaining: OCN) -> Refusal {
         let left = attemptsLeft(of: gaining)
         switch miss {
-        case .done(let entry, _):
+        case .success(let entry):
             let protection = entry.record.portProtection
             let isLocked = protection.attempts.lockOut(at: records.now) != nil
             return .wrongPIN(attemptsLeft: isLocked ? 0 : min(left, protection.attemptsLeft))
-        case .rejected(.lockedOut(let until)): return .lockedOut(until: until)
+        case .failure(.rejected(.lockedOut(let until))): return .lockedOut(until: until)
         // The port is blocked for another reason, but the wrong PIN still counts against the carrier.
-        case .rejected, .unknown, .unavailable, .unreadable: return .wrongPIN(attemptsLeft: left)
+        case .failure: return .wrongPIN(attemptsLeft: left)
         }
     }
 

@@ -74,7 +74,7 @@ extension PortOrders {
         // Reading an order also records its time-based transitions.
         for (id, answer) in zip(ids, await PortOrderRecord.latest(ids, in: records)) {
             setbacks[RegisterKeys.key(portOrder: id)] = await Setback.of {
-                let entry = try answer.value()
+                let entry = try answer.get()
                 if entry.record.state == .placing {
                     try await resumeBinding(entry)
                 } else if entry.record.hasLooseEnds {
@@ -90,7 +90,7 @@ extension PortOrders {
         let claims = RouteClaims(records: records)
         let turn = try await claims.take(RouteScope(ordering: entry.record.asked, to: entry.record.gaining))
         let setback = await Setback.of { _ = try await records.deciding(confirming: []) { try await bind(entry) } }
-        await claims.end(turn, isUnknown: setback == Answer<Void>.unknown.setback)
+        await claims.end(turn, isUnknown: setback == Answer<Void>.failure(.unknown).setback)
         if let setback { throw setback }
     }
 
@@ -120,7 +120,7 @@ extension PortOrders {
             }
         }
         let ask = AdvancePortOrder(context: records.context(records.ownRequest), step: .ask(without: unbound))
-        let next = try await records.run(RegisterKeys.key(portOrder: order.id), ask.decide).value()
+        let next = try await records.run(RegisterKeys.key(portOrder: order.id), ask.decide)
         // Another node may have settled the numbers that left the order before this one bound them.
         let left = Set(order.asked).subtracting(next.record.numbers).subtracting(unbound.values.joined())
         _ = await orderBook.settle([(left.sorted(), next.record)])

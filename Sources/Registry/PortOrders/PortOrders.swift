@@ -24,10 +24,12 @@ public final class PortOrders: Sendable {
     /// As is usual in the industry, an order has a single losing carrier. The losing carrier is the carrier that holds
     /// most of the numbers. Other carriers' numbers are reported with their carrier so that they can be ordered
     /// separately.
-    public func check(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
-        guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        return await records.deciding(for: gaining) {
-            .done(try await plan(draft, to: gaining, request).report, isReplay: false)
+    public func check(_ draft: PortOrderDraft, _ request: RegistryRequest) async throws(RequestFailure)
+        -> PortOrderReport
+    {
+        guard let gaining = draft.ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
+        return try await records.deciding(for: gaining) {
+            try await plan(draft, to: gaining, request).report
         }
     }
 
@@ -63,7 +65,7 @@ public final class PortOrders: Sendable {
         wanted.pinHash = groundwork?.verified?.pinHash
         if let pin = draft.pin, wanted.pinHash == nil {
             let trial = PINTrial(pin: pin, listed: outline.listed == nil ? nil : wanted, request: request)
-            wanted = try await verify([trial], for: gaining, by: request.caller)[0].value()
+            wanted = try await verify([trial], for: gaining, by: request.caller)[0].get()
         }
         let routes =
             if let groundwork { groundwork.routes } else {
@@ -81,9 +83,9 @@ public final class PortOrders: Sendable {
     {
         let listed = draft.numbers.map { [TelephoneNumber].sortedOnce($0) }
         let place = place(draft, listed ?? [], to: gaining, from: gaining, request)
-        if let refusal = place.refusal(at: records.now) { throw .rejected(refusal) }
+        try refuse(place.refusal(at: records.now))
         var earlier: PortOrderRecord?
-        if let id = draft.corrects { earlier = try await original(id, gaining: gaining, request.caller).value() }
+        if let id = draft.corrects { earlier = try await original(id, gaining: gaining, request.caller) }
         let rows = await ports.numbers.customers.withoutStrangers(
             draft.routing,
             count: listed?.count,
@@ -130,7 +132,7 @@ public final class PortOrders: Sendable {
         checked.place.hasIdleNumbers = !report.idle.isEmpty
         checked.place.losing = report.losing ?? gaining
         let portable = report.numbers.filter { report.obstacles[$0] == nil }
-        if let refusal = routes.refusal(of: portable, with: report.routing) { throw .rejected(refusal) }
+        try refuse(routes.refusal(of: portable, with: report.routing))
         report.unrouted = ports.routes.unrouted(portable, portedTo: gaining, with: report.routing)
         report.ignoredFields = outline.routing.ignoredFields
         return (report, checked.place)
@@ -175,19 +177,21 @@ public final class PortOrders: Sendable {
 
     /// Places a port order. If a number is not portable and cannot be left out, no order is placed and the report's
     /// `order` is `nil`.
-    public func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async -> Answer<PortOrderReport> {
-        guard let gaining = draft.ocn ?? request.caller.ocn else { return .rejected(.field(.missingOCN)) }
-        return await place(draft, to: gaining, on: nil, request)
+    public func place(_ draft: PortOrderDraft, _ request: RegistryRequest) async throws(RequestFailure)
+        -> PortOrderReport
+    {
+        guard let gaining = draft.ocn ?? request.caller.ocn else { throw .rejected(.field(.missingOCN)) }
+        return try await place(draft, to: gaining, on: nil, request)
     }
 
-    func place(_ draft: PortOrderDraft, to gaining: OCN, on groundwork: Groundwork?, _ request: RegistryRequest) async
-        -> Answer<PortOrderReport>
+    func place(_ draft: PortOrderDraft, to gaining: OCN, on groundwork: Groundwork?, _ request: RegistryRequest)
+        async throws(RequestFailure) -> PortOrderReport
     {
-        await records.deciding(for: gaining) { try await store(draft, to: gaining, on: groundwork, request) }
+        try await records.deciding(for: gaining) { try await store(draft, to: gaining, on: groundwork, request) }
     }
 
     private func store(_ draft: PortOrderDraft, to gaining: OCN, on groundwork: Groundwork?, _ request: RegistryRequest)
-        async throws(RequestFailure) -> Answer<PortOrderReport>
+        async throws(RequestFailure) -> PortOrderReport
     {
         let numbers = [TelephoneNumber].sortedOnce(draft.numbers ?? [])
         let key = RegisterKeys.key(portOrder: Self.id(of: request))
@@ -195,25 +199,23 @@ public final class PortOrders: Sendable {
         // request did.
         if let placed = try await records.read(key, as: PortOrderRecord.self) {
             let again = self.place(draft, numbers, to: gaining, from: placed.losing, request)
-            return await records.shown(await records.run(key, again.decide), at: key, to: request).map(report(of:))
+            return report(of: try await records.shown(records.run(key, again.decide), at: key, to: request))
         }
         let scope = groundwork == nil ? RouteScope(ordering: numbers, to: gaining) : nil
         // A caller who can't place the order must not hold up the carrier's changes.
-        if let refusal = place(draft, numbers, to: gaining, from: gaining, request).refusal(at: records.now) {
-            return .rejected(refusal)
-        }
-        return await RouteClaims(records: records).holding(scope) {
+        try refuse(place(draft, numbers, to: gaining, from: gaining, request).refusal(at: records.now))
+        return try await RouteClaims(records: records).holding(scope) {
             try await store(plan(draft, to: gaining, on: groundwork, request), of: draft, at: key, isUnbound: &$0)
         }
     }
 
     private func store(_ plan: Plan, of draft: PortOrderDraft, at key: RegisterKey, isUnbound: inout Bool)
-        async throws(RequestFailure) -> Answer<PortOrderReport>
+        async throws(RequestFailure) -> PortOrderReport
     {
         var (report, place) = plan
         guard report.losing != nil, report.obstacles.count < report.numbers.count,
             draft.leavesOut || report.obstacles.isEmpty
-        else { return .done(report, isReplay: false) }
+        else { return report }
         place.pin = report.pin
         for (number, obstacles) in report.obstacles {
             place.unportable[obstacles[0].code, default: []].append(number)
@@ -222,15 +224,15 @@ public final class PortOrders: Sendable {
             order.content(over: nil).count > PortOrderRecord.byteLimit
         {
             let rule = "span too many ranges for one order; split them into several orders with the same due date"
-            return .rejected(.field(FieldError(field: "numbers", value: "\(place.numbers.count)", rule: rule)))
+            throw .rejected(.field(FieldError(field: "numbers", value: "\(place.numbers.count)", rule: rule)))
         }
-        let answer = await records.run(key, place.decide)
-        let entry = try answer.value()
+        let entry = try await records.run(key, place.decide)
         // Other nodes continue binding the numbers to the order if this node fails or loses its quorum.
         let bound = try? await bind(entry)
         isUnbound = bound == nil
         report.order = (bound ?? entry).visible(to: place.context.caller)
-        return .done(report, isReplay: answer.isReplay)
+        report.order?.isReplay = entry.isReplay
+        return report
     }
 
     static func id(of request: RegistryRequest) -> Identifier { Identifier("port order", of: request) }
@@ -290,10 +292,10 @@ public final class PortOrders: Sendable {
         remarks: String? = nil,
         seenReschedulings: UInt32? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<PortOrderRecord>> {
-        await .of {
+    ) async throws(RequestFailure) -> Versioned<PortOrderRecord> {
+        try await requesting {
             let remarks = try PortDetails.text(remarks, "remarks", atMost: PortDetails.remarksLength)
-            return await ports.changeOrder(
+            return try await ports.changeOrder(
                 id,
                 step,
                 numbers: numbers,
@@ -309,8 +311,8 @@ public final class PortOrders: Sendable {
         of id: Identifier,
         _ changes: PortOrderRouting.Changes,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<PortOrderRecord>> {
-        await ports.setRouting(ofOrder: id, changes, isList: true, request)
+    ) async throws(RequestFailure) -> Versioned<PortOrderRecord> {
+        try await ports.setRouting(ofOrder: id, changes, isList: true, request)
     }
 
     /// Whether the caller could change the routing of an order that was just read.
@@ -324,11 +326,10 @@ public final class PortOrders: Sendable {
 
     /// Returns a port order, limited to the parts that the caller may see. The gaining and losing carriers, system
     /// administrators and auditors can read a port order.
-    public func show(_ id: Identifier, caller: Caller) async -> Answer<Versioned<PortOrderRecord>> {
-        let answer = await PortOrderRecord.latest(id, in: records)
-        guard case .done(let entry, _) = answer else { return answer }
-        guard mayRead(entry.record, caller) else { return .rejected(.notFound) }
-        return answer.map { $0.visible(to: caller) }
+    public func show(_ id: Identifier, caller: Caller) async throws(RequestFailure) -> Versioned<PortOrderRecord> {
+        let entry = try await PortOrderRecord.latest(id, in: records)
+        guard mayRead(entry.record, caller) else { throw .rejected(.notFound) }
+        return entry.visible(to: caller)
     }
 
     /// Returns the plan of an order's numbers, if the caller can route them.

@@ -32,12 +32,11 @@ public final class PortQueue: Sendable {
     }
 
     /// Lists, searches and sorts ports and port orders, limited to what the caller may see.
-    public func list(_ query: PortQueueQuery, withVerdicts: Bool = true, caller: Caller) async -> Answer<PortQueuePage>
+    public func list(_ query: PortQueueQuery, withVerdicts: Bool = true, caller: Caller) async throws(RequestFailure)
+        -> PortQueuePage
     {
         let ocn = query.ocn ?? caller.ocn
-        if let denial = records.denial(of: .listPorts, caller: caller, resource: .init(ocn: ocn)) {
-            return .rejected(denial)
-        }
+        try records.authorize(.listPorts, caller: caller, resource: .init(ocn: ocn))
         let scope = PortSnapshot.Scope(ocn: ocn, isEnded: false, for: caller)
         let open = await snapshots.recent(scope)
         var (entries, isComplete) = (open.snapshot.entries, open.snapshot.isComplete)
@@ -64,30 +63,28 @@ public final class PortQueue: Sendable {
         }
         let shown = order(of: matching, query, ocn).dropFirst(max(0, query.offset)).prefix(max(0, query.limit))
             .map { matching[$0] }
-        let page = PortQueuePage(
+        return PortQueuePage(
             entries: withVerdicts ? await checked(shown, for: caller) : shown,
             total: matching.count,
             counts: open.counts,
             isComplete: isComplete,
             asOf: open.snapshot.asOf
         )
-        return .done(page, isReplay: false)
     }
 
     /// Lists the queue for a program. A page ends early rather than leave out a verdict.
-    package func page(_ query: PortQueueQuery, caller: Caller) async -> Answer<
-        (PortQueuePage, next: PortQueuePosition?)
-    > {
-        await list(query, withVerdicts: false, caller: caller).flatMap { page in
-            var (page, compared) = (page, 0)
-            let fitting = page.entries.prefix { entry in
-                if entry.task == .respond { compared += entry.count }
-                return compared <= PortOrderRecord.maximumCount
-            }
-            page.entries = await checked(Array(fitting), for: caller)
-            let last = fitting.count < page.total ? fitting.last : nil
-            return .done((page, last.map(PortQueuePosition.init(of:))), isReplay: false)
+    package func page(_ query: PortQueueQuery, caller: Caller) async throws(RequestFailure) -> (
+        PortQueuePage, next: PortQueuePosition?
+    ) {
+        var page = try await list(query, withVerdicts: false, caller: caller)
+        var compared = 0
+        let fitting = page.entries.prefix { entry in
+            if entry.task == .respond { compared += entry.count }
+            return compared <= PortOrderRecord.maximumCount
         }
+        page.entries = await checked(Array(fitting), for: caller)
+        let last = fitting.count < page.total ? fitting.last : nil
+        return (page, last.map(PortQueuePosition.init(of:)))
     }
 
     /// Returns the name of the caller's own customer for each of the numbers that has one.
@@ -142,16 +139,17 @@ public final class PortQueue: Sendable {
     // MARK: - Changing
 
     /// Dismisses a failed port, or the failed numbers of an order, so that it no longer asks for attention.
-    public func dismiss(_ subject: PortEntry.Subject, _ request: RegistryRequest) async -> Answer<UInt64> {
+    @discardableResult
+    public func dismiss(_ subject: PortEntry.Subject, _ request: RegistryRequest) async throws(RequestFailure) -> UInt64
+    {
         let dismiss = DismissPort(context: records.context(request))
         switch subject {
         case .number(let number):
-            return await records.run(RegisterKeys.key(number), dismiss.decide(number:version:)).map(\.version)
-        case .reversal: return .rejected(.portState(.requested))
+            return try await records.run(RegisterKeys.key(number), dismiss.decide(number:version:)).version
+        case .reversal: throw .rejected(.portState(.requested))
         case .order(let id):
-            return await portOrders.show(id, caller: request.caller).flatMap { _ in
-                await records.run(RegisterKeys.key(portOrder: id), dismiss.decide(order:version:)).map(\.version)
-            }
+            _ = try await portOrders.show(id, caller: request.caller)
+            return try await records.run(RegisterKeys.key(portOrder: id), dismiss.decide(order:version:)).version
         }
     }
 

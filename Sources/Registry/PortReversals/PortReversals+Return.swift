@@ -11,10 +11,10 @@ extension PortReversals {
     /// How many milliseconds after the approval a number is given up if no node has its version from before the port.
     private static let historyTimeout: Int64 = 3_600_000
 
-    /// Carries out the reversal in `answer` if it is approved, and returns its latest state.
-    func carriedOut(_ answer: Answer<Versioned<PortReversalRecord>>) async -> Answer<Versioned<PortReversalRecord>> {
+    /// Carries out a reversal if it is approved, and returns its latest state.
+    func carriedOut(_ entry: Versioned<PortReversalRecord>) async -> Versioned<PortReversalRecord> {
         // The answer that had the warnings may have been lost.
-        if case .done(let entry, isReplay: true) = answer, !records.isDryRun {
+        if entry.isReplay, !records.isDryRun {
             let returned = entry.record.numbers.compactMap {
                 records.local(RegisterKeys.key($0), as: NumberRecord.self)?.record
             }
@@ -24,10 +24,10 @@ extension PortReversals {
                 )
             )
         }
-        guard case .done(let entry, let isReplay) = answer, entry.record.state == .approved,
+        guard entry.record.state == .approved,
             !records.isDryRun || RouteWatch.current != nil
-        else { return answer }
-        return await records.deciding(for: entry.record.port.losing) {
+        else { return entry }
+        return await records.deciding(confirming: records.grounds(against: entry.record.port.losing)) {
             var skipped: [String: [TelephoneNumber]] = [:]
             var receivers: Set<OCN> = []
             for part in entry.record.numbers.parts(of: Records.batchSize) {
@@ -41,20 +41,21 @@ extension PortReversals {
                 else {
                     // Background work returns the rest, and has nobody to warn.
                     RouteGuard(records).reportUnchecked()
-                    return answer
+                    return entry
                 }
                 for number in part {
                     if let refusal = refusals[number] { skipped[refusal.code, default: []].append(number) }
                 }
             }
             // A dry run needs only the numbers.
-            guard !records.isDryRun else { return answer }
+            guard !records.isDryRun else { return entry }
             await closeObsoleteRequests(about: entry.record.port)
             var finish = FinishReversal(context: records.context(records.ownRequest), skipped: skipped)
             if receivers.count == 1 { finish.losing = receivers.first }
             let key = RegisterKeys.key(portReversal: entry.record.id)
-            guard case .done(let finished, _) = await records.run(key, finish.decide) else { return answer }
-            return .done(finished, isReplay: isReplay)
+            guard var finished = try? await records.run(key, finish.decide) else { return entry }
+            finished.isReplay = entry.isReplay
+            return finished
         }
     }
 
@@ -114,8 +115,8 @@ extension PortReversals {
             let commands = returns.map { Command(key: RegisterKeys.key($0.former.number), decide: $0.decide) }
             for (number, answer) in zip(returns.map(\.former.number), await records.runInBulk(commands)) {
                 switch answer {
-                case .written, .other(.done): break
-                case .other(.rejected(.versionMismatch)): open.append(number)
+                case .written, .other(.success): break
+                case .other(.failure(.rejected(.versionMismatch))): open.append(number)
                 case .other(let answer): refusals[number] = try answer.finalRefusal()
                 }
             }

@@ -21,8 +21,7 @@ extension PortReversals {
             },
             step: { [self] item in
                 guard let entry = records.local(item.key, as: PortReversalRecord.self) else { return nil }
-                let answer = await carriedOut(.done(entry, isReplay: false))
-                guard case .done(let latest, _) = answer else { return answer.setback }
+                let latest = await carriedOut(entry)
                 return latest.record.state == .approved ? .temporary("some numbers could not be returned yet") : nil
             }
         )

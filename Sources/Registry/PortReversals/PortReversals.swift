@@ -24,9 +24,9 @@ public final class PortReversals: Sendable {
         _ subject: ReversalSubject,
         cause: PortReversalRecord.Cause,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<PortReversalRecord>> {
-        await records.refereed(request) {
-            await self.request(subject, cause: cause, portedAt: nil, $0)
+    ) async throws(RequestFailure) -> Versioned<PortReversalRecord> {
+        try await records.refereed(request) {
+            try await self.request(subject, cause: cause, portedAt: nil, $0)
         } orPropose: { proposing in
             if (try? await completedPort(subject, caller: request.caller)) != nil {
                 return try await motion(toReverse: subject, cause: cause, proposing)
@@ -48,9 +48,9 @@ public final class PortReversals: Sendable {
         cause: PortReversalRecord.Cause,
         portedAt: Timestamp?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<PortReversalRecord>> {
+    ) async throws(RequestFailure) -> Versioned<PortReversalRecord> {
         let caller = request.caller
-        if let refusal = denial(of: caller) ?? records.upgradeNeeded(for: .third) { return .rejected(refusal) }
+        try refuse(denial(of: caller) ?? records.upgradeNeeded(for: .third))
         let context = records.context(request)
         func command(_ id: Identifier, _ port: CompletedPort) -> RequestReversal {
             RequestReversal(context: context, id: id, subject: subject, cause: cause, port: port, policy: ports.policy)
@@ -59,63 +59,67 @@ public final class PortReversals: Sendable {
             reversal.record.requests.entry(for: request.id, of: context.requester)
         }
         /// Applies the request to a reversal that exists.
-        func join(_ reversal: Versioned<PortReversalRecord>) async -> Answer<Versioned<PortReversalRecord>> {
+        func join(_ reversal: Versioned<PortReversalRecord>) async throws(RequestFailure) -> Versioned<
+            PortReversalRecord
+        > {
             let (record, earlier) = (reversal.record, entry(in: reversal))
             if earlier?.version == 1 {
                 let key = RegisterKeys.key(portReversal: record.id)
-                let answer = await carriedOut(await records.run(key, command(record.id, record.port).decide))
-                return await records.shown(answer, at: key, to: request)
+                let latest = try await carriedOut(records.run(key, command(record.id, record.port).decide))
+                return try await records.shown(latest, at: key, to: request)
             }
             guard earlier != nil || record.state == .requested && !record.isRequested(by: caller) else {
-                return await carriedOut(.done(reversal, isReplay: true))
+                return await carriedOut(Versioned(record, version: reversal.version, isReplay: true))
             }
-            return await answer(record.id, .approve, RegistryRequest(id: request.id, caller: caller))
+            return try await answer(record.id, .approve, RegistryRequest(id: request.id, caller: caller))
         }
 
         // On a retry, the numbers may have moved on, so only the reversal's record shows what the request did.
         var known = await reversals(about: subject, caller: caller)
         if let twin = twin(of: subject) { known += await reversals(about: twin, caller: caller) }
-        if let own = known.first(where: { entry(in: $0) != nil }) { return await join(own) }
-        return await .of {
-            let (port, numbers) = try await completedPort(subject, caller: caller)
-            guard portedAt ?? port.portedAt == port.portedAt else {
-                return .rejected(
-                    .field(FieldError(field: "number", value: "", rule: "has been ported again since the proposal"))
-                )
-            }
-            // A request that an earlier release stored has an ID of another kind.
-            if let open = known.first(where: { $0.record.port == port && $0.record.isOpen(at: records.now) }) {
-                return await join(open)
-            }
-            if caller.enforcedBoundary != nil,
-                known.map(\.record).contains(where: {
-                    $0.port == port && $0.state == .declined && $0.isRequested(by: caller)
-                })
-            {
-                return .rejected(.denied(.needsVote))
-            }
-            var ask = command(id(of: subject, port, numbers, attempt: 0), port)
-            if case .refuse(let refusal) = ask.decide(current: nil, version: 0) { return .rejected(refusal) }
-            // Both carriers' requests get the same ID, so consensus decides which one asks and which one agrees.
-            for attempt in 0... {
-                ask.id = id(of: subject, port, numbers, attempt: attempt)
-                let key = RegisterKeys.key(portReversal: ask.id)
-                if let closed = local(ask.id), !closed.record.isOpen(at: records.now), entry(in: closed) == nil {
-                    continue
-                }
-                var found = await records.latest(key, as: PortReversalRecord.self)
-                if case .done(nil, _) = found {
-                    let placed = await place(ask, numbers)
-                    // The other carrier may have been faster.
-                    guard placed.refusal != nil else { return placed }
-                    found = await records.latest(key, as: PortReversalRecord.self)
-                    if case .done(nil, _) = found { return placed }
-                }
-                guard let other = try found.value() else { return .unavailable(.noQuorum) }
-                if other.record.isOpen(at: records.now) || entry(in: other) != nil { return await join(other) }
-            }
-            return .unknown
+        if let own = known.first(where: { entry(in: $0) != nil }) { return try await join(own) }
+        let (port, numbers) = try await completedPort(subject, caller: caller)
+        guard portedAt ?? port.portedAt == port.portedAt else {
+            throw .rejected(
+                .field(FieldError(field: "number", value: "", rule: "has been ported again since the proposal"))
+            )
         }
+        // A request that an earlier release stored has an ID of another kind.
+        if let open = known.first(where: { $0.record.port == port && $0.record.isOpen(at: records.now) }) {
+            return try await join(open)
+        }
+        if caller.enforcedBoundary != nil,
+            known.map(\.record).contains(where: {
+                $0.port == port && $0.state == .declined && $0.isRequested(by: caller)
+            })
+        {
+            throw .rejected(.denied(.needsVote))
+        }
+        var ask = command(id(of: subject, port, numbers, attempt: 0), port)
+        if case .refuse(let refusal) = ask.decide(current: nil, version: 0) { throw .rejected(refusal) }
+        // Both carriers' requests get the same ID, so consensus decides which one asks and which one agrees.
+        for attempt in 0... {
+            ask.id = id(of: subject, port, numbers, attempt: attempt)
+            let key = RegisterKeys.key(portReversal: ask.id)
+            if let closed = local(ask.id), !closed.record.isOpen(at: records.now), entry(in: closed) == nil {
+                continue
+            }
+            let other: Versioned<PortReversalRecord>
+            if let found = try await records.latest(key, as: PortReversalRecord.self) {
+                other = found
+            } else {
+                do throws(RequestFailure) {
+                    return try await place(ask, numbers)
+                } catch {
+                    // The other carrier may have been faster.
+                    guard error.refusal != nil, let found = try await records.latest(key, as: PortReversalRecord.self)
+                    else { throw error }
+                    other = found
+                }
+            }
+            if other.record.isOpen(at: records.now) || entry(in: other) != nil { return try await join(other) }
+        }
+        throw .unknown
     }
 
     /// Returns the ID for a request that follows `attempt` closed requests to reverse the same port.
@@ -145,19 +149,18 @@ public final class PortReversals: Sendable {
     }
 
     /// Stores a new request for those of the numbers that can be returned.
-    private func place(_ ask: RequestReversal, _ numbers: [TelephoneNumber]) async -> Answer<
-        Versioned<PortReversalRecord>
+    private func place(_ ask: RequestReversal, _ numbers: [TelephoneNumber]) async throws(RequestFailure) -> Versioned<
+        PortReversalRecord
     > {
-        await sorted(numbers, of: ask.port).flatMap { returnable, skipped in
-            var ask = ask
-            (ask.numbers, ask.skipped) = (returnable, skipped)
-            if case .write(let reversal) = ask.decide(current: nil, version: 0), reversal.state == .approved,
-                let refusal = await routeRefusal(ofReturning: returnable, ask.port)
-            {
-                return .rejected(refusal)
-            }
-            return await carriedOut(await records.run(RegisterKeys.key(portReversal: ask.id), ask.decide))
+        let (returnable, skipped) = try await sorted(numbers, of: ask.port)
+        var ask = ask
+        (ask.numbers, ask.skipped) = (returnable, skipped)
+        if case .write(let reversal) = ask.decide(current: nil, version: 0), reversal.state == .approved,
+            let refusal = await routeRefusal(ofReturning: returnable, ask.port)
+        {
+            throw .rejected(refusal)
         }
+        return try await carriedOut(records.run(RegisterKeys.key(portReversal: ask.id), ask.decide))
     }
 
     /// Approves, declines or withdraws a request. An approved reversal is carried out before this method returns, or
@@ -166,9 +169,9 @@ public final class PortReversals: Sendable {
         _ id: Identifier,
         _ step: AnswerReversal.Step,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<PortReversalRecord>> {
-        await records.refereed(request) {
-            await give(step, to: id, $0)
+    ) async throws(RequestFailure) -> Versioned<PortReversalRecord> {
+        try await records.refereed(request) {
+            try await give(step, to: id, $0)
         } orPropose: { request in
             guard step == .approve,
                 let asked = try await records.read(RegisterKeys.key(portReversal: id), as: PortReversalRecord.self),
@@ -186,8 +189,8 @@ public final class PortReversals: Sendable {
         let (port, numbers) = try await completedPort(subject, caller: request.caller)
         let end = port.reversibleUntil(ports.policy)
         guard records.now < end else { throw .rejected(.portTooLate(since: end)) }
-        let returnable = try await sorted(numbers, of: port).value().returnable
-        if let refusal = await routeRefusal(ofReturning: returnable, port) { throw .rejected(refusal) }
+        let returnable = try await sorted(numbers, of: port).returnable
+        try refuse(await routeRefusal(ofReturning: returnable, port))
         let (refusals, impact) = await trial(ofReturning: returnable, port)
         guard refusals != nil else { throw .unavailable(.noQuorum) }
         return Motion(
@@ -199,27 +202,26 @@ public final class PortReversals: Sendable {
         )
     }
 
-    private func give(_ step: AnswerReversal.Step, to id: Identifier, _ request: RegistryRequest) async -> Answer<
-        Versioned<PortReversalRecord>
-    > {
-        if let refusal = denial(of: request.caller) ?? records.upgradeNeeded(for: .third) { return .rejected(refusal) }
+    private func give(_ step: AnswerReversal.Step, to id: Identifier, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Versioned<PortReversalRecord>
+    {
+        try refuse(denial(of: request.caller) ?? records.upgradeNeeded(for: .third))
         let key = RegisterKeys.key(portReversal: id)
         let answer = AnswerReversal(context: records.context(request), step: step)
         // Refuse an approval that would return nothing, so that the request stays open while an obstacle is removed.
-        if step == .approve, case .done(let entry?, _) = await records.latest(key, as: PortReversalRecord.self),
+        if step == .approve, let entry = try? await records.latest(key, as: PortReversalRecord.self),
             case .write = answer.decide(current: entry.record, version: entry.version)
         {
-            do {
-                let returnable = try await sorted(entry.record.numbers, of: entry.record.port).value().returnable
-                if let refusal = await routeRefusal(ofReturning: returnable, entry.record.port) {
-                    return .rejected(refusal)
-                }
+            let returnable: [TelephoneNumber]
+            do throws(RequestFailure) {
+                returnable = try await sorted(entry.record.numbers, of: entry.record.port).returnable
             } catch {
                 await closeObsoleteRequests(about: entry.record.port)
-                return Answer(error)
+                throw error
             }
+            try refuse(await routeRefusal(ofReturning: returnable, entry.record.port))
         }
-        return await records.shown(await carriedOut(await records.run(key, answer.decide)), at: key, to: request)
+        return try await records.shown(carriedOut(records.run(key, answer.decide)), at: key, to: request)
     }
 
     /// Returns the port that a reversal of `subject` would undo, and the numbers that it ported.
@@ -229,12 +231,12 @@ public final class PortReversals: Sendable {
         let (stored, numbers, state, denial): (CompletedPort?, [TelephoneNumber], PortState, Refusal?)
         switch subject {
         case .order(let id):
-            let order = try await PortOrderRecord.latest(id, in: records).value().record
+            let order = try await PortOrderRecord.latest(id, in: records).record
             (stored, numbers, state) = (CompletedPort(order, at: records.now), order.numbers, order.state.portState)
             denial = order.isReadable(by: caller) ? nil : .notFound
         case .number(let number):
             // Store a port that is due, so that its notices go out even if it is reversed at once.
-            _ = await ports.numbers.held(number)
+            _ = try? await ports.numbers.held(number)
             guard let record = try await latest([number])[0], !record.isAvailable(at: records.now) else {
                 throw .rejected(.notAssigned)
             }
@@ -278,12 +280,12 @@ public final class PortReversals: Sendable {
         return found
     }
 
-    /// Sorts numbers into those that can be returned and those that cannot. If none can, the result is the reason.
+    /// Sorts numbers into those that can be returned and those that cannot. If none can, it throws the reason.
     private func sorted(
         _ numbers: [TelephoneNumber],
         of port: CompletedPort
-    ) async -> Answer<(returnable: [TelephoneNumber], skipped: [String: [TelephoneNumber]])> {
-        await records.deciding(for: port.losing) {
+    ) async throws(RequestFailure) -> (returnable: [TelephoneNumber], skipped: [String: [TelephoneNumber]]) {
+        try await records.deciding(for: port.losing) {
             let found = try await latest(numbers)
             let (losing, now) = (records.tables.ocn(port.losing)?.record, records.now)
             var returnable: [TelephoneNumber] = []
@@ -298,20 +300,17 @@ public final class PortReversals: Sendable {
                 skipped[obstacle.code, default: []].append(number)
                 first = first ?? obstacle
             }
-
-            return returnable.isEmpty
-                ? .rejected(first ?? .notFound) : .done((returnable, skipped), isReplay: false)
+            guard !returnable.isEmpty else { throw first ?? Refusal.notFound }
+            return (returnable, skipped)
         }
     }
 
     // MARK: - Reading
 
     /// Returns a reversal from a quorum read. Its two carriers, system administrators and auditors can read it.
-    public func show(_ id: Identifier, caller: Caller) async -> Answer<Versioned<PortReversalRecord>> {
-        if let denial = records.denial(of: .listPorts, caller: caller, resource: .init(ocn: caller.ocn)) {
-            return .rejected(denial)
-        }
-        return await records.existing(RegisterKeys.key(portReversal: id)) { $0.isReadable(by: caller) }
+    public func show(_ id: Identifier, caller: Caller) async throws(RequestFailure) -> Versioned<PortReversalRecord> {
+        try records.authorize(.listPorts, caller: caller, resource: .init(ocn: caller.ocn))
+        return try await records.existing(RegisterKeys.key(portReversal: id)) { $0.isReadable(by: caller) }
     }
 
     /// Lists a carrier's reversals from the local replica, newest first. `ocn` defaults to the caller's carrier, or to
@@ -321,11 +320,9 @@ public final class PortReversals: Sendable {
         after last: Identifier? = nil,
         limit: Int,
         caller: Caller
-    ) async -> Answer<Page<Versioned<PortReversalRecord>, Identifier>> {
+    ) async throws(RequestFailure) -> Page<Versioned<PortReversalRecord>, Identifier> {
         let ocn = ocn ?? caller.ocn
-        if let denial = records.denial(of: .listPorts, caller: caller, resource: .init(ocn: ocn)) {
-            return .rejected(denial)
-        }
+        try records.authorize(.listPorts, caller: caller, resource: .init(ocn: ocn))
         let limit = max(1, min(limit, records.limits.pageSize))
         let prefix = RegistryIndex.reversals(of: ocn)
         let after = last.flatMap(local).flatMap { entry in
@@ -336,7 +333,7 @@ public final class PortReversals: Sendable {
         }
         let items = entries(rows.prefix(limit))
         let next = rows.count > limit ? items.last?.record.id : nil
-        return .done(Page(items: items, next: next, asOf: records.now), isReplay: false)
+        return Page(items: items, next: next, asOf: records.now)
     }
 
     /// Returns the latest reversals of a number or a port order that the caller can see, newest first.

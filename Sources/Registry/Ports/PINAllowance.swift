@@ -65,7 +65,9 @@ final class PINAllowance: Sendable {
         current.context.now = records.now
         // After an hour, the record would have forgotten these PINs too.
         if current.context.now < count.context.now.adding(milliseconds: PortAttempts.period) {
-            guard case .done = await records.run(RegisterKeys.key(carrier), current.decide) else {
+            do throws(RequestFailure) {
+                try await records.run(RegisterKeys.key(carrier), current.decide)
+            } catch {
                 update(carrier) { $0.unwritten.append(count) }
                 return false
             }

@@ -69,11 +69,11 @@ struct PortRun {
         let reads = await records.outcomes(ofReading: indices.map { RegisterKeys.key(attempts[$0].port.number) })
         for (index, read) in zip(indices, reads) {
             do throws(RequestFailure) {
-                attempts[index].begin(with: try Records.record(in: read).value())
+                attempts[index].begin(with: try Records.record(in: read))
                 let key = RegisterKeys.key(attempts[index].port.number)
                 if !attempts[index].isReady, records.forks.freezes(key) { throw .rejected(.forked) }
             } catch {
-                attempts[index].outcome = Answer(error)
+                attempts[index].outcome = .failure(error)
             }
         }
     }
@@ -98,7 +98,7 @@ struct PortRun {
                 guard count > 0 else { return }
                 await compare(Array(next.prefix(count)))
             } catch {
-                for index in waiting { attempts[index].outcome = Answer(error) }
+                for index in waiting { attempts[index].outcome = .failure(error) }
             }
         }
     }
@@ -107,7 +107,7 @@ struct PortRun {
     private mutating func refuseBeyondLimit() {
         for index in open where !attempts[index].isReady {
             if let pin = attempts[index].pin, let refusal = limit?.refusal(of: pin) {
-                attempts[index].outcome = .rejected(refusal)
+                attempts[index].outcome = .failure(.rejected(refusal))
             }
         }
     }
@@ -128,24 +128,28 @@ struct PortRun {
         }
         for (index, answer) in zip(indices, await run(commands)) {
             switch answer {
-            case .rejected(.secretReplaced):
+            case .failure(.rejected(.secretReplaced)):
                 attempts[index].misses += 1
-                if attempts[index].misses == Self.missLimit { attempts[index].outcome = .unavailable(.overloaded) }
+                if attempts[index].misses == Self.missLimit {
+                    attempts[index].outcome = .failure(.unavailable(.overloaded))
+                }
             // This case also covers retries, because a retry returns the version that the original request produced.
-            case .done(let entry, _) where entry.record.provenance.operation == .refusePIN:
+            case .success(let entry) where entry.record.provenance.operation == .refusePIN:
                 let protection = entry.record.portProtection
                 let isLocked = protection.attempts.lockOut(at: records.now) != nil
-                attempts[index].outcome = .rejected(.wrongPIN(attemptsLeft: isLocked ? 0 : protection.attemptsLeft))
+                attempts[index].outcome = .failure(
+                    .rejected(.wrongPIN(attemptsLeft: isLocked ? 0 : protection.attemptsLeft))
+                )
             default: attempts[index].outcome = answer
             }
         }
     }
 
     private func run(_ commands: [Command<NumberRecord>]) async -> [Outcome] {
-        guard commands.count > 1 else { return [await records.run(commands[0])] }
+        guard commands.count > 1 else { return await records.run(oneOrMore: commands) }
         // A batch answers a retry with the current record, which can have another owner by now.
         return await Array(zip(commands, await records.run(commands))).concurrentMap { [records] command, answer in
-            answer.isReplay ? await records.run(command) : answer
+            answer.value?.isReplay == true ? await Answer.of { try await records.run(command) } : answer
         }
     }
 }
@@ -175,12 +179,12 @@ extension PortRun.Attempt {
             (next.port.proof, next.isCompared) = (.init(comparedHash: current?.hash, isCorrect: isCorrect), true)
             next.port.policy = await ports.numbers.customers.protecting([stored], under: port.policy)
         } catch {
-            next.outcome = Answer(error)
+            next.outcome = .failure(error)
         }
         return next
     }
 }
 
-extension Answer {
+extension Result where Failure == RequestFailure {
     var isWrongPIN: Bool { if case .wrongPIN? = refusal { true } else { false } }
 }

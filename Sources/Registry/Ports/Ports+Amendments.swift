@@ -12,31 +12,31 @@ extension Ports {
     /// Whether a new port can get *Port now*. An older node would not tell the owner how early that is.
     var offersPortNow: Bool { !records.hasMembers(below: .sixth) }
 
-    package func amend(portOf number: TelephoneNumber, _ step: AmendPort.Step, _ request: RegistryRequest) async
-        -> Answer<Versioned<NumberRecord>>
+    package func amend(portOf number: TelephoneNumber, _ step: AmendPort.Step, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Versioned<NumberRecord>
     {
-        await records.deciding(about: number) {
+        try await records.deciding(about: number) {
             let amend = amendment(try step.validated(), calendar(of: number), request)
             let command = Command(key: RegisterKeys.key(number), decide: amend.decide(number:version:))
-            let answer = await records.run(guarded(command, step, limit: Self.remarkedNumberLimit))
-            guard records.isDryRun, step == .portNow else { return answer }
+            let entry = try await records.run(guarded(command, step, limit: Self.remarkedNumberLimit))
+            guard records.isDryRun, step == .portNow else { return entry }
             // Trying it out must not show the gaining carrier the data of a subscriber who can still stop the port.
-            return answer.map { Versioned($0.record.publicFacts, version: $0.version) }
+            return entry.map(\.publicFacts)
         }
     }
 
-    package func amend(order id: Identifier, _ step: AmendPort.Step, _ request: RegistryRequest) async -> Answer<
-        Versioned<PortOrderRecord>
-    > {
-        await .of {
-            let (step, order) = (try step.validated(), try await PortOrderRecord.latest(id, in: records).value().record)
+    package func amend(order id: Identifier, _ step: AmendPort.Step, _ request: RegistryRequest)
+        async throws(RequestFailure) -> Versioned<PortOrderRecord>
+    {
+        try await requesting {
+            let (step, order) = (try step.validated(), try await PortOrderRecord.latest(id, in: records).record)
             let amend = amendment(step, calendar(of: order), request)
             let command = Command(key: RegisterKeys.key(portOrder: id), decide: amend.decide(order:version:))
-            let answer = await records.run(guarded(command, step, limit: PortOrderRecord.byteLimit))
-            if case .done(let changed, _) = answer, !records.isDryRun {
+            let changed = try await records.run(guarded(command, step, limit: PortOrderRecord.byteLimit))
+            if !records.isDryRun {
                 await orderBook.settleFirst(changed.record.numbers, under: changed.record)
             }
-            return await records.shown(answer, at: command.key, to: request)
+            return try await records.shown(changed, at: command.key, to: request)
         }
     }
 

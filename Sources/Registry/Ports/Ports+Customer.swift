@@ -5,12 +5,12 @@ import Wire
 extension Ports {
     /// The customer's numbers and pending ports, from this node's local replica. The ports include those of numbers that
     /// a merger has moved to another carrier.
-    public func overview(of id: CustomerID, caller: Caller) async -> Answer<CustomerOverview> {
+    public func overview(of id: CustomerID, caller: Caller) async throws(RequestFailure) -> CustomerOverview {
         var overview = CustomerOverview()
         var ports: [String: PendingPort] = [:]
         var orders: [Identifier: PortOrderRecord?] = [:]
         let now = records.now
-        let scan = await scanNumbers(of: id, caller) { stored in
+        let isComplete = try await scanNumbers(of: id, caller) { stored in
             var record = stored.settled(at: now)
             var canStop = true
             if let orderID = record.boundOrder {
@@ -37,10 +37,8 @@ extension Ports {
                 .add(record.number, port)
         }
         overview.ports = ports.values.sorted { ($0.dueAt, $0.id) < ($1.dueAt, $1.id) }
-        return scan.map { isComplete in
-            overview.isComplete = isComplete
-            return overview
-        }
+        overview.isComplete = isComplete
+        return overview
     }
 
     /// Cancels pending ports of the customer's numbers. Other customers' numbers stay in their orders.
@@ -48,56 +46,55 @@ extension Ports {
     /// Every number is checked with a quorum read, so a port that this node has not heard of yet is stopped too. Pass
     /// the `id` of a `PendingPort` as `portID` to stop one port, or `nil` to stop all of them.
     ///
-    /// Returns a result for each number that had a pending port, or an empty list if the port has already ended. The
-    /// answer is `notFound` if none of the customer's numbers has that port, for example because it has completed.
+    /// Returns a result for each number that had a pending port, or an empty list if the port has already ended.
+    /// Throws `notFound` if none of the customer's numbers has that port, for example because it has completed.
     public func stopPorts(
         of id: CustomerID,
         portID: String?,
         _ request: RegistryRequest
-    ) async -> Answer<[OrderReport.Result]> {
-        await allNumbers(of: id, for: .cancelPort, request.caller).flatMap { numbers in
-            let context = context(forMany: request)
-            // A number that the first attempt took out of an order can be in a newer port by the time of a retry.
-            let removal = RegistryRequest(id: request.id.part(1), caller: request.caller)
-            var stopped: Set<TelephoneNumber> = []
-            for number in numbers where portID == nil {
-                if await orders(of: number, remembering: removal).contains(where: { $1.record.port?.isOpen == false }) {
-                    stopped.insert(number)
-                }
+    ) async throws(RequestFailure) -> [OrderReport.Result] {
+        let numbers = try await allNumbers(of: id, for: .cancelPort, request.caller)
+        let context = context(forMany: request)
+        // A number that the first attempt took out of an order can be in a newer port by the time of a retry.
+        let removal = RegistryRequest(id: request.id.part(1), caller: request.caller)
+        var stopped: Set<TelephoneNumber> = []
+        for number in numbers where portID == nil {
+            if await orders(of: number, remembering: removal).contains(where: { $1.record.port?.isOpen == false }) {
+                stopped.insert(number)
             }
-            // A calendar is expensive to build, so the numbers in one time zone share one.
-            var calendars: [[String?]: BusinessCalendar] = [:]
-            let commands = numbers.map { number in
-                let plan = records.tables.policy.plan(of: number)
-                let zone = [plan?.country, records.tables.areaCode(of: number)?.timeZone ?? plan?.timeZone(of: number)]
-                let calendar = calendars[zone] ?? self.calendar(of: number)
-                calendars[zone] = calendar
-                // Only a step that reopens a port needs the gaining carrier's record.
-                let cancel = MovePort(
-                    context: context,
-                    number: number,
-                    step: .cancel,
-                    gainingRecord: nil,
-                    policy: policy,
-                    calendar: calendar
-                )
-                return Command<NumberRecord>(key: RegisterKeys.key(number)) {
-                    [isStopped = stopped.contains(number)] current, version in
-                    if isStopped, let current { return .repeated(current) }
-                    guard let port = current?.port, portID == nil || portID == PendingPort.id(of: port, id) else {
-                        return .refuse(.portState(.idle))
-                    }
-                    return cancel.decide(current: current, version: version)
-                }
-            }
-            let attempts = await runInParts(commands, on: numbers).filter {
-                if case .rejected(.portState(.idle)) = $0.outcome { false } else { true }
-            }
-            guard portID == nil || !attempts.isEmpty else { return .rejected(.notFound) }
-            let pending = attempts.filter { if case .rejected(.portState) = $0.outcome { false } else { true } }
-            let exit = PortOrderExit(orderBook, caller: request.caller, rememberedAs: removal.id)
-            return .done(await exit.cancel(blockedIn: pending), isReplay: false)
         }
+        // A calendar is expensive to build, so the numbers in one time zone share one.
+        var calendars: [[String?]: BusinessCalendar] = [:]
+        let commands = numbers.map { number in
+            let plan = records.tables.policy.plan(of: number)
+            let zone = [plan?.country, records.tables.areaCode(of: number)?.timeZone ?? plan?.timeZone(of: number)]
+            let calendar = calendars[zone] ?? self.calendar(of: number)
+            calendars[zone] = calendar
+            // Only a step that reopens a port needs the gaining carrier's record.
+            let cancel = MovePort(
+                context: context,
+                number: number,
+                step: .cancel,
+                gainingRecord: nil,
+                policy: policy,
+                calendar: calendar
+            )
+            return Command<NumberRecord>(key: RegisterKeys.key(number)) {
+                [isStopped = stopped.contains(number)] current, version in
+                if isStopped, let current { return .repeated(current) }
+                guard let port = current?.port, portID == nil || portID == PendingPort.id(of: port, id) else {
+                    return .refuse(.portState(.idle))
+                }
+                return cancel.decide(current: current, version: version)
+            }
+        }
+        let attempts = await runInParts(commands, on: numbers).filter {
+            if case .rejected(.portState(.idle)) = $0.outcome { false } else { true }
+        }
+        guard portID == nil || !attempts.isEmpty else { throw .rejected(.notFound) }
+        let pending = attempts.filter { if case .rejected(.portState) = $0.outcome { false } else { true } }
+        let exit = PortOrderExit(orderBook, caller: request.caller, rememberedAs: removal.id)
+        return await exit.cancel(blockedIn: pending)
     }
 
     /// Sets or lifts the customer's port lock on all of its numbers. A lock also stops the numbers' pending ports and
@@ -106,15 +103,14 @@ extension Ports {
         of id: CustomerID,
         isLocked: Bool,
         _ request: RegistryRequest
-    ) async -> Answer<[OrderReport.Result]> {
+    ) async throws(RequestFailure) -> [OrderReport.Result] {
         let action: NumberAction = isLocked ? .lock(nil) : .unlock(nil)
-        return await allNumbers(of: id, for: isLocked ? .lockNumber : .unlockNumber, request.caller).flatMap { all in
-            let context = context(forMany: request)
-            let commands = all.map { action.watchedCommand(on: $0, context, in: records) }
-            let results = await runInParts(commands, on: all)
-            guard let exit = action.exit(orderBook, request.caller) else { return .done(results, isReplay: false) }
-            return .done(await exit.rerun(commands, blockedIn: results), isReplay: false)
-        }
+        let all = try await allNumbers(of: id, for: isLocked ? .lockNumber : .unlockNumber, request.caller)
+        let context = context(forMany: request)
+        let commands = all.map { action.watchedCommand(on: $0, context, in: records) }
+        let results = await runInParts(commands, on: all)
+        guard let exit = action.exit(orderBook, request.caller) else { return results }
+        return await exit.rerun(commands, blockedIn: results)
     }
 
     /// Runs the commands in batches. Each batch has its own timeout, so on a busy cluster the action takes longer
@@ -140,42 +136,38 @@ extension Ports {
         of id: CustomerID,
         for operation: Numbering.Operation,
         _ caller: Caller
-    ) async -> Answer<[TelephoneNumber]> {
-        if let denial = records.denial(of: operation, caller: caller, resource: .init(ocn: id.ocn, customer: id)) {
-            return .rejected(denial)
-        }
+    ) async throws(RequestFailure) -> [TelephoneNumber] {
+        try records.authorize(operation, caller: caller, resource: .init(ocn: id.ocn, customer: id))
         // The list is local, so it can lack a number that was just assigned to the customer. Each command checks that
         // its number still belongs to the customer.
         var all: [TelephoneNumber] = []
-        let scan = await scanNumbers(of: id, caller) { all.append($0.number) }
-        guard case .done(false, _) = scan else { return scan.map { _ in all } }
+        let isComplete = try await scanNumbers(of: id, caller) { all.append($0.number) }
+        if isComplete { return all }
         let rule = "exceed the limit of \(records.limits.customerNumbersPerRequest) per action; select fewer at a time"
-        return .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
+        throw .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
     }
 
     /// Visits the customer's numbers up to the limit of one request, including those that a merger has moved to another
     /// carrier. An action that the caller may not take there is then reported as refused, and not left out silently.
     ///
     /// - Returns: Whether all of the numbers were visited.
-    private func scanNumbers(of id: CustomerID, _ caller: Caller, _ body: (NumberRecord) -> Void) async -> Answer<Bool>
+    private func scanNumbers(of id: CustomerID, _ caller: Caller, _ body: (NumberRecord) -> Void)
+        async throws(RequestFailure) -> Bool
     {
-        if let denial = records.denial(of: .listOwnNumbers, caller: caller, resource: .init(customer: id)) {
-            return .rejected(denial)
-        }
+        try records.authorize(.listOwnNumbers, caller: caller, resource: .init(customer: id))
         var room = records.limits.customerNumbersPerRequest
         for customer in caller.customers {
             var reader = caller
             (reader.ocn, reader.customer) = (customer.ocn, customer)
             var query = HoldingsQuery(limit: records.limits.pageSize)
             repeat {
-                let answer = await numbers.list(query, caller: reader)
-                guard case .done(let page, _) = answer else { return answer.map { _ in false } }
+                let page = try await numbers.list(query, caller: reader)
                 for entry in page.items.prefix(room) { body(entry.record) }
                 room -= page.items.count
-                guard room >= 0 else { return .done(false, isReplay: false) }
+                guard room >= 0 else { return false }
                 query.after = page.next
             } while query.after != nil
         }
-        return .done(true, isReplay: false)
+        return true
     }
 }

@@ -10,6 +10,8 @@ public struct IssuedCustomerPIN: Sendable {
     public let pin: PINText?
     /// The outcome for each number.
     public let results: [OrderReport.Result]
+    /// Whether an earlier attempt of the request set a different PIN.
+    package let isReplay: Bool
 }
 
 extension Ports {
@@ -24,50 +26,46 @@ extension Ports {
         ofCustomer id: CustomerID,
         _ numbers: [TelephoneNumber]?,
         _ request: RegistryRequest
-    ) async -> Answer<IssuedCustomerPIN> {
-        await .of {
-            let resource = AuthorizationTable.Resource(ocn: id.ocn, customer: id)
-            if let denial = records.denial(of: .setCustomerPIN, caller: request.caller, resource: resource) {
-                return .rejected(denial)
-            }
-            // Only this node tells the customer's contact, who must hear of a PIN for all its numbers.
-            if let refusal = records.refusalOfPrivateData(of: id.ocn),
-                self.numbers.customers.local(id)?.record.name.isSealed != false
-            {
-                return .rejected(refusal)
-            }
-            let chosen = try await picked(id, numbers, request.caller)
-            let pin = newPIN()
-            let hash = try await secrets.lookUpHash(of: pin)
-            let context = records.context(request)
-            // One PIN has one lifetime.
-            let policy = chosen.map(self.policy(of:)).min { $0.pinDays < $1.pinDays } ?? self.policy
-            let commands = chosen.map { number in
-                let set = SetPIN(
-                    context: context,
-                    number: number,
-                    kind: .generated,
-                    hash: hash,
-                    policy: policy,
-                    customer: id
-                )
-                return Command(key: RegisterKeys.key(number), decide: set.decide)
-            }
-            var isOther = false
-            var results: [OrderReport.Result] = []
-            for (number, answer) in zip(chosen, await records.runInBulk(commands)) {
-                if case .other(.done(let entry, _)) = answer, entry.record.pin?.hash != hash { isOther = true }
-                results.append(.init(number: number, outcome: Orders.outcome(answer)))
-            }
-            let count = results.count { $0.outcome.isDone }
-            if count > 0, !isOther { tell(id, count) }
-            let issued = IssuedCustomerPIN(
-                expiresAt: context.now.adding(days: policy.pinDays),
-                pin: isOther || count == 0 ? nil : pin,
-                results: results
-            )
-            return .done(issued, isReplay: isOther)
+    ) async throws(RequestFailure) -> IssuedCustomerPIN {
+        let resource = AuthorizationTable.Resource(ocn: id.ocn, customer: id)
+        try records.authorize(.setCustomerPIN, caller: request.caller, resource: resource)
+        // Only this node tells the customer's contact, who must hear of a PIN for all its numbers.
+        if let refusal = records.refusalOfPrivateData(of: id.ocn),
+            self.numbers.customers.local(id)?.record.name.isSealed != false
+        {
+            throw .rejected(refusal)
         }
+        let chosen = try await picked(id, numbers, request.caller)
+        let pin = newPIN()
+        let hash = try await secrets.lookUpHash(of: pin)
+        let context = records.context(request)
+        // One PIN has one lifetime.
+        let policy = chosen.map(self.policy(of:)).min { $0.pinDays < $1.pinDays } ?? self.policy
+        let commands = chosen.map { number in
+            let set = SetPIN(
+                context: context,
+                number: number,
+                kind: .generated,
+                hash: hash,
+                policy: policy,
+                customer: id
+            )
+            return Command(key: RegisterKeys.key(number), decide: set.decide)
+        }
+        var isOther = false
+        var results: [OrderReport.Result] = []
+        for (number, answer) in zip(chosen, await records.runInBulk(commands)) {
+            if case .other(.success(let entry)) = answer, entry.record.pin?.hash != hash { isOther = true }
+            results.append(.init(number: number, outcome: Orders.outcome(answer)))
+        }
+        let count = results.count { $0.outcome.isDone }
+        if count > 0, !isOther { tell(id, count) }
+        return IssuedCustomerPIN(
+            expiresAt: context.now.adding(days: policy.pinDays),
+            pin: isOther || count == 0 ? nil : pin,
+            results: results,
+            isReplay: isOther
+        )
     }
 
     private func picked(
@@ -85,7 +83,7 @@ extension Ports {
         var query = HoldingsQuery(limit: records.limits.pageSize)
         query.customer = .id(id)
         while true {
-            let page = try await self.numbers.list(query, caller: caller).value()
+            let page = try await self.numbers.list(query, caller: caller)
             found += page.items.map(\.record.number)
             guard found.count <= limit else {
                 let rule = "must be specified because the customer has more numbers than the limit of \(limit)"

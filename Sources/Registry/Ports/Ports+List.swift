@@ -60,11 +60,9 @@ extension Ports {
     public func list(
         _ query: PortsQuery,
         caller: Caller
-    ) async -> Answer<Page<Versioned<NumberRecord>, PortsCursor>> {
+    ) async throws(RequestFailure) -> Page<Versioned<NumberRecord>, PortsCursor> {
         let ocn = query.ocn ?? caller.ocn
-        if let denial = records.denial(of: .listPorts, caller: caller, resource: .init(ocn: ocn)) {
-            return .rejected(denial)
-        }
+        try records.authorize(.listPorts, caller: caller, resource: .init(ocn: ocn))
         let prefix = RegistryIndex.ports(query.side, isEnded: query.isEnded, of: ocn)
         var page = Page<Versioned<NumberRecord>, PortsCursor>(items: [], next: nil, asOf: records.now)
         let limit = max(1, min(query.limit, records.limits.pageSize))
@@ -76,7 +74,7 @@ extension Ports {
             for row in rows {
                 guard page.items.count < limit, passed < records.limits.examinedRecords else {
                     page.next = last.map { PortsCursor(row: $0) }
-                    return .done(page, isReplay: false)
+                    return page
                 }
                 last = row
                 guard let number = RegistryIndex.portNumber(of: row),
@@ -90,6 +88,6 @@ extension Ports {
                 page.items.append(entry)
             }
         }
-        return .done(page, isReplay: false)
+        return page
     }
 }

@@ -16,10 +16,8 @@ extension Ports {
         seenReschedulings: UInt32? = nil,
         isForOneNumber: Bool = false,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<PortOrderRecord>> {
-        let present = await PortOrderRecord.latest(id, in: records)
-        guard case .done(let entry, _) = present else { return present }
-        let order = entry.record
+    ) async throws(RequestFailure) -> Versioned<PortOrderRecord> {
+        let order = try await PortOrderRecord.latest(id, in: records).record
         var change = change(of: order, step, numbers: numbers, request)
         (change.remarks, change.seenReschedulings) = (remarks, seenReschedulings)
         change.customer = await orderBook.customer(of: numbers, for: request.caller)
@@ -35,18 +33,16 @@ extension Ports {
                 && approved == verdict.numbers { $0 == .match }
         }
         let key = RegisterKeys.key(portOrder: id)
-        let answer: Answer<Versioned<PortOrderRecord>> = await records.run(key, change.decide)
-        if case .done(let changed, _) = answer, !records.isDryRun {
+        let changed: Versioned<PortOrderRecord> = try await records.run(key, change.decide)
+        if !records.isDryRun {
             await orderBook.settleFirst(
                 [TelephoneNumber].sortedOnce((change.numbers ?? order.numbers) + change.mismatched),
                 under: changed.record
             )
         }
         let caller = request.caller
-        guard caller.role.isServed else { return await records.shown(answer, at: key, to: request) }
-        return answer.map {
-            Versioned($0.record.visible(to: caller, owning: change.numbers ?? []), version: $0.version)
-        }
+        guard caller.role.isServed else { return try await records.shown(changed, at: key, to: request) }
+        return changed.map { $0.visible(to: caller, owning: change.numbers ?? []) }
     }
 
     /// Whether a carrier could apply an action to all or some numbers of an order that was just read.
@@ -85,17 +81,17 @@ extension Ports {
         in order: Identifier,
         remarks: String? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let change: ChangePortOrder.Step
         switch step {
         case .approve(nil): change = .approve
         case .reject(let cause), .dispute(let cause): change = .reject(cause)
         case .cancel: change = .cancel
         // These steps apply only to the order as a whole.
-        case .approve, .restore, .resubmit: return .rejected(.portOrdered(order))
+        case .approve, .restore, .resubmit: throw .rejected(.portOrdered(order))
         }
-        return await throughOrder(number, request) {
-            await self.changeOrder(order, change, numbers: [number], remarks: remarks, isForOneNumber: true, $0)
+        return try await throughOrder(number, request) {
+            try await self.changeOrder(order, change, numbers: [number], remarks: remarks, isForOneNumber: true, $0)
         }
     }
 
@@ -103,41 +99,39 @@ extension Ports {
     func throughOrder(
         _ number: TelephoneNumber,
         _ request: RegistryRequest,
-        _ change: (RegistryRequest) async -> Answer<Versioned<PortOrderRecord>>
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await .of {
-            var request = request
-            var mismatch: Refusal?
-            if request.expectedVersion != nil {
-                let entry = try await numbers.held(number).value()
-                mismatch = records.context(request).mismatch(with: entry.version, of: entry.record.provenance)
+        _ change: (RegistryRequest) async throws -> Versioned<PortOrderRecord>
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        var request = request
+        var mismatch: Refusal?
+        if request.expectedVersion != nil {
+            let entry = try await numbers.held(number)
+            mismatch = records.context(request).mismatch(with: entry.version, of: entry.record.provenance)
+        }
+        // The caller's expected version refers to the number, not to the port order. If the expected version is stale,
+        // expect version 0, which no order has. The request then fails on the order, but only after the authorization
+        // and retry checks have run.
+        request.expectedVersion = mismatch == nil ? nil : 0
+        let answer = await Answer.of { try await change(request) }
+        if let mismatch, case .versionMismatch? = answer.refusal { throw .rejected(mismatch) }
+        let changed = try answer.get()
+        let key = RegisterKeys.key(portOrder: changed.record.id)
+        // If a merger has taken the caller's place, its retry got the order as it was, so it gets the number as it was too.
+        let isFormer =
+            changed.isReplay && !request.caller.role.isServed
+            && records.local(key, as: PortOrderRecord.self)?.record.isReadable(by: request.caller) == false
+        let then = changed.record.updatedAt
+        let stored =
+            try await isFormer ? numbers.standing(at: then, of: RegisterKeys.key(number)) : numbers.held(number)
+        // A dry run does not write the port order, so the number's stored record does not reflect this action.
+        return stored.map { held in
+            var record = held.settled(at: isFormer ? then : records.now, under: changed.record).showing(
+                changed.record
+            )
+            if record.boundOrder == nil, held.boundOrder != nil {
+                record.port?.details = .none
+                record.port?.routing = .none
             }
-            // The caller's expected version refers to the number, not to the port order. If the expected version is stale,
-            // expect version 0, which no order has. The request then fails on the order, but only after the authorization
-            // and retry checks have run.
-            request.expectedVersion = mismatch == nil ? nil : 0
-            let answer = await change(request)
-            if let mismatch, case .rejected(.versionMismatch) = answer { return .rejected(mismatch) }
-            let changed = try answer.value()
-            let key = RegisterKeys.key(portOrder: changed.record.id)
-            // If a merger has taken the caller's place, its retry got the order as it was, so it gets the number as it was too.
-            let isFormer =
-                answer.isReplay && !request.caller.role.isServed
-                && records.local(key, as: PortOrderRecord.self)?.record.isReadable(by: request.caller) == false
-            let then = changed.record.updatedAt
-            let stored =
-                isFormer ? await numbers.standing(at: then, of: RegisterKeys.key(number)) : await numbers.held(number)
-            // A dry run does not write the port order, so the number's stored record does not reflect this action.
-            return stored.map { entry in
-                var record = entry.record.settled(at: isFormer ? then : records.now, under: changed.record).showing(
-                    changed.record
-                )
-                if record.boundOrder == nil, entry.record.boundOrder != nil {
-                    record.port?.details = .none
-                    record.port?.routing = .none
-                }
-                return Versioned(record, version: entry.version)
-            }
+            return record
         }
     }
 }

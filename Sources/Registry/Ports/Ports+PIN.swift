@@ -12,6 +12,8 @@ public struct IssuedPIN: Sendable {
     /// The hold period that currently applies to a port with this PIN, in milliseconds. The number's owner can stop the
     /// port during the hold period.
     public let cooling: Int64
+    /// Whether an earlier attempt of the request set the PIN.
+    package let isReplay: Bool
 }
 
 /// The status of a number's porting PIN, for callers that are allowed to request a PIN.
@@ -34,59 +36,55 @@ extension Ports {
         of number: TelephoneNumber,
         chosen: PINText?,
         _ request: RegistryRequest
-    ) async -> Answer<IssuedPIN> {
-        await .of {
-            if let refusal = records.earlyDenial(of: .setPIN, number, request.caller) { return .rejected(refusal) }
-            if let chosen, let error = chosen.refusalAsChoice(for: number) { return .rejected(.field(error)) }
-            let pin = chosen ?? newPIN()
-            let hash = try await secrets.hash(of: pin)
-            let kind: PortingPIN.Kind = chosen == nil ? .generated : .chosen
-            let set = SetPIN(
-                context: records.context(request),
-                number: number,
-                kind: kind,
-                hash: hash,
-                policy: policy(of: number)
-            )
-            let command = Command(key: RegisterKeys.key(number), decide: set.decide)
-            let answer = await records.run(command)
-            // A request's digest excludes the PIN, so only the stored hash can distinguish a retry from a request that
-            // chooses a different PIN.
-            if let chosen, case .done(let entry, true) = answer {
-                guard try await secrets.hasher.matches(chosen.secret, entry.record.pin?.hash) else {
-                    return .rejected(.requestIDReused(.setPIN))
-                }
-            }
-            let careful = await numbers.customers.protecting([try answer.value().record], under: policy)
-            return answer.map { entry in
-                let isThis = entry.record.pin?.hash == hash
-                return IssuedPIN(
-                    expiresAt: entry.record.pin?.expiresAt ?? records.now,
-                    pin: isThis && kind == .generated ? pin : nil,
-                    kind: kind,
-                    cooling: entry.record.pin.map {
-                        careful.cooling(after: $0, entry.record.portProtection, at: records.now)
-                    } ?? 0
-                )
+    ) async throws(RequestFailure) -> IssuedPIN {
+        try refuse(records.earlyDenial(of: .setPIN, number, request.caller))
+        if let chosen, let error = chosen.refusalAsChoice(for: number) { throw .rejected(.field(error)) }
+        let pin = chosen ?? newPIN()
+        let hash = try await secrets.hash(of: pin)
+        let kind: PortingPIN.Kind = chosen == nil ? .generated : .chosen
+        let set = SetPIN(
+            context: records.context(request),
+            number: number,
+            kind: kind,
+            hash: hash,
+            policy: policy(of: number)
+        )
+        let command = Command(key: RegisterKeys.key(number), decide: set.decide)
+        let entry = try await records.run(command)
+        // A request's digest excludes the PIN, so only the stored hash can distinguish a retry from a request that
+        // chooses a different PIN.
+        if let chosen, entry.isReplay {
+            guard try await secrets.hasher.matches(chosen.secret, entry.record.pin?.hash) else {
+                throw .rejected(.requestIDReused(.setPIN))
             }
         }
+        let careful = await numbers.customers.protecting([entry.record], under: policy)
+        let isThis = entry.record.pin?.hash == hash
+        return IssuedPIN(
+            expiresAt: entry.record.pin?.expiresAt ?? records.now,
+            pin: isThis && kind == .generated ? pin : nil,
+            kind: kind,
+            cooling: entry.record.pin.map {
+                careful.cooling(after: $0, entry.record.portProtection, at: records.now)
+            } ?? 0,
+            isReplay: entry.isReplay
+        )
     }
 
     /// Removes a number's port-out PIN.
-    public func clearPIN(of number: TelephoneNumber, _ request: RegistryRequest) async -> Answer<
-        Versioned<NumberRecord>
-    > {
+    public func clearPIN(of number: TelephoneNumber, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<NumberRecord>
+    {
         let clear = ClearPIN(context: records.context(request), number: number)
-        return await records.run(RegisterKeys.key(number), clear.decide)
+        return try await records.run(RegisterKeys.key(number), clear.decide)
     }
 
     /// Returns a number's PIN status to its subscriber, its carrier or a system administrator. No other caller learns
     /// whether a PIN exists.
-    public func pinStatus(of number: TelephoneNumber, caller: Caller) async -> Answer<PINStatus> {
-        let answer = await numbers.held(number)
-        guard case .done(let entry, _) = answer else { return answer.map { _ in Self.noPIN } }
-        guard let status = pinStatus(in: entry.record, caller: caller) else { return .rejected(.notHolder) }
-        return .done(status, isReplay: false)
+    public func pinStatus(of number: TelephoneNumber, caller: Caller) async throws(RequestFailure) -> PINStatus {
+        let entry = try await numbers.held(number)
+        guard let status = pinStatus(in: entry.record, caller: caller) else { throw .rejected(.notHolder) }
+        return status
     }
 
     /// Returns the PIN status from a record that was just read, or `nil` if the caller is not allowed to see it.
@@ -103,15 +101,6 @@ extension Ports {
             mayChoose: policy.allowsChosenPINs
         )
     }
-
-    private static let noPIN = PINStatus(
-        setAt: nil,
-        expiresAt: nil,
-        kind: nil,
-        failedAttempts: 0,
-        lockedUntil: nil,
-        mayChoose: false
-    )
 
     func newPIN() -> PINText {
         while true {

@@ -20,7 +20,7 @@ extension Ports {
         -> [Answer<Versioned<NumberRecord>>]
     {
         guard let gaining = ocn ?? request.caller.carrier else {
-            return list.map { _ in .rejected(.field(.missingOCN)) }
+            return list.map { _ in .failure(.rejected(.field(.missingOCN))) }
         }
         return await self.request(list, to: gaining, isSimple: isSimple, limit: nil, request)
     }
@@ -33,24 +33,17 @@ extension Ports {
         _ request: RegistryRequest
     ) async -> [PortRun.Outcome] {
         let denials = list.compactMap { denial(ofPorting: $0.number, to: gaining, request.caller) }
-        guard denials.count < list.count else { return denials.map { .rejected($0) } }
+        guard denials.count < list.count else { return denials.map { .failure(.rejected($0)) } }
         // The carrier may just have changed whether it takes ports from subscribers.
         let doubtful = request.caller.role.isServed ? [RegisterKeys.key(gaining)] : records.grounds(against: gaining)
         return await records.deciding(confirming: doubtful) {
             let check = await PortRouteCheck(of: list.filter { $0.pin != nil }.map(\.number), to: gaining, routes)
             let prepared = await list.concurrentMap { single in
-                await Answer.of {
-                    .done(
-                        try await self.attempt(single, to: gaining, isSimple: isSimple, check, request),
-                        isReplay: false
-                    )
-                }
+                await Answer.of { try await self.attempt(single, to: gaining, isSimple: isSimple, check, request) }
             }
-            var run = PortRun(prepared.compactMap { try? $0.value() }, to: gaining, limit: limit, self, request)
+            var run = PortRun(prepared.compactMap(\.value), to: gaining, limit: limit, self, request)
             var finished = await run.finish()[...]
-            var outcomes: [PortRun.Outcome] = []
-            for attempt in prepared { outcomes.append(await attempt.flatMap { _ in finished.removeFirst() }) }
-            return outcomes
+            return prepared.map { attempt in attempt.flatMap { _ in finished.removeFirst() } }
         }
     }
 
@@ -69,7 +62,7 @@ extension Ports {
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> PortRun.Attempt {
         let (number, routing) = (single.number, single.routing)
-        if let denial = denial(ofPorting: number, to: gaining, request.caller) { throw .rejected(denial) }
+        try refuse(denial(ofPorting: number, to: gaining, request.caller))
         var port = try await command(porting: number, to: gaining, isSimple: isSimple, single.details, routing, request)
         guard let pin = single.pin else {
             port.unregistered = numbers.unregistered(number, for: request.caller)

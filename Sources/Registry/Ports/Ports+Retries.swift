@@ -10,19 +10,24 @@ extension Ports {
         on number: TelephoneNumber,
         in bound: Identifier?,
         _ request: RegistryRequest,
-        inOrder: (Identifier) async -> Answer<Versioned<NumberRecord>>,
-        alone: () async -> Answer<Versioned<NumberRecord>>
-    ) async -> Answer<Versioned<NumberRecord>> {
+        inOrder: (Identifier) async throws -> Versioned<NumberRecord>,
+        alone: () async throws -> Versioned<NumberRecord>
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         for (order, last) in await orders(of: number, remembering: request) where order != bound {
-            let answer = await inOrder(order)
+            let answer = await Answer.of { try await inOrder(order) }
             // A refusal means that the ID was used for something else. The number's next port is none of the caller's business.
-            if answer.refusal == nil { return answer.map { $0.record.port?.order == order ? $0 : last } }
+            guard answer.refusal == nil else { continue }
+            let entry = try answer.get()
+            if entry.record.port?.order == order { return entry }
+            return Versioned(last.record, version: last.version, isReplay: entry.isReplay)
         }
-        if let bound, !records.isRetry(request, on: number) { return await inOrder(bound) }
-        let answer = await alone()
-        switch (answer.refusal, bound) {
-        case (.portOrdered(let order)?, _), (.requestIDReused?, let order?): return await inOrder(order)
-        default: return answer
+        return try await requesting {
+            if let bound, !records.isRetry(request, on: number) { return try await inOrder(bound) }
+            let answer = await Answer.of(alone)
+            switch (answer.refusal, bound) {
+            case (.portOrdered(let order)?, _), (.requestIDReused?, let order?): return try await inOrder(order)
+            default: return try answer.get()
+            }
         }
     }
 

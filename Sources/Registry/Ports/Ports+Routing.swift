@@ -10,20 +10,18 @@ extension Ports {
         of number: TelephoneNumber,
         _ changes: PortRouting.Changes,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await records.deciding(about: number) {
-            let record = try await numbers.held(number).value().record
-            return await step(on: number, in: record.boundOrder, request) { order in
-                await throughOrder(number, request) {
-                    await self.setRouting(ofOrder: order, .init(numbers: [number: changes]), $0)
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        try await records.deciding(about: number) {
+            let record = try await numbers.held(number).record
+            return try await step(on: number, in: record.boundOrder, request) { order in
+                try await throughOrder(number, request) {
+                    try await self.setRouting(ofOrder: order, .init(numbers: [number: changes]), $0)
                 }
             } alone: {
-                await .of {
-                    let gaining = record.port?.gaining
-                    let changes = try await prepared(changes, of: number, to: gaining, request)
-                    let set = SetPortRouting.OfNumber(context: records.context(request), changes: changes)
-                    return await records.run(RegisterKeys.key(number), set.decide)
-                }
+                let gaining = record.port?.gaining
+                let changes = try await prepared(changes, of: number, to: gaining, request)
+                let set = SetPortRouting.OfNumber(context: records.context(request), changes: changes)
+                return try await records.run(RegisterKeys.key(number), set.decide)
             }
         }
     }
@@ -53,26 +51,24 @@ extension Ports {
         _ asked: PortOrderRouting.Changes,
         isList: Bool = false,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<PortOrderRecord>> {
-        await .of {
-            let order = try await PortOrderRecord.latest(id, in: records).value().record
-            let isRetry = order.requests.entry(for: request.id, of: Requester(request.caller)) != nil
-            let own =
-                isList && request.caller.mayRoutePort(to: order.gaining)
-                ? await routes.withoutLosingValues(asked, gaining: order.gaining) : asked
-            let changes = try await prepared(
-                own,
-                for: order.numbers,
-                to: order.gaining,
-                isRetry: isRetry,
-                request.caller
-            )
-            let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
-            let command = Command(key: RegisterKeys.key(portOrder: id), decide: set.decide).refusing {
-                $1.refusalOfRouting(replacing: $0?.routing ?? .none)
-            }
-            return await records.shown(await records.run(command), at: command.key, to: request)
+    ) async throws(RequestFailure) -> Versioned<PortOrderRecord> {
+        let order = try await PortOrderRecord.latest(id, in: records).record
+        let isRetry = order.requests.entry(for: request.id, of: Requester(request.caller)) != nil
+        let own =
+            isList && request.caller.mayRoutePort(to: order.gaining)
+            ? await routes.withoutLosingValues(asked, gaining: order.gaining) : asked
+        let changes = try await prepared(
+            own,
+            for: order.numbers,
+            to: order.gaining,
+            isRetry: isRetry,
+            request.caller
+        )
+        let set = SetPortRouting.OfOrder(context: records.context(request), changes: changes)
+        let command = Command(key: RegisterKeys.key(portOrder: id), decide: set.decide).refusing {
+            $1.refusalOfRouting(replacing: $0?.routing ?? .none)
         }
+        return try await records.shown(records.run(command), at: command.key, to: request)
     }
 
     /// Returns changes that are ready for a command. `gaining` is `nil` if the number has no port.
@@ -99,7 +95,7 @@ extension Ports {
     ) async throws(RequestFailure) -> PortOrderRouting.Changes {
         guard changes != .none, !isRetry else { return changes }
         // The write would be refused too, but only after a PIN has been tried.
-        if let refusal = records.upgradeNeeded(for: .fourth) { throw .rejected(refusal) }
+        try refuse(records.upgradeNeeded(for: .fourth))
         // The command refuses any other caller.
         guard caller.mayRoutePort(to: gaining) else { return changes }
         let common = changes.common.routingNumber
@@ -109,7 +105,7 @@ extension Ports {
             let refusal =
                 rule.refusal(for: gaining, in: (ported.first ?? lrn).callingCode)
                 ?? routed[lrn]?.lazy.compactMap { rule.refusal(for: gaining, routing: $0) }.first
-            if let refusal { throw .rejected(refusal) }
+            try refuse(refusal)
         }
         do throws(Refusal) {
             return try await numbers.customers.naming(changes, at: gaining, for: caller)

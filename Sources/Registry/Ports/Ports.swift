@@ -33,25 +33,20 @@ public final class Ports: Sendable {
         toMoving number: TelephoneNumber,
         to ocn: OCN?,
         caller: Caller
-    ) async -> Answer<[Refusal]> {
-        if let denial = records.denial(of: .showNumber, caller: caller, resource: .init(number: number)) {
-            return .rejected(denial)
-        }
+    ) async throws(RequestFailure) -> [Refusal] {
+        try records.authorize(.showNumber, caller: caller, resource: .init(number: number))
         let gaining = ocn ?? caller.carrier
-        return await records.deciding(for: gaining) {
-            let held = await numbers.held(number)
+        return try await records.deciding(for: gaining) {
+            let held = await Answer.of { try await numbers.held(number) }
             guard
                 let record = held.refusal == .notAssigned
-                    ? numbers.unregistered(number, for: caller) : try held.value().record
-            else { return .done([.notAssigned], isReplay: false) }
+                    ? numbers.unregistered(number, for: caller) : try held.get().record
+            else { return [.notAssigned] }
             let (carrier, plan) = (
                 gaining.flatMap { records.tables.ocn($0)?.record }, records.tables.policy.plan(of: number)
             )
-            return .done(
-                record.obstaclesToPorting(to: gaining, carrier, at: records.now, requestedUnder: plan)
-                    + [carrier?.refusal(ofPortBy: caller)].compactMap(\.self),
-                isReplay: false
-            )
+            return record.obstaclesToPorting(to: gaining, carrier, at: records.now, requestedUnder: plan)
+                + [carrier?.refusal(ofPortBy: caller)].compactMap(\.self)
         }
     }
 
@@ -72,9 +67,9 @@ public final class Ports: Sendable {
         details: PortDetails = .none,
         routing: PortRouting.Changes = .none,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let single = SinglePort(number, pin: pin, details: details, routing: routing)
-        return await self.request([single], to: ocn, isSimple: isSimple, request)[0]
+        return try await self.request([single], to: ocn, isSimple: isSimple, request)[0].get()
     }
 
     func command(
@@ -108,7 +103,7 @@ public final class Ports: Sendable {
         to ocn: OCN,
         routing: PortRouting.Changes = .none,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         func command(_ request: RegistryRequest) async throws(RequestFailure) -> Command<NumberRecord> {
             let routing = try await prepared(routing, of: number, to: ocn, request)
             var handOver = HandOverNumber(
@@ -121,8 +116,8 @@ public final class Ports: Sendable {
             handOver.overrulesCarrier = request.isApproved || request.caller.boundary?.force == .proposing
             return Command(key: RegisterKeys.key(number), decide: handOver.decide)
         }
-        return await records.refereed(request) { request in
-            await records.deciding(about: number) { await records.run(try await command(request)) }
+        return try await records.refereed(request) { request in
+            try await records.deciding(about: number) { try await records.run(command(request)) }
         } orPropose: { request in
             // The gaining carrier would see what the number keeps in a port.
             if records.showsUnwrittenRecords { throw RequestFailure.rejected(.denied(.needsVote)) }
@@ -146,20 +141,20 @@ public final class Ports: Sendable {
         routing: PortRouting.Changes = .none,
         remarks typed: String? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let remarks: String?
         do throws(FieldError) {
             remarks = try PortDetails.text(typed, "remarks", atMost: PortDetails.remarksLength)
         } catch {
-            return .rejected(.field(error))
+            throw .rejected(.field(error))
         }
         // The local record only chooses where to try first. An order refuses a number that has left it, and a number's
         // record refuses the step if the number is in an order.
         let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder
-        return await self.step(on: number, in: order, request) {
-            await move(of: number, step, in: $0, remarks: remarks, request)
+        return try await self.step(on: number, in: order, request) {
+            try await move(of: number, step, in: $0, remarks: remarks, request)
         } alone: {
-            await move(single: number, step, details: details, routing: routing, remarks: remarks, request)
+            try await move(single: number, step, details: details, routing: routing, remarks: remarks, request)
         }
     }
 
@@ -170,8 +165,8 @@ public final class Ports: Sendable {
         routing: PortRouting.Changes,
         remarks: String?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await records.deciding(about: number) {
+    ) async throws(RequestFailure) -> Versioned<NumberRecord> {
+        try await records.deciding(about: number) {
             let closed: NumberPort? =
                 switch step {
                 case .restore, .resubmit: try await records.read(RegisterKeys.key(number), as: NumberRecord.self)?.port
@@ -184,7 +179,7 @@ public final class Ports: Sendable {
             move.removedCustomers = numbers.customers.removed(among: Set([closed?.routing.customer].compactMap(\.self)))
             move.details = details
             move.remarks = remarks
-            return await records.run(RegisterKeys.key(number)) {
+            return try await records.run(RegisterKeys.key(number)) {
                 [move, isDryRun = records.isDryRun] (stored: NumberRecord?, version: UInt64) in
                 var current = stored
                 // Trying out an immediate approval must not show the losing carrier what the number would get.

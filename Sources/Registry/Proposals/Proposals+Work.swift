@@ -47,7 +47,7 @@ extension Proposals {
                     guard try await make(ProposedChange(proposal.request), request(of: proposal)) else { return }
                 }
             } catch {
-                guard case .rejected(let refusal) = error, Answer<Void>(error).setback?.isTemporary == false else {
+                guard case .rejected(let refusal) = error, !Setback(error).isTemporary else {
                     throw error
                 }
                 // The company that a change is aimed at must not be able to make it fail with a flood of its own changes.
@@ -62,7 +62,7 @@ extension Proposals {
                 change: .finish(failure: failure),
                 charter: charter
             )
-            try await records.run(key, finish.decide).value()
+            try await records.run(key, finish.decide)
         }
     }
 
@@ -82,30 +82,30 @@ extension Proposals {
         case .admit(let join, let replaced):
             return try await admissions.advance(join, replacing: replaced, request)
         case .promote(let node, let replaced):
-            let answer = await cluster.changeMembership(.promote(node, replacing: replaced), request).answer
+            let result = await cluster.changeMembership(.promote(node, replacing: replaced), request)
             let latest = records.status.latest
-            if latest.member(node)?.isVoter != true || replaced.flatMap(latest.member) != nil { try answer.value() }
+            if latest.member(node)?.isVoter != true || replaced.flatMap(latest.member) != nil { try result.check() }
         case .removeNode(let node):
-            let answer = await cluster.changeMembership(.remove(node), request).answer
+            let result = await cluster.changeMembership(.remove(node), request)
             // A node that lags may not have heard of the member yet.
             if node > records.status.latest.largestNode { throw .unavailable(.noQuorum) }
-            if records.status.latest.member(node) != nil { try answer.value() }
-        case .updateCompany(let company): try await companies.update(company, request).value()
-        case .removeCompany(let name): try await companies.remove(name, request).value()
-        case .addKey(let key, let draft): try await records.run(apiKeys.adding(key, draft, request)).value()
+            if records.status.latest.member(node) != nil { try result.check() }
+        case .updateCompany(let company): try await companies.update(company, request)
+        case .removeCompany(let name): try await companies.remove(name, request)
+        case .addKey(let key, let draft): try await records.run(apiKeys.adding(key, draft, request))
         case .updateKey(let id, let name, let scopes, let expiresAt):
-            try await apiKeys.change(id, name: name, scopes: scopes, expiresAt: expiresAt, request).value()
+            try await apiKeys.change(id, name: name, scopes: scopes, expiresAt: expiresAt, request)
         case .revokeKey(let id, let keepingKeys):
-            try await apiKeys.revoke(id, keepingKeys: keepingKeys, request).value()
+            try await apiKeys.revoke(id, keepingKeys: keepingKeys, request)
         case .recoverAccess(let key, let company, let node):
-            try await records.run(apiKeys.recovering(key, for: company, at: node)).value()
-        case .addAccount(let mail, let draft): try await accounts.make(mail, draft, request).value()
-        case .updateAccount(let mail, let draft): try await accounts.change(mail, draft, request).value()
-        case .removePasskeys(let mail): try await accounts.removePasskeys(of: mail, request).value()
-        case .removeIdentity(let mail): try await accounts.forgetIdentity(of: mail, request).value()
-        case .updateIdentityProvider(let ocn, let edit): try await identityProviders.run(ocn, edit, request).value()
-        case .updatePolicy(let changes): try await policies.set(changes, request).value()
-        case .merge(let scope): try await mergers.start(scope, request).value()
+            try await records.run(apiKeys.recovering(key, for: company, at: node))
+        case .addAccount(let mail, let draft): try await accounts.make(mail, draft, request)
+        case .updateAccount(let mail, let draft): try await accounts.change(mail, draft, request)
+        case .removePasskeys(let mail): try await accounts.removePasskeys(of: mail, request)
+        case .removeIdentity(let mail): try await accounts.forgetIdentity(of: mail, request)
+        case .updateIdentityProvider(let ocn, let edit): try await identityProviders.run(ocn, edit, request)
+        case .updatePolicy(let changes): _ = try await policies.set(changes, request)
+        case .merge(let scope): try await mergers.start(scope, request)
         }
         return true
     }

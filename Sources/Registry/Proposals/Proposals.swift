@@ -14,18 +14,18 @@ package struct Proposals: Sendable {
     let referee: Referee
 
     /// Lists the proposals in the local replica, newest first.
-    package func list(for caller: Caller) -> Answer<[Versioned<Proposal>]> {
-        if let denial = denial(of: caller) { return .rejected(denial) }
+    package func list(for caller: Caller) throws(RequestFailure) -> [Versioned<Proposal>] {
+        try refuse(denial(of: caller))
         let all = records.tables.companies.proposals.sorted {
             ($1.record.createdAt, $0.record.id) < ($0.record.createdAt, $1.record.id)
         }
-        return .done(all, isReplay: false)
+        return all
     }
 
-    package func show(_ id: String, to caller: Caller) async -> Answer<Versioned<Proposal>> {
-        if let denial = denial(of: caller) { return .rejected(denial) }
-        guard let key = RegisterKeys.key(proposal: id.lowercased()) else { return .rejected(.notFound) }
-        return await records.existing(key)
+    package func show(_ id: String, to caller: Caller) async throws(RequestFailure) -> Versioned<Proposal> {
+        try refuse(denial(of: caller))
+        guard let key = RegisterKeys.key(proposal: id.lowercased()) else { throw .rejected(.notFound) }
+        return try await records.existing(key)
     }
 
     /// Proposes to admit a node. If the same request is being decided already, returns that proposal. Its signature counts
@@ -36,36 +36,38 @@ package struct Proposals: Sendable {
         replacing replaced: NodeID?,
         in clusterID: String? = nil,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<Proposal>> {
-        await .of {
-            if let denial = denial(of: request.caller) { return .rejected(denial) }
-            guard join.hasFingerprint(fingerprint) else {
-                let rule = "doesn't match the request. Check it with the joining company, or ask for the file again"
-                return .rejected(.field(FieldError(field: "fingerprint", value: fingerprint, rule: rule)))
-            }
-            guard let charter = try await records.charter() else { return .rejected(Refusal(.notShared)) }
-            let change = ProposedChange.admit(join, replacing: replaced)
-            let asked = change.stored(with: [])
-            let same = records.tables.companies.proposals.filter {
-                $0.record.request.arguments == asked.arguments
-                    && [.open, .approved, .done].contains($0.record.state(at: records.now))
-            }
-            let needsMajority = try await records.requiresApproval() && charter.majority > 1
-            let weight =
-                needsMajority
-                ? try await admissions.weight(of: join, replacing: replaced, in: clusterID, under: charter) : nil
-            // An open proposal waits for a majority, which a request that has been signed since may not need.
-            let earlier = same.first { $0.record.state != .open } ?? (weight == .admission ? nil : same.first)
-            if let earlier { return .done(try await counting(weight, of: join, in: earlier), isReplay: true) }
-            let preview = try await admissions.preview(join, replacing: replaced, request)
-            let proposal = try await records.propose(
-                change.stored(with: preview + (weight.map { [$0.difference] } ?? [])),
-                needsMajority: needsMajority && weight != .admission,
-                under: charter,
-                request
-            )
-            return .done(try await counting(weight, of: join, in: carryingOut(proposal)), isReplay: false)
+    ) async throws(RequestFailure) -> Versioned<Proposal> {
+        try refuse(denial(of: request.caller))
+        guard join.hasFingerprint(fingerprint) else {
+            let rule = "doesn't match the request. Check it with the joining company, or ask for the file again"
+            throw .rejected(.field(FieldError(field: "fingerprint", value: fingerprint, rule: rule)))
         }
+        guard let charter = try await records.charter() else { throw .rejected(Refusal(.notShared)) }
+        let change = ProposedChange.admit(join, replacing: replaced)
+        let asked = change.stored(with: [])
+        let same = records.tables.companies.proposals.filter {
+            $0.record.request.arguments == asked.arguments
+                && [.open, .approved, .done].contains($0.record.state(at: records.now))
+        }
+        let needsMajority = try await records.requiresApproval() && charter.majority > 1
+        let weight =
+            needsMajority
+            ? try await admissions.weight(of: join, replacing: replaced, in: clusterID, under: charter) : nil
+        // An open proposal waits for a majority, which a request that has been signed since may not need.
+        let earlier = same.first { $0.record.state != .open } ?? (weight == .admission ? nil : same.first)
+        if let earlier {
+            let counted = try await counting(weight, of: join, in: earlier)
+            return Versioned(counted.record, version: counted.version, isReplay: true)
+        }
+        let preview = try await admissions.preview(join, replacing: replaced, request)
+        let proposal = try await records.propose(
+            change.stored(with: preview + (weight.map { [$0.difference] } ?? [])),
+            needsMajority: needsMajority && weight != .admission,
+            under: charter,
+            request
+        )
+        let counted = try await counting(weight, of: join, in: carryingOut(proposal))
+        return Versioned(counted.record, version: counted.version)
     }
 
     /// Adds the approval that a request's signature stands for, unless its company has answered.
@@ -77,32 +79,31 @@ package struct Proposals: Sendable {
             !(record.approvals + record.rejections).contains(company)
         else { return proposal }
         let request = RegistryRequest(id: records.identifiers.requestID(), caller: APIKeys.authorityHolder(of: company))
-        return try await answer(record.id, approves: true, request).value()
+        return try await answer(record.id, approves: true, request)
     }
 
     /// Gives the answer of the caller's company, and makes the change if that completes a majority.
-    package func answer(_ id: String, approves: Bool, _ request: RegistryRequest) async -> Answer<Versioned<Proposal>> {
-        await .of {
-            let proposal = try await show(id, to: request.caller).value().record
-            guard let key = RegisterKeys.key(proposal: proposal.id), let charter = try await records.charter() else {
-                return .rejected(.notFound)
-            }
-            // A thief's proposals must end with the stolen credential.
-            let author = await records.present(Caller(role: .systemAdministrator, actor: proposal.author))
-            let isBacked =
-                author?.role == .systemAdministrator && proposal.author != MailAddress.erased.text
-                && charter[proposal.company] != nil
-            let rule = "can't be approved, because its author is no longer a system administrator of a member company"
-            let change = ChangeProposal(
-                context: records.context(request),
-                change: approves ? .approve : .reject,
-                charter: charter
-            )
-            let refusal: Refusal? =
-                approves && !isBacked ? .field(FieldError(field: "proposal", value: proposal.id, rule: rule)) : nil
-            let answer = await records.run(key, unless: refusal, change.decide)
-            return .done(await carryingOut(try answer.value()), isReplay: answer.isReplay)
+    package func answer(_ id: String, approves: Bool, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<Proposal>
+    {
+        let proposal = try await show(id, to: request.caller).record
+        guard let key = RegisterKeys.key(proposal: proposal.id), let charter = try await records.charter() else {
+            throw .rejected(.notFound)
         }
+        // A thief's proposals must end with the stolen credential.
+        let author = await records.present(Caller(role: .systemAdministrator, actor: proposal.author))
+        let isBacked =
+            author?.role == .systemAdministrator && proposal.author != MailAddress.erased.text
+            && charter[proposal.company] != nil
+        let rule = "can't be approved, because its author is no longer a system administrator of a member company"
+        let change = ChangeProposal(
+            context: records.context(request),
+            change: approves ? .approve : .reject,
+            charter: charter
+        )
+        let refusal: Refusal? =
+            approves && !isBacked ? .field(FieldError(field: "proposal", value: proposal.id, rule: rule)) : nil
+        return await carryingOut(try await records.run(key, unless: refusal, change.decide))
     }
 
     /// Calls `handler` when this node learns of a new proposal that waits for answers.
@@ -119,7 +120,9 @@ package struct Proposals: Sendable {
     private func carryingOut(_ proposal: Versioned<Proposal>) async -> Versioned<Proposal> {
         guard proposal.record.state == .approved, !records.isDryRun else { return proposal }
         _ = await carryOut(proposal.record.id)
-        return records.tables.companies.proposal(proposal.record.id) ?? proposal
+        var latest = records.tables.companies.proposal(proposal.record.id) ?? proposal
+        latest.isReplay = proposal.isReplay
+        return latest
     }
 
     private func denial(of caller: Caller) -> Refusal? {

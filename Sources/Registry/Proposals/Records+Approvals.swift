@@ -29,7 +29,7 @@ extension Records {
         let needsApproval: @Sendable (Record?, Record) -> Bool = {
             endsOthers || AuthorizationTable.clearance(from: $0, to: $1, within: boundary) != .alone
         }
-        let current = try await latest(command.key, as: Record.self).value()
+        let current = try await latest(command.key, as: Record.self)
         let decision = Record.guarding(command, at: now).decide(current?.record, current?.version ?? 0)
         // The answer to a dry run, or to a request that changes nothing, would show the record. A retry would show what
         // has happened since, unless `firstAnswer` goes back to its own version.
@@ -103,13 +103,14 @@ extension Records {
     }
 
     /// Runs a command, or stores it as a proposal if it needs approval.
+    @discardableResult
     func run<Record>(
         _ command: Command<Record>,
         orPropose change: ProposedChange?,
         noting notes: [Proposal.Difference] = [],
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<Record>> {
-        await .of { await run(try await approved(command, or: change, noting: notes, request)) }
+    ) async throws(RequestFailure) -> Versioned<Record> {
+        try await run(approved(command, or: change, noting: notes, request))
     }
 
     /// Reads the policy from a quorum, because an operator can make its own node lag.
@@ -148,7 +149,7 @@ extension Records {
                 FieldError(field: "change", value: "", rule: "is too large for one proposal; make it in several steps")
             )
         }
-        return try await run(command).value()
+        return try await run(command)
     }
 
     /// How many open proposals the caller's company has yet to answer, as far as this node knows.

@@ -19,28 +19,29 @@ extension Records {
     /// shows what the approved act would do.
     func refereed<Value>(
         _ request: RegistryRequest,
-        _ attempt: (RegistryRequest) async -> Answer<Value>,
+        _ attempt: (RegistryRequest) async throws -> Value,
         orPropose motion: (_ proposing: RegistryRequest) async throws -> Motion?
-    ) async -> Answer<Value> {
-        let answer = await attempt(request)
-        guard request.caller.enforcedBoundary != nil, request.caller.role == .systemAdministrator,
-            [.notHolder, .denied(.otherOCN), .denied(.needsVote)].contains(answer.refusal)
-        else { return answer }
-        return await .of {
-            guard let motion = try await motion(request.proposing), let charter = try await charter() else {
-                return answer
-            }
+    ) async throws(RequestFailure) -> Value {
+        do {
+            return try await attempt(request)
+        } catch {
+            let failure = RequestFailure(error)
+            guard request.caller.enforcedBoundary != nil, request.caller.role == .systemAdministrator,
+                [.notHolder, .denied(.otherOCN), .denied(.needsVote)].contains(failure.refusal),
+                let found = try await requesting({ try await motion(request.proposing) }),
+                let charter = try await charter()
+            else { throw failure }
             if isDryRun {
                 RouteWatch.current?.discard()
-                return await attempt(request.approved)
+                return try await requesting { try await attempt(request.approved) }
             }
-            throw try await awaitingVote(on: motion.act.stored(with: motion.preview), under: charter, request)
+            throw try await awaitingVote(on: found.act.stored(with: found.preview), under: charter, request)
         }
     }
 
     /// Returns what a command would write, if anything. Throws its refusal.
     func effect<Record>(of command: Command<Record>) async throws(RequestFailure) -> (old: Record?, new: Record)? {
-        let current = try await latest(command.key, as: Record.self).value()
+        let current = try await latest(command.key, as: Record.self)
         switch command.decide(current?.record, current?.version ?? 0) {
         case .refuse(let refusal): throw .rejected(refusal)
         case .repeated: return nil
@@ -57,7 +58,7 @@ extension Records {
     /// Returns what an approved command would do to calls. Throws if the policy forbids that.
     func routeImpact<Record>(of command: Command<Record>) async throws(RequestFailure) -> RouteImpact {
         let (answers, impact) = await RouteWatch.trial { await dryRun([command.cleared]) }
-        try answers[0].value()
+        _ = try answers[0].get()
         return impact
     }
 

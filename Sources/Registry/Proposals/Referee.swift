@@ -20,33 +20,34 @@ struct Referee: Sendable {
             )
             guard !isMade(in: current, request) else { return }
             try check("number", isWith: company, current?.ocn)
-            try await take(step, on: number, current, request).value()
+            try await take(step, on: number, current, request)
         case .block(let block, let change, let company):
             let (own, holder) = try await blocks.standing(of: block)
             // A retry finishes an interrupted split.
             if !isMade(in: own, request) { try check("block", isWith: company, holder) }
-            try await blocks.change(block, change, request).value()
+            _ = try await blocks.change(block, change, request)
         case .reverse(let subject, let cause, let portedAt):
-            try await reversals.request(subject, cause: cause, portedAt: portedAt, request).value()
+            _ = try await reversals.request(subject, cause: cause, portedAt: portedAt, request)
         case .carrier(let ocn, let isActive):
             var draft = OCNDraft()
             draft.isActive = isActive
-            try await ocns.put(ocn, draft, mustExist: true, request).value()
-        case .areaCode(let code, let draft): try await areaCodes.put(code, draft, request).value()
-        case .plan(let record): try await countries.put(record.plan.document, request).value()
-        case .addField(let field): try await records.customFields.change(.add(field), request).value()
+            _ = try await ocns.put(ocn, draft, mustExist: true, request)
+        case .areaCode(let code, let draft): _ = try await areaCodes.put(code, draft, request)
+        case .plan(let record): _ = try await countries.put(record.plan.document, request)
+        case .addField(let field): _ = try await records.customFields.change(.add(field), request)
         case .updateField(let name, let choices, let help):
-            try await records.customFields.change(.update(name, choices: choices, help: help), request).value()
-        case .removeField(let name): try await records.customFields.change(.remove(name), request).value()
+            _ = try await records.customFields.change(.update(name, choices: choices, help: help), request)
+        case .removeField(let name): _ = try await records.customFields.change(.remove(name), request)
         case .resolveFork(let value):
-            let answer = await forks.resolve(keeping: value, request)
-            // A resolved fork leaves nothing by which to recognize a retry.
-            if answer.refusal == .notFound {
+            do throws(RequestFailure) {
+                try await forks.resolve(keeping: value, request)
+            } catch {
+                // A resolved fork leaves nothing by which to recognize a retry.
+                guard error.refusal == .notFound else { throw error }
                 throw .rejected(
                     .field(FieldError(field: "fork", value: "", rule: "is resolved already; check the record"))
                 )
             }
-            try answer.value()
         }
     }
 
@@ -55,20 +56,19 @@ struct Referee: Sendable {
         on number: TelephoneNumber,
         _ current: NumberRecord?,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<NumberRecord>> {
+    ) async throws(RequestFailure) {
         let (ports, numbers) = (reversals.ports, reversals.ports.numbers)
         switch step {
         case .transfer(let ocn, let lrn):
-            return await .of {
-                await ports.handOver(number, to: ocn, routing: try .init(routingNumber: lrn?.description), request)
-            }
-        case .lock(let locks): return await numbers.lock(number, locks, request)
-        case .unlock(let locks): return await numbers.unlock(number, locks, request)
-        case .quarantine: return await numbers.quarantine(number, request)
-        case .resume where current?.state == .quarantined: return await numbers.resume(number, request)
-        case .release where current?.state == .quarantined: return await numbers.release(number, request)
+            let routing = try await requesting { try PortRouting.Changes(routingNumber: lrn?.description) }
+            _ = try await ports.handOver(number, to: ocn, routing: routing, request)
+        case .lock(let locks): _ = try await numbers.lock(number, locks, request)
+        case .unlock(let locks): _ = try await numbers.unlock(number, locks, request)
+        case .quarantine: _ = try await numbers.quarantine(number, request)
+        case .resume where current?.state == .quarantined: _ = try await numbers.resume(number, request)
+        case .release where current?.state == .quarantined: _ = try await numbers.release(number, request)
         case .resume, .release:
-            return .rejected(.field(FieldError(field: "number", value: "", rule: "is no longer quarantined")))
+            throw .rejected(.field(FieldError(field: "number", value: "", rule: "is no longer quarantined")))
         }
     }
 

@@ -7,8 +7,9 @@ enum BulkAnswer<Record: StoredRecord>: Sendable {
     /// This attempt of the command wrote no new version, or its outcome is unknown.
     indirect case other(Answer<Versioned<Record>>)
 
-    var refusal: Refusal? {
-        guard case .other(let answer) = self else { return nil }
-        return answer.refusal
+    var failure: RequestFailure? {
+        if case .other(let answer) = self { answer.failure } else { nil }
     }
+
+    var refusal: Refusal? { failure?.refusal }
 }

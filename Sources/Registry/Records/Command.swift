@@ -26,7 +26,7 @@ struct Command<Record: StoredRecord>: Sendable {
     ) -> Change {
         let decide = decide
         return Change(remembered: UInt64(RequestRing.capacity)) { base in
-            // Leave an unreadable record unchanged. `answer` reports that the record is unreadable.
+            // Leave an unreadable record unchanged. `result` reports that the record is unreadable.
             let current = base.map { Record(content: $0.content) }
             if case .some(.none) = current { return nil }
             guard case .write(var record) = decide(current ?? nil, base?.number ?? 0) else { return nil }
@@ -70,52 +70,32 @@ struct Command<Record: StoredRecord>: Sendable {
         }
     }
 
-    /// Converts an outcome to the result for the caller.
-    func answer(_ outcome: Outcome, written: WrittenRecord<Record>? = nil) -> Answer<Versioned<Record>> {
-        switch outcome {
-        case .chosen(let accepted):
-            let content = accepted.version.content
-            guard let record = written?.record(of: content) ?? Record(content: content) else { return .unreadable }
-            return .done(Versioned(record, version: accepted.version.number), isReplay: false)
-        case .unchanged(let base):
-            return answer(unchanged: base?.version)
-        case .refused(let reason):
-            return .unavailable(reason)
-        case .unknown:
-            return .unknown
+    /// Returns the version that an attempt ended with, or throws why the command wrote none.
+    func result(of outcome: Outcome, written: WrittenRecord<Record>? = nil) throws(RequestFailure) -> Versioned<Record>
+    {
+        guard case .chosen(let accepted) = outcome else {
+            let entry = try dryRun(outcome)
+            // The command would have succeeded on this version of the record, so the attempt must have ended for another
+            // reason.
+            guard entry.isReplay else { throw .unknown }
+            return entry
+        }
+        guard let record = written?.record(of: accepted.version.content) else { return try Versioned(accepted.version) }
+        return Versioned(record, version: accepted.version.number)
+    }
+
+    /// Decides on the version that a read returned. The result has that version's number.
+    func dryRun(_ outcome: Outcome) throws(RequestFailure) -> Versioned<Record> {
+        let current = try outcome.version().map(Versioned<Record>.init(_:))
+        let version = current?.version ?? 0
+        switch decide(current?.record, version) {
+        case .refuse(let refusal): throw .rejected(refusal)
+        case .repeated(let record, _): return Versioned(record, version: version, isReplay: true)
+        case .write(let record): return Versioned(record, version: version)
         }
     }
 
-    private func answer(unchanged base: Version?) -> Answer<Versioned<Record>> {
-        let current = base.map { Record(content: $0.content) }
-        if case .some(.none) = current { return .unreadable }
-        switch decide(current ?? nil, base?.number ?? 0) {
-        case .refuse(let refusal): return .rejected(refusal)
-        case .repeated(let record, _): return .done(Versioned(record, version: base?.number ?? 0), isReplay: true)
-        // The command would have succeeded on this version of the record, so the attempt must have ended for another
-        // reason.
-        case .write: return .unknown
-        }
-    }
-}
-
-extension Command {
-    func dryRun(_ outcome: Outcome) -> Answer<Record?> {
-        switch outcome {
-        case .chosen(let accepted): return dryRun(on: accepted.version)
-        case .unchanged(let base): return dryRun(on: base?.version)
-        case .refused(let reason): return .unavailable(reason)
-        case .unknown: return .unknown
-        }
-    }
-
-    private func dryRun(on base: Version?) -> Answer<Record?> {
-        let current = base.map { Record(content: $0.content) }
-        if case .some(.none) = current { return .unreadable }
-        switch decide(current ?? nil, base?.number ?? 0) {
-        case .refuse(let refusal): return .rejected(refusal)
-        case .repeated(let record, _): return .done(record, isReplay: true)
-        case .write(let record): return .done(record, isReplay: false)
-        }
+    func answer(_ outcome: Outcome) -> Answer<Versioned<Record>> {
+        Answer { () throws(RequestFailure) in try result(of: outcome) }
     }
 }

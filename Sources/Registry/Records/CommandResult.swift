@@ -1,32 +1,23 @@
 import Numbering
 
-/// What became of a command, alone or in a batch.
+/// What became of a command in a batch.
 protocol CommandResult {
-    var refusal: Refusal? { get }
-    /// Whether it succeeded, or still may.
-    var mayBeWritten: Bool { get }
-    var isUnknown: Bool { get }
+    var failure: RequestFailure? { get }
 
     init(_ failure: RequestFailure)
 }
 
-extension Answer: CommandResult {
-    var isUnknown: Bool { if case .unknown = self { true } else { false } }
+extension CommandResult {
+    var isUnknown: Bool { failure == .unknown }
 
-    var mayBeWritten: Bool {
-        switch self {
-        case .done, .unknown: true
-        case .rejected, .unavailable, .unreadable: false
-        }
-    }
+    /// Whether it succeeded, or still may.
+    var mayBeWritten: Bool { failure == nil || isUnknown }
+}
+
+extension Result: CommandResult where Failure == RequestFailure {
+    init(_ failure: RequestFailure) { self = .failure(failure) }
 }
 
 extension BulkAnswer: CommandResult {
-    init(_ failure: RequestFailure) { self = .other(Answer(failure)) }
-
-    var isUnknown: Bool { if case .other(.unknown) = self { true } else { false } }
-
-    var mayBeWritten: Bool {
-        if case .other(let answer) = self { answer.mayBeWritten } else { true }
-    }
+    init(_ failure: RequestFailure) { self = .other(.failure(failure)) }
 }

@@ -26,27 +26,34 @@ extension Records {
         return await propose(changes)
     }
 
+    /// Proposes a few changes that must not wait, because what their caller has checked must still be true.
+    func outcomes(ofProposingFew changes: [(key: RegisterKey, change: Change)]) async -> [Outcome] {
+        await registers.propose(changes, timeout: limits.commandTimeout)
+    }
+
     /// Runs commands together. A lone command doesn't wait behind bulk work, and gives a retry its first answer.
     func run<Record>(oneOrMore commands: [Command<Record>]) async -> [Answer<Versioned<Record>>] {
-        if commands.count == 1 { return [await run(commands[0])] }
+        if commands.count == 1 { return [await Answer.of { try await run(commands[0]) }] }
         return commands.isEmpty ? [] : await run(commands)
     }
 
     /// Reads records from a quorum, unless `LocalFallback` applies. A value is `nil` if its record does not exist.
     func latest<Record: StoredRecord>(_ keys: [RegisterKey], as type: Record.Type) async -> [Answer<Versioned<Record>?>]
     {
-        if keys.isEmpty || LocalFallback.takes(if: !status.isQuorumReachable) {
-            return keys.map { Self.record(in: .unchanged(registers.local($0))) }
-        }
-        return zip(keys, await outcomes(ofReading: keys)).map { Self.record(in: fallingBack(from: $1, of: $0)) }
+        let isLocal = keys.isEmpty || LocalFallback.takes(if: !status.isQuorumReachable)
+        let found: [Outcome] =
+            isLocal
+            ? keys.map { .unchanged(registers.local($0)) }
+            : zip(keys, await outcomes(ofReading: keys)).map { fallingBack(from: $1, of: $0) }
+        return found.map { outcome in Answer { () throws(RequestFailure) in try Self.record(in: outcome) } }
     }
 
-    /// Like `latest`, as a step of a request.
+    /// Like `latest`, but fails as a whole.
     func read<Record: StoredRecord>(_ keys: [RegisterKey], as type: Record.Type) async throws(RequestFailure)
         -> [Record?]
     {
         var found: [Record?] = []
-        for answer in await latest(keys, as: type) { found.append(try answer.value()?.record) }
+        for answer in await latest(keys, as: type) { found.append(try answer.get()?.record) }
         return found
     }
 }

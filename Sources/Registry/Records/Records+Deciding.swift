@@ -10,20 +10,25 @@ extension Records {
     private static let attempts = 5
 
     /// Runs work on one number, and runs it again if it was refused because of stale data.
-    func deciding<Value>(about number: TelephoneNumber, _ attempt: () async throws -> Answer<Value>) async -> Answer<
-        Value
-    > {
-        await deciding(confirming: isBehind ? tables.blockKeys(of: number) : []) {
-            var answer = await Answer.of(attempt)
+    func deciding<Value>(about number: TelephoneNumber, _ attempt: () async throws -> Value)
+        async throws(RequestFailure) -> Value
+    {
+        try await deciding(confirming: isBehind ? tables.blockKeys(of: number) : []) {
+            () async throws(RequestFailure) in
             for _ in 1..<Self.attempts {
-                guard case .rejected(let refusal) = answer else { return answer }
-                switch await ask(for: refusal.grounds(number, tables)) {
-                case .news: answer = await Answer.of(attempt)
-                case .nothingNew: return answer
-                case .impossible(let reason): return .unavailable(reason)
+                do {
+                    return try await attempt()
+                } catch {
+                    let failure = RequestFailure(error)
+                    guard let refusal = failure.refusal else { throw failure }
+                    switch await ask(for: refusal.grounds(number, tables)) {
+                    case .news: continue
+                    case .nothingNew: throw failure
+                    case .impossible(let reason): throw .unavailable(reason)
+                    }
                 }
             }
-            return answer
+            return try await requesting(attempt)
         }
     }
 
@@ -44,8 +49,10 @@ extension Records {
     }
 
     /// Runs work that needs a carrier to be active. It runs only once, because it can count an attempt at a PIN.
-    func deciding<Value>(for carrier: OCN? = nil, _ work: () async throws -> Answer<Value>) async -> Answer<Value> {
-        await deciding(confirming: carrier.map(grounds) ?? []) { await Answer.of(work) }
+    func deciding<Value>(for carrier: OCN? = nil, _ work: () async throws -> Value) async throws(RequestFailure)
+        -> Value
+    {
+        try await requesting { try await deciding(confirming: carrier.map(grounds) ?? [], work) }
     }
 
     /// Runs work that is too large to repeat. `doubtful` are the records that would refuse it.

@@ -9,14 +9,12 @@ extension Records {
         _ reading: TableReading<Record>,
         _ window: HistoryWindow,
         _ caller: Caller
-    ) async -> Answer<TableHistory> {
+    ) async throws(RequestFailure) -> TableHistory {
         let present = local(reading.key, as: Record.self)?.record
-        if let denial = denial(of: reading.operation, caller: caller, resource: reading.resource(present)) {
-            return .rejected(denial)
-        }
-        guard registers.local(reading.key) != nil else { return .rejected(.notFound) }
+        try authorize(reading.operation, caller: caller, resource: reading.resource(present))
+        guard registers.local(reading.key) != nil else { throw .rejected(.notFound) }
         guard let part = await part(of: reading.key, window, as: Record.self) else {
-            return .done(TableHistory(entries: [], flaw: nil, next: nil, asOf: now), isReplay: false)
+            return TableHistory(entries: [], flaw: nil, next: nil, asOf: now)
         }
         var entries: [HistoryEntry<TableChange>] = []
         // An account can move to another carrier. The new carrier must not see the versions from the account's time
@@ -44,10 +42,7 @@ extension Records {
             )
             previous = record
         }
-        return .done(
-            TableHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: now),
-            isReplay: false
-        )
+        return TableHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: now)
     }
 
     static func changes(from old: (any AuditedRecord)?, to new: any AuditedRecord) -> [TableChange] {

@@ -10,34 +10,41 @@ extension Records {
     /// `decide` must depend only on its arguments and captured values. `decide` runs on every attempt. If nothing was
     /// written, `decide` runs once more on the version that a quorum agreed on, to determine why the command wrote
     /// nothing.
+    @discardableResult
     func run<Record: StoredRecord>(
         _ key: RegisterKey,
         unless refusal: Refusal? = nil,
         _ decide: @escaping @Sendable (Record?, UInt64) -> Decision<Record>
-    ) async -> Answer<Versioned<Record>> {
+    ) async throws(RequestFailure) -> Versioned<Record> {
         let command = Command(key: key, decide: decide)
-        return await run(refusal == nil ? command : command.refusing { _, _ in refusal })
+        return try await run(refusal == nil ? command : command.refusing { _, _ in refusal })
     }
 
-    func run<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
-        guard command.isGuarded else { return await resolving(command) }
-        return await RouteGuard(self).run([command]) { [await resolving($0[0])] }[0]
+    @discardableResult
+    func run<Record>(_ command: Command<Record>) async throws(RequestFailure) -> Versioned<Record> {
+        guard command.isGuarded else { return try await resolving(command) }
+        let answers = await RouteGuard(self).run([command]) { gated in
+            [await Answer.of { try await resolving(gated[0]) }]
+        }
+        return try answers[0].get()
     }
 
     /// Attempts a command, and again if it depends on another record.
-    private func resolving<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
-        let command = restricted(command)
-        var answer = await attempt(Record.guarding(command, at: now))
+    private func resolving<Record>(_ asked: Command<Record>) async throws(RequestFailure) -> Versioned<Record> {
+        let command = restricted(asked)
+        var next = Record.guarding(command, at: now)
         // The record can come to depend on another one between attempts.
         for _ in 0..<3 {
-            guard let refusal = answer.refusal,
-                let dependency = await Record.dependencies(of: [refusal], in: self)[refusal]
-            else {
-                break
+            do {
+                return try await attempt(next)
+            } catch {
+                guard let refusal = error.refusal,
+                    let dependency = await Record.dependencies(of: [refusal], in: self)[refusal]
+                else { throw error }
+                next = try dependency.get()(command)
             }
-            answer = await dependency.flatMap { await attempt($0(command)) }
         }
-        return answer
+        return try await attempt(next)
     }
 
     private func guarding<Record, Result: CommandResult>(
@@ -55,11 +62,11 @@ extension Records {
     ) async -> [Result] {
         let (commands, start) = (restricted(asked), now)
         var results = await attempt(commands.map { Record.guarding($0, at: start) })
-        let known = await Record.dependencies(of: results.compactMap(\.refusal), in: self)
+        let known = await Record.dependencies(of: results.compactMap(\.failure?.refusal), in: self)
         var open: [(index: Int, command: Command<Record>)] = []
         for (index, result) in results.enumerated() {
-            guard let refusal = result.refusal else { continue }
-            if case .done(let variant, _) = known[refusal] { open.append((index, variant(commands[index]))) }
+            guard let refusal = result.failure?.refusal else { continue }
+            if case .success(let variant) = known[refusal] { open.append((index, variant(commands[index]))) }
         }
         guard !open.isEmpty else { return results }
         for (entry, result) in zip(open, await attempt(open.map(\.command))) { results[entry.index] = result }
@@ -67,16 +74,16 @@ extension Records {
     }
 
     /// Runs a command once, without reading any record that it depends on.
-    func attempt<Record>(_ command: Command<Record>) async -> Answer<Versioned<Record>> {
+    @discardableResult
+    func attempt<Record>(_ command: Command<Record>) async throws(RequestFailure) -> Versioned<Record> {
         let written = WrittenRecord<Record>()
         let change = command.observed.change(noting: written, hasOlderMembers: hasMembers(below: .fifth))
         let outcome = await registers.propose(command.key, change, timeout: limits.commandTimeout)
-        let answer = command.answer(outcome, written: written)
-        guard case .done(let entry, _) = answer else { return answer }
+        let entry = try command.result(of: outcome, written: written)
         take(entry)
         await awaitOwn(CollectionOfOne((command.key, outcome)))
-        guard case .unchanged(let base?) = outcome else { return answer }
-        return await firstAnswer(to: command, present: base.version) ?? answer
+        guard case .unchanged(let base?) = outcome else { return entry }
+        return try await firstResult(of: command, present: base.version) ?? entry
     }
 
     /// Runs commands concurrently and returns their answers in the same order.
@@ -84,7 +91,7 @@ extension Records {
         let answers = await guarding(commands) { commands in
             zip(commands, await outcomes(of: commands)).map { $0.answer($1) }
         }
-        for case .done(let entry, _) in answers { take(entry) }
+        for case .success(let entry) in answers { take(entry) }
         return answers
     }
 
@@ -139,20 +146,20 @@ extension Records {
     /// Returns the result that a command would have, based on a quorum read. Nothing is written.
     ///
     /// If it `isPreempting`, it runs phase 1 where no record exists, which stops earlier proposals that are still on their way.
-    func dryRun<Record>(_ commands: [Command<Record>], isPreempting: Bool = false) async -> [Answer<Record?>] {
+    func dryRun<Record>(_ commands: [Command<Record>], isPreempting: Bool = false) async -> [Answer<Versioned<Record>>]
+    {
         await guarding(commands, isTrial: true) { commands in
             let keys = commands.map(\.key)
             let found = isPreempting ? await propose(keys.map { ($0, .identity) }) : await outcomes(ofReading: keys)
-            return zip(commands, found).map { $0.observed.dryRun($1) }
+            return zip(commands, found).map { command, outcome in
+                Answer { () throws(RequestFailure) in try command.observed.dryRun(outcome) }
+            }
         }
     }
 
     /// Returns the latest version in the local replica, or `nil` if it is missing or unreadable.
     func local<Record: StoredRecord>(_ key: RegisterKey, as type: Record.Type = Record.self) -> Versioned<Record>? {
-        guard let version = registers.local(key)?.version, let record = Record(content: version.content) else {
-            return nil
-        }
-        return Versioned(record, version: version.number)
+        registers.local(key).flatMap { try? Versioned($0.version) }
     }
 
     /// Whether the local replica shows that a request has already changed a number.
@@ -161,15 +168,17 @@ extension Records {
         return known?.requests.entry(for: request.id, of: context(request).requester) != nil
     }
 
-    /// Reads a record from a quorum, unless `LocalFallback` applies. The value is `nil` if the record does not exist.
+    /// Reads a record from a quorum, unless `LocalFallback` applies. Returns `nil` if the record does not exist.
     func latest<Record: StoredRecord>(
         _ key: RegisterKey,
         as type: Record.Type = Record.self
-    ) async -> Answer<Versioned<Record>?> {
+    ) async throws(RequestFailure) -> Versioned<Record>? {
         if LocalFallback.takes(if: !status.isQuorumReachable) {
-            return Self.record(in: .unchanged(registers.local(key)))
+            return try Self.record(in: .unchanged(registers.local(key)))
         }
-        return Self.record(in: fallingBack(from: await registers.read(key, timeout: limits.commandTimeout), of: key))
+        return try Self.record(
+            in: fallingBack(from: await registers.read(key, timeout: limits.commandTimeout), of: key)
+        )
     }
 
     /// Replaces a failed read with the local version, if `LocalFallback` applies.
@@ -180,9 +189,9 @@ extension Records {
         }
     }
 
-    /// Like `latest`, as a step of a request.
+    /// Like `latest`, without the version.
     func read<Record: StoredRecord>(_ key: RegisterKey, as type: Record.Type) async throws(RequestFailure) -> Record? {
-        try await latest(key, as: type).value()?.record
+        try await latest(key, as: type)?.record
     }
 
     /// Reads a record from a quorum, and refuses if it does not exist or is not one that `isWanted`.
@@ -190,23 +199,15 @@ extension Records {
         _ key: RegisterKey,
         orElse refusal: Refusal = .notFound,
         where isWanted: (Record) -> Bool = { _ in true }
-    ) async -> Answer<Versioned<Record>> {
-        await latest(key, as: Record.self).flatMap { entry in
-            guard let entry, isWanted(entry.record) else { return .rejected(refusal) }
-            return .done(entry, isReplay: false)
+    ) async throws(RequestFailure) -> Versioned<Record> {
+        guard let entry = try await latest(key, as: Record.self), isWanted(entry.record) else {
+            throw .rejected(refusal)
         }
+        return entry
     }
 
     /// Decodes the record that a read returned.
-    static func record<Record: StoredRecord>(in outcome: Outcome) -> Answer<Versioned<Record>?> {
-        switch outcome {
-        case .chosen(let accepted), .unchanged(.some(let accepted)):
-            guard let record = Record(content: accepted.version.content) else { return .unreadable }
-            return .done(Versioned(record, version: accepted.version.number), isReplay: false)
-        case .unchanged(nil): return .done(nil, isReplay: false)
-        case .refused(let reason): return .unavailable(reason)
-        // A read has no side effects, so an unknown outcome only means that there was no response.
-        case .unknown: return .unavailable(.noQuorum)
-        }
+    static func record<Record: StoredRecord>(in outcome: Outcome) throws(RequestFailure) -> Versioned<Record>? {
+        try outcome.agreedVersion().map(Versioned<Record>.init(_:))
     }
 }

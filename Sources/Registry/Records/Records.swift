@@ -134,6 +134,12 @@ public final class Records: Sendable {
         }
     }
 
+    func authorize(_ operation: Numbering.Operation, caller: Caller?, resource: AuthorizationTable.Resource)
+        throws(RequestFailure)
+    {
+        try refuse(denial(of: operation, caller: caller, resource: resource))
+    }
+
     /// Returns the reason the caller can never perform this operation on any number, so that slow work can be skipped.
     func earlyDenial(of operation: Numbering.Operation, _ number: TelephoneNumber, _ caller: Caller) -> Refusal? {
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: number, customer: caller.customer)

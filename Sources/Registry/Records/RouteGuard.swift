@@ -73,19 +73,19 @@ struct RouteGuard {
         }
         // Nearly every row of a list of blocks would be held, and a second round would double the time of an import.
         if Record.self == BlockRecord.self {
-            for command in gated { _ = command.dryRun(.unchanged(records.registers.local(command.key))) }
+            for command in gated { _ = try? command.dryRun(.unchanged(records.registers.local(command.key))) }
             await judge(gate.writes(.held))
         }
         results = await attempt(gated)
         for _ in 0..<Self.attempts {
-            let held = gate.writes(.held).filter { results[$0.cause].refusal != nil }
+            let held = gate.writes(.held).filter { results[$0.cause].failure?.refusal != nil }
             guard !held.isEmpty else { break }
             await judge(held)
             for (entry, result) in zip(held, await attempt(held.map { gated[$0.cause] })) {
                 results[entry.cause] = result
             }
         }
-        for (cause, failure) in postponed where results[cause].refusal == Self.unlisted {
+        for (cause, failure) in postponed where results[cause].failure == .rejected(Self.unlisted) {
             results[cause] = Result(failure)
         }
         if let turn { await claims.end(turn, isUnknown: results.contains(where: \.isUnknown)) }

@@ -63,12 +63,10 @@ extension Reports {
     public func disconnections(
         _ query: DisconnectionQuery,
         caller: Caller
-    ) async -> Answer<Page<Disconnection, DisconnectionCursor>> {
+    ) async throws(RequestFailure) -> Page<Disconnection, DisconnectionCursor> {
         var query = query
         query.ocn = query.ocn ?? caller.ocn
-        if let denial = records.denial(of: .listHoldings, caller: caller, resource: .init(ocn: query.ocn)) {
-            return .rejected(denial)
-        }
+        try records.authorize(.listHoldings, caller: caller, resource: .init(ocn: query.ocn))
         let limit = max(1, min(query.limit, records.limits.pageSize))
         var page = Page<Disconnection, DisconnectionCursor>(items: [], next: nil, asOf: records.now)
         var examined = 0
@@ -79,7 +77,7 @@ extension Reports {
                 for row in rows {
                     guard page.items.count < limit, examined < records.limits.examinedHistories else {
                         page.next = DisconnectionCursor(isPast: isPast, row: last ?? prefix)
-                        return .done(page, isReplay: false)
+                        return page
                     }
                     last = row
                     examined += 1
@@ -91,7 +89,7 @@ extension Reports {
                 }
             }
         }
-        return .done(page, isReplay: false)
+        return page
     }
 
     /// Returns the index rows that are left to read. A company's administrator skips those of other members.

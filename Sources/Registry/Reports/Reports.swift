@@ -20,19 +20,17 @@ public final class Reports: Sendable {
     public func utilization(
         _ query: ReportQuery,
         caller: Caller
-    ) async -> Answer<Page<UtilizationRow, String>> {
+    ) async throws(RequestFailure) -> Page<UtilizationRow, String> {
         var query = query
         query.ocn = query.ocn ?? caller.ocn
-        if let denial = records.denial(of: .listHoldings, caller: caller, resource: .init(ocn: query.ocn)) {
-            return .rejected(denial)
-        }
+        try records.authorize(.listHoldings, caller: caller, resource: .init(ocn: query.ocn))
         query.hidden = caller.hiddenCarriers(inListOf: query.ocn)
         query.limit = max(1, min(query.limit, records.limits.reportRows))
-        return await .of {
+        return try await requesting {
             switch query.grouping {
-            case .ocn: .done(try await utilizationByOCN(query), isReplay: false)
-            case .areaCode: .done(try await utilizationByAreaCode(query), isReplay: false)
-            case .block: .done(try await utilizationByBlock(query), isReplay: false)
+            case .ocn: try await utilizationByOCN(query)
+            case .areaCode: try await utilizationByAreaCode(query)
+            case .block: try await utilizationByBlock(query)
             }
         }
     }

@@ -22,16 +22,14 @@ struct RouteClaims: Sendable {
     let records: Records
 
     /// `work` sets its argument if it leaves writes to the background, which rivals can't see yet.
-    func holding<Value>(_ scope: RouteScope?, _ work: (_ isUnfinished: inout Bool) async throws -> Answer<Value>) async
-        -> Answer<Value>
+    func holding<Value>(_ scope: RouteScope?, _ work: (_ isUnfinished: inout Bool) async throws -> Value)
+        async throws(RequestFailure) -> Value
     {
-        await .of {
-            let turn = try await take(scope)
-            var isUnfinished = false
-            let answer = await Answer.of { try await work(&isUnfinished) }
-            await end(turn, isUnknown: answer.isUnknown || isUnfinished)
-            return answer
-        }
+        let turn = try await take(scope)
+        var isUnfinished = false
+        let answer = await Answer.of { try await work(&isUnfinished) }
+        await end(turn, isUnknown: answer.isUnknown || isUnfinished)
+        return try answer.get()
     }
 
     /// Waits until no conflicting change is in progress. Returns `nil` if there is nothing to `end`.
@@ -83,15 +81,18 @@ struct RouteClaims: Sendable {
         async throws(RequestFailure)
     {
         guard !records.isDryRun else { return }
-        let change = Change(remembered: nil) { [now = records.now] base in
-            let claims = Self.open(in: base, at: now)
-            let content = RouteClaim.content(
-                of: claims.filter { $0.id != id } + [next(claims.first { $0.id == id })].compactMap(\.self)
-            )
-            return content == base?.content ? nil : content
-        }
         let key = Self.keys[Int(id % UInt64(Self.keys.count))]
-        _ = try await records.registers.propose(key, change, timeout: records.limits.commandTimeout).agreedVersion()
+        do throws(RequestFailure) {
+            try await records.update(key) { [now = records.now] base in
+                let claims = Self.open(in: base, at: now)
+                let content = RouteClaim.content(
+                    of: claims.filter { $0.id != id } + [next(claims.first { $0.id == id })].compactMap(\.self)
+                )
+                return content == base?.content ? nil : content
+            }
+        } catch {
+            throw error.unwritten
+        }
     }
 
     private func all() async throws(RequestFailure) -> [RouteClaim] {

@@ -35,8 +35,12 @@ package final class RouteWatch: Sendable {
     }
 
     /// Counts for a dry run that is no part of the request's own effects.
-    static func trial<Value>(_ body: () async -> Value) async -> (Value, RouteImpact) {
-        await $current.withValue(nil) { await ChangePreview.$current.withValue(nil) { await counting(body) } }
+    static func trial<Value, Failure>(_ body: () async throws(Failure) -> Value) async throws(Failure) -> (
+        Value, RouteImpact
+    ) {
+        try await $current.binding(nil) { () async throws(Failure) in
+            try await ChangePreview.$current.binding(nil) { () async throws(Failure) in try await counting(body) }
+        }
     }
 
     /// Whether the node has read a majority's logs since the watched code started.

@@ -9,9 +9,11 @@ extension Routes {
 
     /// Returns the page after a cursor, or `nil` if this node cannot serve the feed. If nothing has changed, it
     /// waits for a change for up to `timeout`.
-    public func page(after cursor: RouteCursor, timeout: Duration, caller: Caller) async -> Answer<RoutePage?> {
-        if let denial = records.denial(of: .readRoutes, caller: caller, resource: .common) { return .rejected(denial) }
-        guard isReady else { return .done(nil, isReplay: false) }
+    public func page(after cursor: RouteCursor, timeout: Duration, caller: Caller) async throws(RequestFailure)
+        -> RoutePage?
+    {
+        try records.authorize(.readRoutes, caller: caller, resource: .common)
+        guard isReady else { return nil }
         var reader = RouteFeedReader(records: records, caller: caller, cursor: relevantPart(of: cursor))
         // The end of a snapshot is news, even on an empty page.
         let deadline = ContinuousClock.now + (reader.cursor.snapshot == nil ? timeout : .zero)
@@ -21,14 +23,14 @@ extension Routes {
             found = await reader.next()
         }
         // A page that skipped an unreadable record would leave the reader with a wrong route for good.
-        guard var page = found, isReady else { return .done(nil, isReplay: false) }
+        guard var page = found, isReady else { return nil }
         page.cursor = reader.cursor.description
         page.asOf = records.now
         page.routesByBlock = routesByBlock
         let home = records.tables.policy.numbering.homePlan
         (page.homeCode, page.requiresCountryCode) = (home?.code, !home.has(.builtIn))
         page.isCurrent = records.readiness.isCurrent
-        return .done(page, isReplay: false)
+        return page
     }
 
     /// Drops another node's unfinished work, and the positions of stores that are no longer in the cluster.

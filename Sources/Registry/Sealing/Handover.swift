@@ -138,7 +138,7 @@ final class Handover: Sendable {
         (author.time, author.isResealed, author.trailingAttempts) = (max(records.now, seen.updatedAt), false, 0)
         next.provenance = author
         let write = Command<CustomerRecord>(key: key) { [next] _, _ in .write(next) }
-        _ = try await records.run(write.ifUnchanged(since: seen.provenance)).finalRefusal()
+        try await records.finalRefusal(ofRunning: write.ifUnchanged(since: seen.provenance))
     }
 
     // MARK: - The mark

@@ -15,14 +15,14 @@ extension Records {
     }
 
     /// Derives 32 bytes from the key of a carrier's company. Without one, it uses the cluster's, which is on every disk.
-    func secret(for purpose: String, of carrier: OCN) async -> Answer<[UInt8]> {
+    func secret(for purpose: String, of carrier: OCN) async throws(RequestFailure) -> [UInt8] {
         guard let holder = tables.companies.keys?.holder(of: carrier) else {
-            return await SecretSeal(records: self).bytes(for: purpose)
+            return try await SecretSeal(records: self).bytes(for: purpose)
         }
         guard let key = keyring.key(between: holder.key, and: holder.key) else {
-            return .rejected(.sealed(company: holder.company))
+            throw .rejected(.sealed(company: holder.company))
         }
-        return .done(key.code(for: Array(purpose.utf8)), isReplay: false)
+        return key.code(for: Array(purpose.utf8))
     }
 
     private func code(_ key: CompanyPublicKey) -> DigestBlinding.Code? {

@@ -9,12 +9,12 @@ extension Records {
     package func adoptCompanyKeys() async -> Bool {
         guard let adoption = dueAdoption else { return true }
         let context = context(ownRequest)
-        let answer = await run(RegisterKeys.charter) { (current: Charter?, version) in
+        let charter = try? await run(RegisterKeys.charter) { (current: Charter?, version) in
             guard let current else { return .refuse(.notFound) }
             guard let change = adoption.change(of: current) else { return .repeated(current) }
             return ChangeCharter(context: context, change: change).decide(current: current, version: version)
         }
-        return (try? answer.value()) != nil
+        return charter != nil
     }
 
     /// Comes before each change, because a client may be quicker than the background task or than replication.

@@ -30,7 +30,7 @@ extension Secrets {
     /// changes, so one guess tests all present and future PINs of this kind. They therefore keep the cost of a password:
     /// see rule K1 of `docs/concepts/PORTING.md`.
     func lookUpHash(of pin: PINText) async throws(RequestFailure) -> [UInt8] {
-        let bytes = try await SecretSeal(records: records).bytes(for: "PINs for many numbers").value()
+        let bytes = try await SecretSeal(records: records).bytes(for: "PINs for many numbers")
         return try await hasher.hash(pin.secret, salt: PasswordHash.pinMark + bytes.prefix(PasswordHash.saltLength))
     }
 }

@@ -14,32 +14,29 @@ struct SecretSeal: Sendable {
     let records: Records
 
     /// Encrypts a secret for storage. The result can be decrypted only for the same `owner`.
-    func seal(_ secret: [UInt8], of owner: String) async -> Answer<[UInt8]> {
-        await madeKey().flatMap { key in
-            // Encryption fails only if the key has the wrong length.
-            guard let box = try? ChaChaPoly.seal(secret, using: key, authenticating: Array(owner.utf8)) else {
-                return .unreadable
-            }
-            return .done(Array(box.combined), isReplay: false)
+    func seal(_ secret: [UInt8], of owner: String) async throws(RequestFailure) -> [UInt8] {
+        let key = try await madeKey()
+        // Encryption fails only if the key has the wrong length.
+        guard let box = try? ChaChaPoly.seal(secret, using: key, authenticating: Array(owner.utf8)) else {
+            throw .unreadable
         }
+        return Array(box.combined)
     }
 
     /// Derives a deterministic 32-byte value for a purpose. Only the cluster's nodes can compute it.
-    func bytes(for purpose: String) async -> Answer<[UInt8]> {
-        await madeKey().map { Array(HMAC<SHA256>.authenticationCode(for: Array(purpose.utf8), using: $0)) }
+    func bytes(for purpose: String) async throws(RequestFailure) -> [UInt8] {
+        let key = try await madeKey()
+        return Array(HMAC<SHA256>.authenticationCode(for: Array(purpose.utf8), using: key))
     }
 
     /// Returns the encryption key, creating it on first use.
-    private func madeKey() async -> Answer<SymmetricKey> {
-        if let knownKey { return .done(knownKey, isReplay: false) }
+    private func madeKey() async throws(RequestFailure) -> SymmetricKey {
+        if let knownKey { return knownKey }
         let fresh = records.identifiers.bytes(32)
-        let change = Change(remembered: nil) { base in base == nil ? fresh : nil }
-        let timeout = records.limits.commandTimeout
-        switch await records.registers.propose(RegisterKeys.secretSeal, change, timeout: timeout) {
-        case .chosen(let accepted), .unchanged(.some(let accepted)):
-            return .done(SymmetricKey(data: accepted.version.content), isReplay: false)
-        case .refused(let reason): return .unavailable(reason)
-        case .unchanged(nil), .unknown: return .unavailable(.noQuorum)
+        do throws(RequestFailure) {
+            return SymmetricKey(data: try await records.writeOnce(RegisterKeys.secretSeal, fresh).content)
+        } catch {
+            throw error.unwritten
         }
     }
 

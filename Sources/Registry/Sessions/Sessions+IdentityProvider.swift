@@ -45,18 +45,16 @@ extension Sessions {
         for mail: MailAddress,
         _ trip: ProviderRoundTrip,
         from origin: RequestOrigin
-    ) async -> Answer<Result<String, ProviderProblem>?> {
-        if let until = secrets.refuseOften(.logIn, from: origin) { return .rejected(.rateLimited(until: until)) }
-        guard let provider = identityProviders.provider(for: mail) else { return .done(nil, isReplay: false) }
-        do {
-            if let problem = try await otherCompany(of: provider) { return .done(.failure(problem), isReplay: false) }
-        } catch { return Answer(error) }
+    ) async throws(RequestFailure) -> Result<String, ProviderProblem>? {
+        if let until = secrets.refuseOften(.logIn, from: origin) { throw .rejected(.rateLimited(until: until)) }
+        guard let provider = identityProviders.provider(for: mail) else { return nil }
+        if let problem = try await otherCompany(of: provider) { return .failure(problem) }
         let slot = trip.slots(at: records.now)[0]
         switch await identityProviders.logIn(provider, trip, slot: slot) {
-        case .failure(let problem): return .done(.failure(problem), isReplay: false)
+        case .failure(let problem): return .failure(problem)
         case .success(var logIn):
             logIn.mail = mail
-            return .done(await identityProviders.access.address(for: logIn), isReplay: false)
+            return await identityProviders.access.address(for: logIn)
         }
     }
 
@@ -65,23 +63,19 @@ extension Sessions {
         by answer: ProviderReturn,
         _ trip: ProviderRoundTrip,
         from origin: RequestOrigin
-    ) async -> Answer<Result<NewSession, ProviderRefusal>> {
-        if let until = secrets.refuseOften(.logIn, from: origin) { return .rejected(.rateLimited(until: until)) }
+    ) async throws(RequestFailure) -> Result<NewSession, ProviderRefusal> {
+        if let until = secrets.refuseOften(.logIn, from: origin) { throw .rejected(.rateLimited(until: until)) }
         guard let ocn = ProviderRoundTrip.ocn(ofState: answer.state),
             let slot = trip.slots(at: records.now).first(where: { trip.state(ocn, $0) == answer.state }),
             let provider = records.tables.identityProvider(of: ocn)?.record, let issuer = provider.issuer
-        else { return .done(.failure(.outOfDate), isReplay: false) }
-        do {
-            if let problem = try await otherCompany(of: provider) {
-                return .done(.failure(.problem(problem)), isReplay: false)
-            }
-        } catch { return Answer(error) }
+        else { return .failure(.outOfDate) }
+        if let problem = try await otherCompany(of: provider) { return .failure(.problem(problem)) }
         let identity: ProvidedIdentity
         switch await self.identity(answer, provider, issuer, trip, slot) {
         case .success(let found): identity = found
-        case .failure(let problem): return .done(.failure(.problem(problem)), isReplay: false)
+        case .failure(let problem): return .failure(.problem(problem))
         }
-        return await open(identity, provider, origin)
+        return try await open(identity, provider, origin)
     }
 
     private func otherCompany(of provider: IdentityProviderRecord) async throws(RequestFailure) -> ProviderProblem? {
@@ -117,37 +111,37 @@ extension Sessions {
         _ identity: ProvidedIdentity,
         _ provider: IdentityProviderRecord,
         _ origin: RequestOrigin
-    ) async -> Answer<Result<NewSession, ProviderRefusal>> {
+    ) async throws(RequestFailure) -> Result<NewSession, ProviderRefusal> {
         let key = RegisterKeys.key(identity.mail)
-        return await records.latest(key, as: AccountRecord.self).flatMap { entry in
-            if let problem = provider.problem(with: identity, link: entry?.record.providerName) {
-                return .done(.failure(.problem(problem)), isReplay: false)
-            }
-            guard let account = entry?.record, account.ocn == provider.ocn, account.admitsLogIn(at: records.now) else {
-                return .done(.failure(.noAccount(identity.mail, provider.ocn)), isReplay: false)
-            }
-            var identity = identity
-            // Older nodes know Entra ID users only by their subject.
-            if records.upgradeNeeded(for: .third) != nil, account.providerName ?? identity.name == identity.name {
-                identity.objectID = nil
-            }
-            let bind = BindIdentity(
-                context: records.context(records.ownRequest(of: account.caller)),
-                identity: identity,
-                mayHaveNewClient: provider.generation > 1
-            )
-            let command = Command(key: key, decide: bind.decide)
-            let bound = await records.run(Sponsors(records)?.noting(command, through: provider) ?? command)
-            if case .rejected(.wrongCredentials) = bound {
-                return .done(.failure(.otherPerson(identity.mail)), isReplay: false)
-            }
-            return await bound.flatMap { entry in
-                let holder = LogInHolder(caller: entry.record.caller, holder: .account(identity.mail), recipients: [])
-                // The provider may be a stale copy. `isBacked` refuses the session on each node that knows a later one.
-                let method = LogInMethod.identityProvider(generation: provider.generation)
-                return await openSession(of: entry.record, holder, from: origin, by: method).map { .success($0) }
-            }
+        let entry = try await records.latest(key, as: AccountRecord.self)
+        if let problem = provider.problem(with: identity, link: entry?.record.providerName) {
+            return .failure(.problem(problem))
         }
+        guard let account = entry?.record, account.ocn == provider.ocn, account.admitsLogIn(at: records.now) else {
+            return .failure(.noAccount(identity.mail, provider.ocn))
+        }
+        var identity = identity
+        // Older nodes know Entra ID users only by their subject.
+        if records.upgradeNeeded(for: .third) != nil, account.providerName ?? identity.name == identity.name {
+            identity.objectID = nil
+        }
+        let bind = BindIdentity(
+            context: records.context(records.ownRequest(of: account.caller)),
+            identity: identity,
+            mayHaveNewClient: provider.generation > 1
+        )
+        let command = Command(key: key, decide: bind.decide)
+        let bound: AccountRecord
+        do throws(RequestFailure) {
+            bound = try await records.run(Sponsors(records)?.noting(command, through: provider) ?? command).record
+        } catch {
+            guard case .wrongCredentials? = error.refusal else { throw error }
+            return .failure(.otherPerson(identity.mail))
+        }
+        let holder = LogInHolder(caller: bound.caller, holder: .account(identity.mail), recipients: [])
+        // The provider may be a stale copy. `isBacked` refuses the session on each node that knows a later one.
+        let method = LogInMethod.identityProvider(generation: provider.generation)
+        return .success(try await openSession(of: bound, holder, from: origin, by: method))
     }
 
     /// Whether a session opened through an identity provider is still valid. The session becomes invalid when the
@@ -160,9 +154,7 @@ extension Sessions {
         }
         // The local replica does not yet have the record of the identity provider through which the session was opened.
         let key = RegisterKeys.key(identityProviderOf: ocn)
-        guard case .done(let found?, _) = await records.latest(key, as: IdentityProviderRecord.self) else {
-            return false
-        }
+        guard let found = try? await records.latest(key, as: IdentityProviderRecord.self) else { return false }
         records.take(found)
         return found.record.generation == generation && found.record.serves(account.mail)
     }

@@ -11,14 +11,14 @@ extension Sessions {
         with answer: PasskeyAnswer,
         challengedBy secret: String,
         from origin: RequestOrigin
-    ) async -> Answer<NewSession> {
-        if let until = secrets.refuseOften(.logIn, from: origin) { return .rejected(.rateLimited(until: until)) }
+    ) async throws(RequestFailure) -> NewSession {
+        if let until = secrets.refuseOften(.logIn, from: origin) { throw .rejected(.rateLimited(until: until)) }
         // The local tables may lag briefly. The lag is acceptable because users do not log in with a passkey
         // immediately after creating it.
         guard let known = records.tables.accounts.all(in: .withPasskey(answer.id)).first else {
-            return .rejected(.wrongCredentials)
+            throw .rejected(.wrongCredentials)
         }
-        return await open(known.record.mail, origin, by: .passkey) { account in
+        return try await open(known.record.mail, origin, by: .passkey) { account in
             account.passkey(answer.id).map { isRight(answer, by: $0, secret, isVerified: true) } ?? false
         }
     }
@@ -30,23 +30,23 @@ extension Sessions {
         _ text: String,
         with answer: PasskeyAnswer,
         from origin: RequestOrigin
-    ) async -> Answer<NewSession> {
-        guard let (step, mail) = await step(text, .passkey) else { return .rejected(.wrongCredentials) }
-        let opened = await open(mail, origin, by: .passkey) { account in
+    ) async throws(RequestFailure) -> NewSession {
+        guard let (step, mail) = await step(text, .passkey) else { throw .rejected(.wrongCredentials) }
+        let opened = try await open(mail, origin, by: .passkey) { account in
             account.sessionGeneration == step.generation
                 && account.passkey(answer.id).map { isRight(answer, by: $0, text, isVerified: false) } ?? false
         }
-        if case .done = opened { await end(step) }
+        await end(step)
         return opened
     }
 
     /// Returns the user's account after a correct password, or `nil` if the password step of the login has expired.
     public func account(afterPassword text: String) async -> AccountRecord? {
         guard let (step, mail) = await step(text, .passkey),
-            case .done(let account?, _) = await records.latest(RegisterKeys.key(mail), as: AccountRecord.self),
-            account.record.sessionGeneration == step.generation
+            let account = try? await records.read(RegisterKeys.key(mail), as: AccountRecord.self),
+            account.sessionGeneration == step.generation
         else { return nil }
-        return account.record
+        return account
     }
 
     /// Enrolls a passkey after a correct password, and opens the session. Every passkey but the first needs the user's
@@ -56,28 +56,27 @@ extension Sessions {
         adding passkey: NewPasskey,
         recoveryCode: String? = nil,
         from origin: RequestOrigin
-    ) async -> Answer<NewSession> {
+    ) async throws(RequestFailure) -> NewSession {
         guard let (step, mail) = await step(text, .passkey), let account = await account(afterPassword: text) else {
-            return .rejected(.wrongCredentials)
+            throw .rejected(.wrongCredentials)
         }
         let proof = recoveryCode.map { AddPasskey.Proof.recoveryCode(Self.hash(ofRecoveryCode: $0)) } ?? .password
-        let added = await add(passkey, challengedBy: text, proof: proof, records.ownRequest(of: account.caller))
-        return await added.flatMap { _ in
-            await end(step)
-            return await open(mail, origin, by: .passkey) { $0.passkey(passkey.answer.id) != nil }
-        }
+        try await add(passkey, challengedBy: text, proof: proof, records.ownRequest(of: account.caller))
+        await end(step)
+        return try await open(mail, origin, by: .passkey) { $0.passkey(passkey.answer.id) != nil }
     }
 
     // MARK: - Managing passkeys
 
     /// Adds a passkey to the caller's account.
+    @discardableResult
     public func add(
         _ passkey: NewPasskey,
         challengedBy secret: String,
         proof: AddPasskey.Proof = .session,
         _ request: RegistryRequest
-    ) async -> Answer<Versioned<AccountRecord>> {
-        guard let mail = request.caller.account else { return .rejected(.denied(.otherAccount)) }
+    ) async throws(RequestFailure) -> Versioned<AccountRecord> {
+        guard let mail = request.caller.account else { throw .rejected(.denied(.otherAccount)) }
         let now = records.now
         let isGood = passkey.answer.isGood(
             for: .making,
@@ -86,7 +85,7 @@ extension Sessions {
             isVerified: false
         )
         guard isGood, passkey.answer.hasOwnID, PasskeyAnswer.isKnown(publicKey: passkey.publicKey) else {
-            return .rejected(.wrongCredentials)
+            throw .rejected(.wrongCredentials)
         }
         let add = AddPasskey(
             context: records.context(request),
@@ -99,14 +98,16 @@ extension Sessions {
             ),
             proof: proof
         )
-        return await records.run(RegisterKeys.key(mail), add.decide)
+        return try await records.run(RegisterKeys.key(mail), add.decide)
     }
 
     /// Removes one of the caller's passkeys.
-    public func removePasskey(_ id: [UInt8], _ request: RegistryRequest) async -> Answer<Versioned<AccountRecord>> {
-        guard let mail = request.caller.account else { return .rejected(.denied(.otherAccount)) }
+    public func removePasskey(_ id: [UInt8], _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<AccountRecord>
+    {
+        guard let mail = request.caller.account else { throw .rejected(.denied(.otherAccount)) }
         let remove = RemovePasskeys(context: records.context(request), id: id)
-        return await records.run(RegisterKeys.key(mail), remove.decide)
+        return try await records.run(RegisterKeys.key(mail), remove.decide)
     }
 
     // MARK: - Details
@@ -127,27 +128,23 @@ extension Sessions {
         _ origin: RequestOrigin,
         by method: LogInMethod?,
         if isRight: (AccountRecord) -> Bool
-    ) async -> Answer<NewSession> {
-        await records.latest(RegisterKeys.key(mail), as: AccountRecord.self).flatMap { entry in
-            guard let account = entry?.record, account.admitsLogIn(at: records.now), isRight(account) else {
-                return .rejected(.wrongCredentials)
-            }
-            let holder = LogInHolder(caller: account.caller, holder: .account(mail), recipients: [])
-            let isByProvider = if case .identityProvider = method { true } else { false }
-            guard isByProvider || !identityProviders.isRequired(of: account.caller) else {
-                return .rejected(.identityProviderNeeded)
-            }
-            return await openSession(of: account, holder, from: origin, by: method)
+    ) async throws(RequestFailure) -> NewSession {
+        let entry = try await records.latest(RegisterKeys.key(mail), as: AccountRecord.self)
+        guard let account = entry?.record, account.admitsLogIn(at: records.now), isRight(account) else {
+            throw .rejected(.wrongCredentials)
         }
+        let holder = LogInHolder(caller: account.caller, holder: .account(mail), recipients: [])
+        let isByProvider = if case .identityProvider = method { true } else { false }
+        guard isByProvider || !identityProviders.isRequired(of: account.caller) else {
+            throw .rejected(.identityProviderNeeded)
+        }
+        return try await openSession(of: account, holder, from: origin, by: method)
     }
 
     /// Returns an intermediate login step and its account, if the step is still valid.
     func step(_ text: String, _ purpose: SessionToken.Purpose) async -> (SessionRecord, MailAddress)? {
         guard let token = SessionToken(text[...]),
-            case .done(let found?, _) = await records.latest(
-                RegisterKeys.key(session: token.id),
-                as: SessionRecord.self
-            ),
+            let found = try? await records.latest(RegisterKeys.key(session: token.id), as: SessionRecord.self),
             token.matches(found.record, for: purpose), found.record.standing(at: records.now, policy: policy) == .open,
             case .account(let mail) = found.record.holder
         else { return nil }
@@ -158,7 +155,7 @@ extension Sessions {
     func end(_ step: SessionRecord) async {
         guard case .account(let mail) = step.holder else { return }
         let caller = Caller(role: .carrier, actor: mail.text, account: mail)
-        _ = await end(step.id, records.ownRequest(of: caller))
+        _ = try? await end(step.id, records.ownRequest(of: caller))
     }
 }
 

@@ -19,36 +19,36 @@ extension Sessions {
         _ request: RegistryRequest,
         in session: Identifier?,
         from origin: RequestOrigin
-    ) async -> Answer<SessionToken> {
+    ) async throws(RequestFailure) -> SessionToken {
         guard let mail = request.caller.account, request.caller.scopes == nil else {
-            return .rejected(.denied(.otherAccount))
+            throw .rejected(.denied(.otherAccount))
         }
         guard challenge.utf8.count == 43 else {
-            return .rejected(
+            throw .rejected(
                 .field(
                     FieldError(field: "challenge", value: challenge, rule: "must be a base64url-encoded SHA-256 hash")
                 )
             )
         }
-        let answer = await records.latest(RegisterKeys.key(mail), as: AccountRecord.self)
-        return await answer.flatMap { account in
-            guard let record = account?.record, record.admitsLogIn(at: records.now) else { return .rejected(.disabled) }
-            let holder = LogInHolder(caller: record.caller, holder: .account(mail), recipients: [])
-            // Authenticating this request put the session in the table, and a session's method never changes.
-            let method = session.flatMap { records.tables.session($0)?.record.method }
-            return await openSession(of: record, holder, from: origin, by: method, for: .program(challenge: challenge))
-                .map(\.token)
-        }
+        let record = try await records.read(RegisterKeys.key(mail), as: AccountRecord.self)
+        guard let record, record.admitsLogIn(at: records.now) else { throw .rejected(.disabled) }
+        let holder = LogInHolder(caller: record.caller, holder: .account(mail), recipients: [])
+        // Authenticating this request put the session in the table, and a session's method never changes.
+        let method = session.flatMap { records.tables.session($0)?.record.method }
+        return try await openSession(of: record, holder, from: origin, by: method, for: .program(challenge: challenge))
+            .token
     }
 
     /// Exchanges an authorization code and its verifier for a session.
-    public func logIn(code: String, verifier: String, from origin: RequestOrigin) async -> Answer<NewSession> {
-        if let until = secrets.refuseOften(.logIn, from: origin) { return .rejected(.rateLimited(until: until)) }
+    public func logIn(code: String, verifier: String, from origin: RequestOrigin) async throws(RequestFailure)
+        -> NewSession
+    {
+        if let until = secrets.refuseOften(.logIn, from: origin) { throw .rejected(.rateLimited(until: until)) }
         let challenge = URLSafeBase64.encode(SHA256.hash(data: Array(verifier.utf8)))
         guard (43...128).contains(verifier.utf8.count),
             let (step, mail) = await step(code, .program(challenge: challenge))
-        else { return .rejected(.wrongCredentials) }
+        else { throw .rejected(.wrongCredentials) }
         await end(step)
-        return await open(mail, origin, by: step.method) { $0.sessionGeneration == step.generation }
+        return try await open(mail, origin, by: step.method) { $0.sessionGeneration == step.generation }
     }
 }

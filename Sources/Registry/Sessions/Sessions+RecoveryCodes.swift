@@ -7,17 +7,17 @@ import Wire
 extension Sessions {
     /// Creates a recovery code for the caller, in place of any earlier one. The result is `nil` if the request is a
     /// retry whose code was already shown.
-    public func newRecoveryCode(_ request: RegistryRequest) async -> Answer<String?> {
-        guard let mail = request.caller.account else { return .rejected(.denied(.otherAccount)) }
+    public func newRecoveryCode(_ request: RegistryRequest) async throws(RequestFailure) -> String? {
+        guard let mail = request.caller.account else { throw .rejected(.denied(.otherAccount)) }
         // An older node would keep the code when it removes the user's passkeys.
-        if let refusal = records.upgradeNeeded(for: .third) { return .rejected(refusal) }
+        try refuse(records.upgradeNeeded(for: .third))
         let letters = Array(Base32.encode(records.identifiers.bytes(15)).uppercased())
         let code = stride(from: 0, to: letters.count, by: 4).map { String(letters[$0...].prefix(4)) }.joined(
             separator: "-"
         )
         let set = SetRecoveryCode(context: records.context(request), hash: Self.hash(ofRecoveryCode: code))
-        let answer: Answer<Versioned<AccountRecord>> = await records.run(RegisterKeys.key(mail), set.decide)
-        return answer.map { $0.record.recoveryCode == set.hash ? code : nil }
+        let entry: Versioned<AccountRecord> = try await records.run(RegisterKeys.key(mail), set.decide)
+        return entry.record.recoveryCode == set.hash ? code : nil
     }
 
     /// Whether a recovery code belongs to the user who has just entered the correct password.

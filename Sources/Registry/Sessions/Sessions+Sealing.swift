@@ -15,10 +15,7 @@ extension Sessions {
 
     /// Returns `nil` if the cluster's encryption key is unavailable.
     public func seal(_ bytes: [UInt8], for holder: SessionHolder) async -> [UInt8]? {
-        guard case .done(let sealed, _) = await SecretSeal(records: records).seal(bytes, of: Self.owner(holder)) else {
-            return nil
-        }
-        return sealed
+        try? await SecretSeal(records: records).seal(bytes, of: Self.owner(holder))
     }
 
     /// Returns `nil` if the bytes were sealed for someone else or were altered.
@@ -29,9 +26,7 @@ extension Sessions {
     /// The key with which the user's browser encrypts a draft that it takes to another node. Every node derives the same
     /// key. Returns `nil` if the cluster's encryption key is unavailable.
     public func draftKey(for holder: SessionHolder) async -> [UInt8]? {
-        let answer = await SecretSeal(records: records).bytes(for: "browser's key for the " + Self.owner(holder))
-        guard case .done(let key, _) = answer else { return nil }
-        return key
+        try? await SecretSeal(records: records).bytes(for: "browser's key for the " + Self.owner(holder))
     }
 
     private static func owner(_ holder: SessionHolder) -> String {

@@ -74,8 +74,7 @@ public final class Sessions: Sendable {
 
     private func session(_ id: Identifier) async -> Versioned<SessionRecord>? {
         if let known = records.tables.session(id) { return known }
-        guard case .done(let found?, _) = await records.latest(RegisterKeys.key(session: id), as: SessionRecord.self)
-        else {
+        guard let found = try? await records.latest(RegisterKeys.key(session: id), as: SessionRecord.self) else {
             return nil
         }
         records.take(found)
@@ -91,8 +90,7 @@ public final class Sessions: Sendable {
                 guard known.holds(session, at: now), await isBacked(session, known) else { return nil }
                 return known.caller
             }
-            guard case .done(let found?, _) = await records.latest(RegisterKeys.key(mail), as: AccountRecord.self)
-            else {
+            guard let found = try? await records.latest(RegisterKeys.key(mail), as: AccountRecord.self) else {
                 return nil
             }
             records.take(found)
@@ -102,8 +100,7 @@ public final class Sessions: Sendable {
             let key = RegisterKeys.key(number)
             var record = records.local(key, as: NumberRecord.self)?.record
             if record?.gusi != gusi || record?.sessionGeneration ?? 0 < session.generation {
-                guard case .done(let found, _) = await records.latest(key, as: NumberRecord.self) else { return nil }
-                record = found?.record
+                record = try? await records.read(key, as: NumberRecord.self)
             }
             // A port that names a customer ends the session when it is due, which can be before it is stored.
             guard let record = record.map({ orderBook.locallySettled($0, at: now) }), record.gusi == gusi else {
@@ -116,11 +113,9 @@ public final class Sessions: Sendable {
     // MARK: - Managing the caller's sessions
 
     /// Returns the caller's open sessions from the local replica, oldest first.
-    public func list(of caller: Caller) -> Answer<[Versioned<SessionRecord>]> {
+    public func list(of caller: Caller) throws(RequestFailure) -> [Versioned<SessionRecord>] {
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: caller.number, account: caller.account)
-        if let denial = records.denial(of: .manageSessions, caller: caller, resource: resource) {
-            return .rejected(denial)
-        }
+        try records.authorize(.manageSessions, caller: caller, resource: resource)
         let now = records.now
         let generation: UInt32?
         switch caller.logInName {
@@ -129,35 +124,35 @@ public final class Sessions: Sendable {
             generation = records.local(RegisterKeys.key(number), as: NumberRecord.self)?.record.sessionGeneration
         case nil: generation = nil
         }
-        let own = records.tables.sessions {
+        return records.tables.sessions {
             records.denial(of: .manageSessions, caller: caller, resource: $0.resource) == nil
         }.filter { entry in
             entry.record.standing(at: now, policy: policy) == .open && !entry.record.isStep
                 && entry.record.generation == generation
         }
-        return .done(own, isReplay: false)
     }
 
     /// Logs out of one session.
-    public func end(_ id: Identifier, _ request: RegistryRequest) async -> Answer<Versioned<SessionRecord>> {
+    @discardableResult
+    public func end(_ id: Identifier, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<SessionRecord>
+    {
         let end = EndSession(context: records.context(request))
         let key = RegisterKeys.key(session: id)
-        return await records.run(key, end.decide)
+        return try await records.run(key, end.decide)
     }
 
     /// Logs out of all sessions with a single change to the user's record. Other nodes apply the change shortly
     /// afterward.
-    public func endAll(_ request: RegistryRequest) async -> Answer<Void> {
+    public func endAll(_ request: RegistryRequest) async throws(RequestFailure) {
         let end = EndAllSessions(context: records.context(request))
         switch request.caller.logInName {
         case .account(let mail):
-            let answer: Answer<Versioned<AccountRecord>> = await records.run(RegisterKeys.key(mail), end.decide)
-            return answer.map { _ in () }
+            let _: Versioned<AccountRecord> = try await records.run(RegisterKeys.key(mail), end.decide)
         case .number(let number):
-            let answer: Answer<Versioned<NumberRecord>> = await records.run(RegisterKeys.key(number), end.decide)
-            return answer.map { _ in () }
+            let _: Versioned<NumberRecord> = try await records.run(RegisterKeys.key(number), end.decide)
         case nil:
-            return .rejected(.denied(.outsideScopes(.manageSessions)))
+            throw .rejected(.denied(.outsideScopes(.manageSessions)))
         }
     }
 }

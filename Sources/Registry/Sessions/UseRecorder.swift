@@ -24,7 +24,7 @@ final class UseRecorder: Sendable {
         let use = RecordUse(context: records.context(records.ownRequest(of: caller)), interval: interval)
         // The task ends when its consensus round ends, and nothing waits for the task.
         Task { [records] in
-            let _: Answer<Versioned<APIKeyRecord>> = await records.run(register, use.decide)
+            let _: Versioned<APIKeyRecord>? = try? await records.run(register, use.decide)
         }
     }
 
@@ -34,7 +34,7 @@ final class UseRecorder: Sendable {
         guard isDue(register, after: session.record.lastUsedAt, interval, at: now) else { return }
         let use = RecordUse(context: records.context(records.ownRequest(of: caller)), interval: interval)
         Task { [records] in
-            let _: Answer<Versioned<SessionRecord>> = await records.run(register, use.decide)
+            let _: Versioned<SessionRecord>? = try? await records.run(register, use.decide)
         }
     }
 

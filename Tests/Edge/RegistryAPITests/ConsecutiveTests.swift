@@ -102,7 +102,7 @@ struct ConsecutiveTests {
         query.isConsecutive = true
         var found: [TelephoneNumber] = []
         for _ in 0..<20 where found.isEmpty {
-            let page = try world.value(await core.registry.freeNumbers.find(query, caller: nil))
+            let page = try await core.registry.freeNumbers.find(query, caller: nil)
             (found, query.cursor) = (page.items, page.next)
         }
         #expect(found.map(\.value) == Array(12_122_201_097...12_122_201_106))

@@ -314,10 +314,10 @@ struct ErasureTests {
     func firstAccount() async throws {
         let mail = try #require(MailAddress("first@registry.example"))
         let first = BootstrapAccount.make(mail: mail, cost: ScryptCost(logRounds: 4, blockSize: 8, parallelism: 1))
-        _ = await api.core.registry.accounts.bootstrap(first.account)
+        _ = try await api.core.registry.accounts.bootstrap(first.account)
         try await send(.post, "/v1/accounts/\(mail)/disable", as: root)
         try await send(.post, "/v1/accounts/\(mail)/erase", as: root)
-        _ = await api.core.registry.accounts.bootstrap(first.account)
+        _ = try? await api.core.registry.accounts.bootstrap(first.account)
         let body = #"{"mail": "\#(mail)", "password": "\#(first.password)"}"#
         #expect(try await api.ask(.post, "/v1/session", body).status == 401)
     }

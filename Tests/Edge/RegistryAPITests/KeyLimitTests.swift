@@ -99,11 +99,7 @@ struct KeyLimitTests {
         draft.name = "Root"
         draft.role = .systemAdministrator
         let mail = try #require(MailAddress("root@registry.example"))
-        guard case .done = await api.core.registry.accounts.make(mail, draft, RegistryFixture.request("1", caller))
-        else {
-            Issue.record("the account was refused")
-            return
-        }
+        _ = try await api.core.registry.accounts.make(mail, draft, RegistryFixture.request("1", caller))
     }
 
     @Test(

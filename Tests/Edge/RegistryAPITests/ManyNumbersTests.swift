@@ -52,7 +52,7 @@ struct ManyNumbersTests {
         #expect(try await answer(since: "2026-01-31") == ["no", false])
         api.core.clock.advance(days: 1)
         let release = RegistryFixture.request("release", api.core.verizonCaller)
-        _ = await api.core.registry.numbers.release(RegistryFixture.number("\(home)2122200123"), release)
+        _ = try await api.core.registry.numbers.release(RegistryFixture.number("\(home)2122200123"), release)
         #expect(try await answer(since: "2026-02-01") == ["yes", true])
         #expect(try await answer(since: "2026-02-02") == ["no", false])
     }

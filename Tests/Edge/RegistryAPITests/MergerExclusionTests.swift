@@ -32,12 +32,14 @@ struct MergerExclusionTests: MergerFixture {
             isOpposite
             ? MergerScope(source: RegistryFixture.telnyx, target: RegistryFixture.verizon)
             : MergerScope(source: RegistryFixture.verizon, target: RegistryFixture.ocn("6529"))
-        let second = await other.registry.mergers.start(
-            scope,
-            RegistryFixture.request("second", api.core.administrator)
-        )
+        let second = await Answer.of {
+            try await other.registry.mergers.start(
+                scope,
+                RegistryFixture.request("second", api.core.administrator)
+            )
+        }
         api.core.registers.resume(key(OwnedNumber.number))
-        guard case .rejected(.field(let error)) = second else { return #expect(Bool(false), "\(second)") }
+        guard case .field(let error) = second.refusal else { return #expect(Bool(false), "\(second)") }
         #expect(error.rule == "must wait until merger \(first["id"]?.string ?? "") has completed")
     }
 
@@ -67,7 +69,7 @@ struct MergerExclusionTests: MergerFixture {
 
         api.core.clock.advance(seconds: 60)
         let request = RegistryFixture.request("stale", api.core.verizonCaller)
-        _ = await other.registry.numbers.allocate(
+        _ = try await other.registry.numbers.allocate(
             RegistryFixture.number("+12127360003"),
             to: nil,
             changes: .none,

@@ -112,7 +112,10 @@ struct MirrorTests {
         #expect(registry.orderBook.reference(of: record, for: nil) == nil)
         try await step(id, "cancel", as: telnyx)
         let order = try #require(record.port?.order)
-        _ = await registry.erasures.erase(portOrder: order, RegistryFixture.request("erase", api.core.administrator))
+        _ = try await registry.erasures.erase(
+            portOrder: order,
+            RegistryFixture.request("erase", api.core.administrator)
+        )
         #expect(try await !api.ask(.get, "/v1/changes", as: verizon).text.contains("PO-77"))
     }
 
@@ -153,7 +156,7 @@ struct MirrorTests {
         var earlier: [PortOrderRecord] = []
         let sooner = #"{"dueAt": "2026-02-12T22:00-05:00"}"#
         for (name, token, body) in [("approve", verizon, "{}"), ("move", telnyx, sooner), ("approve", verizon, "{}")] {
-            if case .done(let entry, _) = await registry.portOrders.show(order, caller: api.core.administrator) {
+            if let entry = try? await registry.portOrders.show(order, caller: api.core.administrator) {
                 earlier.append(entry.record)
             }
             try await step(id, name, as: token, body)

@@ -40,7 +40,7 @@ struct NewerDataTests {
         let api = try await node(with: key)
         var cursor = RouteCursor()
         let routes = api.core.registry.routes
-        while case .done(let page?, _) = await routes.page(
+        while let page = try? await routes.page(
             after: cursor,
             timeout: .zero,
             caller: api.core.telnyxCaller

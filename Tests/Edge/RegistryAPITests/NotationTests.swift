@@ -95,11 +95,7 @@ struct NotationTests: CountryFixture {
         #expect(try await list("number", "/v1/numbers?q=" + text.replacing(" ", with: "%20")) == [london(100)])
         try await api.must(.post, path(100) + "/port", as: telnyx, "{}")
         let query = PortQueueQuery(view: .all, text: text == "020" ? "020 7" : text, limit: 5)
-        guard case .done(let page, _) = await api.core.registry.portQueue.list(query, caller: api.core.verizonCaller)
-        else {
-            Issue.record("The queue was refused.")
-            return
-        }
+        let page = try await api.core.registry.portQueue.list(query, caller: api.core.verizonCaller)
         #expect(page.entries.count == 1)
     }
 

@@ -120,12 +120,12 @@ struct PortRoutingTests: MergerFixture {
         let table = RouteTable(cluster: "")
         repeat {
             let cursor = try #require(RouteCursor(table.cursor))
-            let answer = await api.core.registry.routes.page(
+            let page = try await api.core.registry.routes.page(
                 after: cursor,
                 timeout: .zero,
                 caller: api.core.telnyxCaller
             )
-            guard case .done(let page?, _) = answer else { throw CancellationError() }
+            guard let page else { throw CancellationError() }
             table.apply(page)
         } while !table.isComplete
         func lrns() -> [TelephoneNumber?] {

@@ -34,8 +34,12 @@ struct RouteFeedTests {
     @discardableResult
     private func step(timeout: Duration = .zero) async throws -> Bool {
         let cursor = try #require(RouteCursor(table.cursor))
-        let answer = await api.core.registry.routes.page(after: cursor, timeout: timeout, caller: api.core.telnyxCaller)
-        guard case .done(let page?, _) = answer else { throw CancellationError() }
+        let page = try await api.core.registry.routes.page(
+            after: cursor,
+            timeout: timeout,
+            caller: api.core.telnyxCaller
+        )
+        guard let page else { throw CancellationError() }
         table.apply(page)
         return page.hasMore
     }

@@ -49,11 +49,10 @@ struct StaleReadTests {
         try await api.must(.delete, customer, as: owned.verizon)
         let id = try #require(CustomerID(customer.split(separator: "/")[2]))
         peer.registers.catchUpSilently()
-        let answer = await peer.registry.erasures.erase(
+        let report = try await peer.registry.erasures.erase(
             .id(id),
             RegistryFixture.request("erase", api.core.administrator)
         )
-        guard case .done(let report, _) = answer else { return #expect(Bool(false), "\(answer)") }
         #expect(report.accounts == 1)
     }
 

@@ -25,7 +25,7 @@ struct SubscriberAccountTests {
 
     private func record() async throws -> NumberRecord {
         let number = RegistryFixture.number("\(home)2127360001")
-        guard case .done(.held(let entry), _) = await api.core.registry.numbers.show(number, caller: nil) else {
+        guard case .held(let entry) = try await api.core.registry.numbers.show(number, caller: nil) else {
             throw UnexpectedAnswer()
         }
         return entry.record
@@ -149,14 +149,14 @@ struct SubscriberAccountTests {
     func signUp() async throws {
         let accounts = api.core.registry.accounts
         let mail = try #require(MailAddress("sam@mailbox.example"))
-        func signUp(_ number: String) async throws -> Answer<Versioned<NumberRecord>> {
+        func signUp(_ number: String) async throws -> Versioned<NumberRecord> {
             let wanted = Subscription(
                 number: RegistryFixture.number(number),
                 registrar: RegistryFixture.verizon,
                 contact: mail
             )
-            _ = await accounts.requestSubscription(wanted, from: RequestOrigin())
-            return await accounts.subscribe(
+            _ = try? await accounts.requestSubscription(wanted, from: RequestOrigin())
+            return try await accounts.subscribe(
                 wanted,
                 code: try #require(api.lastCode),
                 password: APIFixture.password,
@@ -165,13 +165,13 @@ struct SubscriberAccountTests {
                 from: RequestOrigin()
             )
         }
-        guard case .done(let first, _) = try await signUp("\(home)2127360011") else { throw UnexpectedAnswer() }
+        let first = try await signUp("\(home)2127360011")
         #expect(first.version == 1)
         let session = try await api.logIn("number", "\(home)2127360011")
-        guard case .rejected(.denied(.quotaReached)) = try await signUp("\(home)2127360012") else {
+        guard case .denied(.quotaReached) = await refusal(of: { try await signUp("\(home)2127360012") }) else {
             throw UnexpectedAnswer()
         }
         #expect(try await api.ask(.post, "/v1/numbers/\(home)2127360011/release", as: session).status == 200)
-        guard case .done = try await signUp("\(home)2127360012") else { throw UnexpectedAnswer() }
+        _ = try await signUp("\(home)2127360012")
     }
 }

@@ -54,12 +54,12 @@ struct SwitchTextAPITests {
         var (page, addresses) = (RoutePage(), Set<String>())
         repeat {
             let cursor = try #require(RouteCursor(page.cursor))
-            let answer = await api.core.registry.routes.page(
+            let next = try await api.core.registry.routes.page(
                 after: cursor,
                 timeout: .zero,
                 caller: api.core.telnyxCaller
             )
-            guard case .done(let next?, _) = answer else { throw CancellationError() }
+            guard let next else { throw CancellationError() }
             page = next
             for packed in page.profiles.compactMap(\.destination?.addresses) {
                 packed.withUnsafeBytes { bytes in

@@ -74,7 +74,7 @@ struct TagTests {
         query.tag = "fax"
         let world = try await CustomerWorld(api.core)
         let caller = api.core.verizonCaller
-        #expect(try world.value(await api.core.registry.numbers.count(query, caller: caller)).count == 1)
+        #expect(try await api.core.registry.numbers.count(query, caller: caller).count == 1)
         let changes = try NumberChanges(["addTags": "audit"])
         let order = Order(operation: .update, selection: .holdings(query), changes: changes)
         #expect(try await world.finish(order, world.request(caller)).total == 1)
@@ -88,8 +88,7 @@ struct TagTests {
         var query = HoldingsQuery(limit: 10)
         (query.tag, query.ocn) = ("fax", RegistryFixture.verizon)
         for caller in [world.user(of: world.acme), api.core.telnyxCaller] {
-            let answer = await api.core.registry.numbers.list(query, caller: caller)
-            #expect(throws: CustomerWorld.NotDone.self) { try world.value(answer) }
+            #expect(await failure { try await api.core.registry.numbers.list(query, caller: caller) } != nil)
         }
     }
 }

@@ -157,7 +157,7 @@ struct TenureTests {
         peer.registers.fallBehind()
         try await api.must(.post, path + "/port/reverse", as: owned.verizon, "{}")
         let request = RegistryFixture.request("second", api.core.telnyxCaller)
-        _ = await peer.registry.portReversals.request(.number(try record().number), cause: .other, request)
+        _ = try await peer.registry.portReversals.request(.number(try record().number), cause: .other, request)
         peer.registers.catchUp()
         let list = try await api.must(.get, "/v1/port-reversals", as: root)["items"]?.elements
         #expect(list?.map { $0["state"] } == ["completed"])

@@ -21,7 +21,7 @@ struct ThreatTests {
     }
 
     private func isTaken<Value>(_ answer: Answer<Value>) -> Bool {
-        if case .rejected(.taken) = answer { true } else { false }
+        if case .taken = answer.refusal { true } else { false }
     }
 
     @Test("A sign-up is refused for a number in service, even with a code from when the number was available")
@@ -32,19 +32,21 @@ struct ThreatTests {
             registrar: RegistryFixture.verizon,
             contact: try #require(MailAddress("sam@mailbox.example"))
         )
-        _ = await accounts.requestSubscription(wanted, from: RequestOrigin())
+        _ = try await accounts.requestSubscription(wanted, from: RequestOrigin())
         let code = try #require(api.lastCode)
         try await api.must(.post, "/v1/numbers/\(number)/allocate", as: owned.verizon)
-        let finished = await accounts.subscribe(
-            wanted,
-            code: code,
-            password: APIFixture.password,
-            changes: .none,
-            id: try #require(Numbering.RequestID(number)),
-            from: RequestOrigin()
-        )
+        let finished = await Answer.of {
+            try await accounts.subscribe(
+                wanted,
+                code: code,
+                password: APIFixture.password,
+                changes: .none,
+                id: try #require(Numbering.RequestID(number)),
+                from: RequestOrigin()
+            )
+        }
         #expect(isTaken(finished), "\(finished)")
-        let again = await accounts.requestSubscription(wanted, from: RequestOrigin())
+        let again = await Answer.of { try await accounts.requestSubscription(wanted, from: RequestOrigin()) }
         #expect(isTaken(again), "\(again)")
     }
 

@@ -27,7 +27,6 @@ struct KeptCountTests {
     private func rowsOfReport(_ registry: Registry, on registers: MemoryRegisters) async throws -> Int {
         let before = registers.rowCount
         _ = try await registry.reports.utilization(ReportQuery(grouping: .ocn, limit: 9), caller: fixture.administrator)
-            .done()
         return registers.rowCount - before
     }
 
@@ -42,7 +41,7 @@ struct KeptCountTests {
         _ = try await registry.countries.put(
             TestCountry.britishPlan,
             RegistryFixture.request("plan", fixture.administrator)
-        ).done()
+        )
         // The British blocks start and end inside a thousand.
         let blocks = ["1212220", "1212220-1", "442079460950-442079460979", "442079460980-442079461049"]
         var hasDiffered = false
@@ -51,7 +50,11 @@ struct KeptCountTests {
             switch draw(10) {
             case 0: fixture.clock.advance(days: [1, 44, 181][draw(3)])
             case 1, 2:
-                _ = await registry.blocks.change(RegistryFixture.block(blocks[draw(4)]), .correct(caller.ocn), request)
+                _ = try? await registry.blocks.change(
+                    RegistryFixture.block(blocks[draw(4)]),
+                    .correct(caller.ocn),
+                    request
+                )
             case 3: await registry.reports.counts.update(from: nil) { if draw(2) == 0 { throw CancellationError() } }
             case 4:
                 // Later changes are chosen and visible, but an earlier one may be open.
@@ -99,7 +102,7 @@ struct KeptCountTests {
         let report = try await registry.reports.utilization(
             ReportQuery(grouping: .ocn, limit: 9),
             caller: fixture.telnyxCaller
-        ).done()
+        )
         #expect(report.items.map(\.utilization.assigned) == [3] && fixture.registers.rowCount - before < 10)
     }
 
@@ -111,7 +114,7 @@ struct KeptCountTests {
         func report(isImpatient: Bool) async -> (assigned: Int, asOf: Timestamp)? {
             var query = ReportQuery(grouping: .ocn, limit: 1)
             query.isImpatient = isImpatient
-            let page = try? await fixture.registry.reports.utilization(query, caller: fixture.verizonCaller).done()
+            let page = try? await fixture.registry.reports.utilization(query, caller: fixture.verizonCaller)
             return page.map { ($0.items[0].utilization.assigned, $0.asOf) }
         }
         func allocate(from first: String) async throws {
@@ -135,7 +138,7 @@ struct KeptCountTests {
         }
         let query = ReportQuery(grouping: .ocn, limit: 9)
         let answer = await Reading.$client.withValue(Reading.Client { true }) {
-            await registry.reports.utilization(query, caller: fixture.administrator)
+            await Answer.of { try await registry.reports.utilization(query, caller: fixture.administrator) }
         }
         #expect(answer.setback?.isTemporary == true)
         #expect(await (50..<100).contains(registry.reports.counts.progress()))

@@ -32,20 +32,20 @@ struct AdministrationPageTests {
             to: nil,
             changes: routes[0],
             RegistryFixture.request(name, carrier)
-        ).done()
-        _ = try await registry.numbers.update(number, changes: routes[1], cluster.gamma.request).done()
+        )
+        _ = try await registry.numbers.update(number, changes: routes[1], cluster.gamma.request)
         let address = try #require(WebAddress("https://hook.\(name).example/private-token"))
-        _ = try await registry.hooks.add(HookDraft(address: address, ocn: carrier.ocn), cluster.gamma.request).done()
+        _ = try await registry.hooks.add(HookDraft(address: address, ocn: carrier.ocn), cluster.gamma.request)
     }
 
     @Test("Home lists a proposal until the company has answered it")
     func votes() async throws {
         try await cluster.requireApprovals()
         let draft = APIKeyDraft(name: "second", role: .systemAdministrator, ocn: nil)
-        let id = try #require(try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request).done().proposal)
+        let id = try #require(try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request).proposal)
         #expect(try await page("/home").contains("/companies#\(id)\">Create an API key"))
         #expect(try await !web.ask(.get, "/home", as: .carrier).text.contains(id))
-        _ = try await registry.proposals.answer(id, approves: false, cluster.alpha.request).done()
+        _ = try await registry.proposals.answer(id, approves: false, cluster.alpha.request)
         #expect(try await !page("/home").contains(id))
     }
 
@@ -66,11 +66,11 @@ struct AdministrationPageTests {
         var (carrier, area) = (OCNDraft(), AreaCodeDraft())
         (carrier.isActive, area.status) = (true, .open)
         let code = try #require(AreaCode("\(home.code)-226"))
-        _ = try await registry.ocns.put(RegistryFixture.defunct, carrier, cluster.gamma.request).done()
-        _ = try await registry.areaCodes.put(code, area, cluster.gamma.request).done()
+        _ = try await registry.ocns.put(RegistryFixture.defunct, carrier, cluster.gamma.request)
+        _ = try await registry.areaCodes.put(code, area, cluster.gamma.request)
         (carrier.isActive, area.status) = (false, .closed)
-        _ = try await registry.ocns.put(RegistryFixture.defunct, carrier, cluster.gamma.request).done()
-        _ = try await registry.areaCodes.put(code, area, cluster.gamma.request).done()
+        _ = try await registry.ocns.put(RegistryFixture.defunct, carrier, cluster.gamma.request)
+        _ = try await registry.areaCodes.put(code, area, cluster.gamma.request)
 
         let common = [
             "Carrier deactivated", "Carrier reactivated", "Area code closed", "Number rerouted", "Webhook added",
@@ -92,15 +92,15 @@ struct AdministrationPageTests {
         let numbers = (1_000...1_070).map { RegistryFixture.number("\(home)212220\($0)") }
         #expect(try await !page("/home").contains("too many changes"))
         for number in numbers.dropLast() {
-            _ = try await registry.numbers.reserve(number, for: RegistryFixture.telnyx, cluster.beta.request).done()
+            _ = try await registry.numbers.reserve(number, for: RegistryFixture.telnyx, cluster.beta.request)
         }
         _ = try await registry.numbers.allocate(
             numbers[70],
             to: RegistryFixture.verizon,
             changes: .none,
             cluster.alpha.request
-        ).done()
-        for number in numbers { _ = try await registry.numbers.release(number, cluster.beta.request).done() }
+        )
+        for number in numbers { _ = try await registry.numbers.release(number, cluster.beta.request) }
         web.core.clock.advance(seconds: 61)
         let (news, log) = (try await page("/home"), try await page("/administration"))
         #expect(news.contains("An administrator of beta changed") && news.contains("too many changes"))
@@ -114,7 +114,7 @@ struct AdministrationPageTests {
     func listOfBlocks(takesPart: Bool) async throws {
         guard home == .us else { return }
         let code = RegistryFixture.block(home.block("212350"))
-        _ = try await registry.blocks.change(code, .grant(RegistryFixture.verizon), cluster.alpha.request).done()
+        _ = try await registry.blocks.change(code, .grant(RegistryFixture.verizon), cluster.alpha.request)
         let rows = (320...360).filter { takesPart || $0 != 350 }.map {
             BlockImportRow(
                 line: $0,
@@ -124,7 +124,7 @@ struct AdministrationPageTests {
             )
         }
         #expect(
-            try await registry.blocks.importRows(rows, addsOCNs: false, cluster.gamma.request).done().problems.isEmpty
+            try await registry.blocks.importRows(rows, addsOCNs: false, cluster.gamma.request).problems.isEmpty
         )
         let news = try await page("/home")
         #expect(news.contains(warning) == takesPart && !news.contains("too many changes"))
@@ -133,13 +133,13 @@ struct AdministrationPageTests {
     @Test("Taking a part of a block names the carrier that had it then")
     func partOfBlock() async throws {
         let blocks = ["212330", "212330-4", "212229"].map { RegistryFixture.block(home.block($0)) }
-        _ = try await registry.blocks.change(blocks[0], .grant(RegistryFixture.verizon), cluster.alpha.request).done()
+        _ = try await registry.blocks.change(blocks[0], .grant(RegistryFixture.verizon), cluster.alpha.request)
         // A harmless act comes first in the group.
-        _ = try await registry.blocks.change(blocks[2], .grant(RegistryFixture.telnyx), cluster.gamma.request).done()
-        _ = try await registry.blocks.change(blocks[1], .transfer(RegistryFixture.telnyx), cluster.gamma.request).done()
+        _ = try await registry.blocks.change(blocks[2], .grant(RegistryFixture.telnyx), cluster.gamma.request)
+        _ = try await registry.blocks.change(blocks[1], .transfer(RegistryFixture.telnyx), cluster.gamma.request)
         if home == .us {
             web.core.clock.advance(seconds: 1)
-            _ = try await registry.blocks.change(blocks[0], .reclaim, cluster.alpha.request).done()
+            _ = try await registry.blocks.change(blocks[0], .reclaim, cluster.alpha.request)
         }
         #expect(try await page("/home").contains(warning))
         let headline = home.choose(us: "Block transferred", gb: "Block taken back")
@@ -154,7 +154,7 @@ struct AdministrationPageTests {
                 _ = try await registry.apiKeys.make(
                     APIKeyDraft(name: name, role: .carrier, ocn: ocn),
                     cluster.gamma.request
-                ).done()
+                )
             } else {
                 var draft = AccountDraft()
                 (draft.name, draft.role, draft.ocn) = (name, .carrier, ocn)
@@ -162,7 +162,7 @@ struct AdministrationPageTests {
                     SharedCluster.mail("\(name)@gamma.example"),
                     draft,
                     cluster.gamma.request
-                ).done()
+                )
             }
         }
         #expect(try await page("/home").contains(warning))
@@ -180,15 +180,15 @@ struct AdministrationPageTests {
         for step in 0..<64 {
             if step.isMultiple(of: 16) { web.core.clock.advance(seconds: 3_600) }
             let changes = try NumberChanges(["reachability": "sip:\(step)@alpha.example"])
-            _ = try await registry.numbers.update(number, changes: changes, cluster.gamma.request).done()
+            _ = try await registry.numbers.update(number, changes: changes, cluster.gamma.request)
         }
         // The fixture's session has ended by now.
-        let login = await registry.sessions.logIn(
+        let login = try await registry.sessions.logIn(
             .account(cluster.alpha.mail),
             password: cluster.alpha.password,
             from: RequestOrigin()
         )
-        let headers: HTTPFields = [.cookie: "e164_session=" + (try login.done()).token.text]
+        let headers: HTTPFields = [.cookie: "e164_session=" + login.token.text]
         #expect(try await web.ask(.get, "/administration", headers: headers).text.contains("stopped early"))
         let lines = try await web.ask(.get, "/administration?format=csv", headers: headers).text.split(
             whereSeparator: \.isNewline

@@ -31,7 +31,7 @@ struct AdministrationTests {
         let web = try await WebFixture()
         let request = RegistryFixture.request("other", web.core.telnyxCaller)
         let number = RegistryFixture.number("+12122200124")
-        _ = await web.core.registry.numbers.allocate(number, to: nil, changes: .none, request)
+        _ = try await web.core.registry.numbers.allocate(number, to: nil, changes: .none, request)
         let page = try await web.ask(.get, "/blocks/212-220-0", as: .carrier).text
         #expect(page.matches(of: /cell state-assigned foreign/).count == 1)
         #expect(page.contains("220-0124 assigned, held by Telnyx LLC (073H)"))
@@ -67,7 +67,11 @@ struct AdministrationTests {
         draft.name = "Ann"
         draft.ocn = RegistryFixture.telnyx
         let mail = try #require(MailAddress("ann@acme.example"))
-        _ = await web.core.registry.accounts.make(mail, draft, RegistryFixture.request("ann", web.core.administrator))
+        _ = try await web.core.registry.accounts.make(
+            mail,
+            draft,
+            RegistryFixture.request("ann", web.core.administrator)
+        )
         let list = try await web.ask(.get, "/customers", as: .carrier).text
         let customer = try #require(list.firstMatch(of: /href="(\/customers\/9104[^"]+)"/)).1
         let reply = try await web.post(customer + "/people", as: .carrier, ["mail": mail.text, "name": "Ann"])

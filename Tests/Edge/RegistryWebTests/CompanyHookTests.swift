@@ -20,7 +20,7 @@ struct CompanyHookTests {
 
     private func add(for ocn: OCN?, _ request: RegistryRequest) async throws -> String {
         let draft = HookDraft(address: try #require(WebAddress("https://hooks.example/events")), ocn: ocn)
-        return try await registry.hooks.add(draft, request).done().hook.record.id
+        return try await registry.hooks.add(draft, request).hook.record.id
     }
 
     private func page(_ path: String) async throws -> String {
@@ -28,14 +28,14 @@ struct CompanyHookTests {
     }
 
     private func readers() throws -> [String] {
-        try cluster.companies.filter { try !registry.hooks.list(visibleTo: $0.caller).done().isEmpty }.map(\.name)
+        try cluster.companies.filter { try !registry.hooks.list(visibleTo: $0.caller).isEmpty }.map(\.name)
     }
 
     @Test("A company's webhook for all carriers stops when it leaves")
     func departure() async throws {
         let id = try await add(for: nil, cluster.gamma.request)
         _ = try await registry.cluster.changeMembership(.remove(NodeID(3)), cluster.alpha.request).get()
-        try await registry.companies.remove("gamma", cluster.alpha.request).done()
+        try await registry.companies.remove("gamma", cluster.alpha.request)
         #expect(registry.hooks.active.isEmpty)
         await registry.hooks.pauseUntrusted()
         #expect(try await page("/hooks/\(id)").contains("has left the cluster"))
@@ -50,8 +50,8 @@ struct CompanyHookTests {
         )
         var draft = AccountDraft()
         draft.isDisabled = true
-        _ = try await beta.registry.accounts.change(beta.mail, draft, beta.request).done()
-        _ = try await beta.registry.erasures.erase(account: beta.mail, beta.request).done()
+        _ = try await beta.registry.accounts.change(beta.mail, draft, beta.request)
+        _ = try await beta.registry.erasures.erase(account: beta.mail, beta.request)
         try await cluster.requireApprovals()
         #expect(try readers() == ["beta"])
         #expect(registry.hooks.active(id)?.madeBy == MailAddress.erased.text)
@@ -91,8 +91,8 @@ struct CompanyHookTests {
         let id = try await add(for: RegistryFixture.verizon, RegistryFixture.request("plant", planter))
         var draft = AccountDraft()
         draft.isDisabled = true
-        _ = try await beta.registry.accounts.change(beta.mail, draft, beta.request).done()
-        _ = try await beta.registry.erasures.erase(account: beta.mail, beta.request).done()
+        _ = try await beta.registry.accounts.change(beta.mail, draft, beta.request)
+        _ = try await beta.registry.erasures.erase(account: beta.mail, beta.request)
         #expect(registry.hooks.active(id)?.madeBy == MailAddress.erased.text)
         try await cluster.requireApprovals()
         #expect(registry.hooks.active.isEmpty)

@@ -16,7 +16,6 @@ struct CompanyNumberPageTests {
         for (digits, ocn) in [("2122200771", RegistryFixture.verizon), ("2122200772", RegistryFixture.telnyx)] {
             let number = RegistryFixture.number("\(home)" + digits)
             _ = try await web.core.registry.numbers.allocate(number, to: ocn, changes: changes, cluster.alpha.request)
-                .done()
         }
     }
 

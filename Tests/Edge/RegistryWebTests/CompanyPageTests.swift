@@ -28,7 +28,7 @@ struct CompanyPageTests {
     func approval() async throws {
         try await cluster.requireApprovals()
         let draft = APIKeyDraft(name: "<b>ours", role: .carrier, ocn: RegistryFixture.verizon)
-        let id = try #require(try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request).done().proposal)
+        let id = try #require(try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request).proposal)
         let page = try await web.ask(.get, "/companies", as: .systemAdministrator).text
         #expect(page.contains("Create an API key for carrier 9104") && page.contains("&lt;b&gt;ours"))
         #expect(page.contains("beta gets this key, and may be able to read the private data of alpha"))
@@ -43,7 +43,7 @@ struct CompanyPageTests {
     func portOuts() async throws {
         try await cluster.requireApprovals()
         let request = RegistryFixture.request("port", web.core.telnyxCaller)
-        _ = try await cluster.beta.registry.ports.request(of: WebFixture.number, to: nil, pin: nil, request).done()
+        _ = try await cluster.beta.registry.ports.request(of: WebFixture.number, to: nil, pin: nil, request)
         #expect(try await web.ask(.get, "/home", as: .systemAdministrator).text.contains("Approve or reject"))
         let gaining = try await cluster.beta.registry.portQueue.counts(for: cluster.beta.caller)
         #expect(gaining?.attention == 0 && gaining?.waiting == 1)
@@ -69,18 +69,18 @@ struct CompanyPageTests {
         let numbers = ["2122200771", "2122200772", "2122200773"].map { RegistryFixture.number("\(home)" + $0) }
         // The log leaves out a number's first allocation.
         for (number, carrier) in zip(numbers, [web.core.verizonCaller, web.core.telnyxCaller, web.core.telnyxCaller]) {
-            _ = try await registry.numbers.reserve(number, for: nil, RegistryFixture.request("first", carrier)).done()
+            _ = try await registry.numbers.reserve(number, for: nil, RegistryFixture.request("first", carrier))
         }
         // Beta's administrator acts for alpha's carrier, for its own, and again for alpha's.
         for (number, ocn) in zip(numbers, [RegistryFixture.verizon, RegistryFixture.telnyx]) {
-            _ = try await registry.numbers.allocate(number, to: ocn, changes: .none, beta.request).done()
+            _ = try await registry.numbers.allocate(number, to: ocn, changes: .none, beta.request)
         }
         _ = try await registry.numbers.allocate(
             numbers[2],
             to: RegistryFixture.telnyx,
             changes: .none,
             cluster.gamma.request
-        ).done()
+        )
         #expect(try await web.post("/numbers/\(numbers[0])/update", as: .carrier, ["cnam": "LATER"]).status == 303)
         let open = try await web.ask(.get, "/administration", as: .systemAdministrator).text
         #expect(numbers.map { open.contains($0.description.suffix(10)) } == [true, false, true])

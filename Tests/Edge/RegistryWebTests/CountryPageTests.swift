@@ -19,7 +19,7 @@ import Testing
             "words": ["pin": "PAC", "postalCode": "postcode"],
         ]
         let request = RegistryFixture.request("plan", web.core.administrator)
-        _ = try WebFixture.value(await web.core.registry.countries.put(plan, request))
+        _ = try await web.core.registry.countries.put(plan, request)
         for block in ["+44 20 7946 0000 to 0119", "+44 20 7947 xxxx"] {
             let reply = try await web.post("/blocks", as: .systemAdministrator, ["block": block, "ocn": "9104"])
             try #require(reply.status == 303)
@@ -49,7 +49,7 @@ import Testing
 
     @Test("Blocks and routing prefixes are printed and read as the country writes them")
     func notation() async throws {
-        _ = await web.core.registry.policies.set(
+        _ = try await web.core.registry.policies.set(
             ["homeCountry": "GB"],
             RegistryFixture.request("home", web.core.administrator)
         )
@@ -119,7 +119,7 @@ import Testing
     )
     func pastedList(home: String, national: String, number: String) async throws {
         let request = RegistryFixture.request("home", web.core.administrator)
-        _ = try WebFixture.value(await web.core.registry.policies.set(["homeCountry": home], request))
+        _ = try await web.core.registry.policies.set(["homeCountry": home], request)
         for text in [national, number] {
             let lookUp = try await web.post("/lookup", as: .carrier, ["csv": text])
             #expect(lookUp.status == 200 && lookUp.text.contains("/numbers/" + number), "\(text)")
@@ -134,14 +134,13 @@ import Testing
     )
     func neutralPages(visitor: WebFixture.Visitor) async throws {
         let registry = web.core.registry
-        _ = try WebFixture.value(
-            await registry.policies.set(["homeCountry": "GB"], RegistryFixture.request("home", web.core.administrator))
+        _ = try await registry.policies.set(
+            ["homeCountry": "GB"],
+            RegistryFixture.request("home", web.core.administrator)
         )
         #expect(try await web.post(number + "/allocate", as: .carrier).status == 303)
         let asked = RegistryFixture.request("ask", web.core.telnyxCaller)
-        _ = try WebFixture.value(
-            await registry.ports.request(of: RegistryFixture.number("+442079460012"), to: nil, pin: nil, asked)
-        )
+        _ = try await registry.ports.request(of: RegistryFixture.number("+442079460012"), to: nil, pin: nil, asked)
         let paths = """
             / /home /help /find /numbers /lookup /import /ports /ports/new /blocks /block-requests \
             /customers /ocns /ocns/9104 /people /keys /mergers /reports /reports/disconnected /policy /countries/GB /activity /me \

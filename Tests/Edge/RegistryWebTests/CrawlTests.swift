@@ -44,9 +44,7 @@ struct CrawlTests {
             #expect(try await web.post("/numbers/+1212220\(line)/\(verb)", as: .carrier).status == 303)
         }
         let asked = RegistryFixture.request("ask", web.core.telnyxCaller)
-        _ = try WebFixture.value(
-            await registry.ports.request(of: RegistryFixture.number("+12122201004"), to: nil, pin: nil, asked)
-        )
+        _ = try await registry.ports.request(of: RegistryFixture.number("+12122201004"), to: nil, pin: nil, asked)
         // One verified contact, and one that is awaiting verification.
         let contact = "/numbers/\(WebFixture.number)/contact"
         #expect(try await web.post(contact, as: .subscriber, ["mail": "jane@home.example"]).status == 303)
@@ -125,7 +123,6 @@ struct CrawlTests {
         var cluster = try await SharedCluster(core)
         for name in ["alpha", "beta"] {
             _ = try await core.registry.companies.update(MemberCompany(name: name, carriers: []), cluster.alpha.request)
-                .done()
         }
         let keyring = Keyring([.make(identifiers: core.registry.records.identifiers)])
         try await cluster.admit("delta", carriers: [RegistryFixture.verizon, RegistryFixture.telnyx], keyring: keyring)
@@ -135,13 +132,12 @@ struct CrawlTests {
         // The subscriber and the customer see only their own number.
         let (word, request) = (PrivateRecords.word, RegistryFixture.request("seal", core.verizonCaller))
         let number = try await owner.numbers.update(WebFixture.number, changes: NumberChanges(["notes": word]), request)
-            .done()
         var draft = CustomerDraft()
         draft.name = word
-        _ = try await owner.customers.change(#require(number.record.customer), draft, request).done()
+        _ = try await owner.customers.change(#require(number.record.customer), draft, request)
         var order = PortOrderDraft(numbers: [WebFixture.number], dueAt: nil)
         order.reference = word
-        _ = try await owner.portOrders.place(order, RegistryFixture.request("order", core.telnyxCaller)).done()
+        _ = try await owner.portOrders.place(order, RegistryFixture.request("order", core.telnyxCaller))
 
         let starts = core.registers.store.ciphertextStarts
         try #require(!starts.isEmpty)

@@ -116,9 +116,7 @@ struct EditFormTests {
         let allocated = try #require(try await since())
         web.core.clock.advance(days: 20)
         let request = RegistryFixture.request("hand-over", web.core.verizonCaller)
-        _ = try WebFixture.value(
-            await web.core.registry.ports.handOver(WebFixture.number, to: RegistryFixture.telnyx, request)
-        )
+        _ = try await web.core.registry.ports.handOver(WebFixture.number, to: RegistryFixture.telnyx, request)
         #expect(try #require(try await since()) != allocated)
     }
 }

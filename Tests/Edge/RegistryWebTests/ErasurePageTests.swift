@@ -10,7 +10,7 @@ struct ErasurePageTests {
     func reviewAndConfirm() async throws {
         let web = try await WebFixture()
         let request = RegistryFixture.request("release", web.core.verizonCaller)
-        let released = try WebFixture.value(await web.core.registry.numbers.release(WebFixture.number, request))
+        let released = try await web.core.registry.numbers.release(WebFixture.number, request)
         let history = "/numbers/\(WebFixture.number)/history"
         var fields = ["kind": "number", "record": "212-220-0123"]
         let review = try await web.post("/erase/review", as: .carrier, fields)
@@ -40,8 +40,8 @@ struct ErasurePageTests {
         var draft = CustomerDraft()
         draft.name = "Cord Bakery"
         let (customers, telnyx) = (web.core.registry.customers, web.core.telnyxCaller)
-        let other = try WebFixture.value(await customers.add(draft, RegistryFixture.request("add", telnyx)))
-        _ = try WebFixture.value(await customers.remove(other.record.id, RegistryFixture.request("remove", telnyx)))
+        let other = try await customers.add(draft, RegistryFixture.request("add", telnyx))
+        _ = try await customers.remove(other.record.id, RegistryFixture.request("remove", telnyx))
         let list = try await web.ask(.get, "/erase", as: .carrier).text
         #expect(list.contains("Bolt Freight") && !list.contains("Cord Bakery"))
         #expect(try await web.ask(.get, "/erase", as: .systemAdministrator).text.contains("Cord Bakery"))

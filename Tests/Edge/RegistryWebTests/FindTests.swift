@@ -25,7 +25,7 @@ struct FindTests {
         #expect(page.text.matches(of: /type="checkbox" name="number"/).count == 30)
         let request = RegistryFixture.request("faster", web.core.telnyxCaller)
         let taken = RegistryFixture.number("+12122000002")
-        _ = await web.core.registry.numbers.allocate(taken, to: nil, changes: .none, request)
+        _ = try await web.core.registry.numbers.allocate(taken, to: nil, changes: .none, request)
         let numbers = ["0", "1", "1", "2"].map { "&number=%2B1212200000" + $0 }.joined()
         let body = "areaCode=212&token=" + (try WebFixture.token(page))
         let done = try await web.ask(.post, "/find", as: .carrier, body: body + numbers).text
@@ -59,12 +59,10 @@ struct FindTests {
         let registry = web.core.registry
         let number = RegistryFixture.number("+12122207000")
         let allocation = RegistryFixture.request("other", web.core.telnyxCaller)
-        _ = await registry.numbers.allocate(number, to: nil, changes: .none, allocation)
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, allocation)
         var draft = PortOrderDraft(numbers: [number], dueAt: web.core.clock.now.adding(days: 10))
         draft.reference = "PON-ZEBRA"
-        _ = try WebFixture.value(
-            await registry.portOrders.place(draft, RegistryFixture.request("order", web.core.verizonCaller))
-        )
+        _ = try await registry.portOrders.place(draft, RegistryFixture.request("order", web.core.verizonCaller))
         let path = try #require(try await found("pon-zebra", as: .carrier, web).first)
         let id = String(path.trimmingPrefix("/port-orders/"))
         #expect(try await found(id, as: .carrier, web) == [path])

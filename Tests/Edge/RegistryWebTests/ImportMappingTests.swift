@@ -14,7 +14,7 @@ struct ImportMappingTests {
             var draft = CustomerDraft()
             (draft.name, draft.reference) = (name, reference)
             let request = RegistryFixture.request("add-" + reference, web.core.verizonCaller)
-            _ = try WebFixture.value(await web.core.registry.customers.add(draft, request))
+            _ = try await web.core.registry.customers.add(draft, request)
         }
     }
 

@@ -11,9 +11,7 @@ struct KeyPageTests {
         let web = try await WebFixture()
         let keys = web.core.registry.apiKeys
         let draft = APIKeyDraft(name: "Billing <night>", role: .carrier, ocn: RegistryFixture.verizon)
-        let made = try WebFixture.value(
-            await keys.make(draft, RegistryFixture.request("child", web.core.verizonCaller))
-        )
+        let made = try await keys.make(draft, RegistryFixture.request("child", web.core.verizonCaller))
         let (child, token) = (made.key.record, try #require(made.token).text)
 
         let page = try await web.ask(.get, "/keys", as: .carrier).text
@@ -38,8 +36,12 @@ struct KeyPageTests {
         web.core.clock.advance(days: 400)
         await numbers.expireDue()
         let name = LogInName.account(try #require(MailAddress("carrier@test.example")))
-        let login = await web.core.registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin())
-        let cookie = "e164_session=" + (try WebFixture.value(login)).token.text
+        let login = try await web.core.registry.sessions.logIn(
+            name,
+            password: WebFixture.password,
+            from: RequestOrigin()
+        )
+        let cookie = "e164_session=" + login.token.text
         #expect(try await web.ask(.get, path, headers: [.cookie: cookie]).text.contains("History of this number"))
         #expect(try await web.ask(.get, path + "/history", headers: [.cookie: cookie]).status == 200)
         #expect(try await !web.ask(.get, path).text.contains("History of this number"))

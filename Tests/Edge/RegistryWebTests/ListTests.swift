@@ -96,7 +96,7 @@ struct ListTests {
         )
         _ = try await web.core.registry.orders.place(order, RegistryFixture.request("release", caller))
         func total(_ caller: Caller) async throws -> ListTotal {
-            try WebFixture.value(await web.core.registry.numbers.count(HoldingsQuery(limit: 1), caller: caller))
+            try await web.core.registry.numbers.count(HoldingsQuery(limit: 1), caller: caller)
         }
         #expect(try await total(caller) == ListTotal(count: 61))
         web.core.clock.advance(days: 400)

@@ -39,14 +39,14 @@ struct MergerAndReversalPageTests {
         let web = try await WebFixture()
         let registry = web.core.registry
         let handOver = RegistryFixture.request("hand-over", web.core.verizonCaller)
-        _ = try WebFixture.value(await registry.ports.handOver(WebFixture.number, to: RegistryFixture.telnyx, handOver))
+        _ = try await registry.ports.handOver(WebFixture.number, to: RegistryFixture.telnyx, handOver)
         #expect(try await web.ask(.get, Self.page, as: .carrier).text.contains("/reverse\""))
         #expect(try await !web.ask(.get, Self.page, as: .subscriber).text.contains("/reverse\""))
         #expect(try await web.ask(.get, Self.page + "/reverse", as: .carrier).text.contains("Request reversal"))
 
         let request = RegistryFixture.request("reverse", web.core.telnyxCaller)
-        let asked = await registry.portReversals.request(.number(WebFixture.number), cause: .wrongNumber, request)
-        let path = "/port-reversals/\(try WebFixture.value(asked).record.id.uuid)"
+        let asked = try await registry.portReversals.request(.number(WebFixture.number), cause: .wrongNumber, request)
+        let path = "/port-reversals/\(asked.record.id.uuid)"
         for page in ["/home", "/ports?view=attention", "/port-reversals"] {
             #expect(try await web.ask(.get, page, as: .carrier).text.contains(path), "\(page)")
         }
@@ -68,7 +68,7 @@ struct MergerAndReversalPageTests {
         let registry = web.core.registry
         func page(_ path: String) async throws -> String { try await web.ask(.get, path, as: .carrier).text }
         let handOver = RegistryFixture.request("hand-over", web.core.verizonCaller)
-        _ = try WebFixture.value(await registry.ports.handOver(WebFixture.number, to: RegistryFixture.telnyx, handOver))
+        _ = try await registry.ports.handOver(WebFixture.number, to: RegistryFixture.telnyx, handOver)
         let asked = try await web.post(Self.page + "/reverse", as: .carrier, ["cause": "wrong-number"])
         let path = try #require(asked.location)
         for address in [Self.page, Self.page + "/port", "/ports"] {
@@ -80,7 +80,7 @@ struct MergerAndReversalPageTests {
 
         let id = try #require(Identifier(uuid: String(path.suffix(36))))
         let approval = RegistryFixture.request("approve", web.core.telnyxCaller)
-        _ = try WebFixture.value(await registry.portReversals.answer(id, .approve, approval))
+        _ = try await registry.portReversals.answer(id, .approve, approval)
         let port = try await page(Self.page + "/port")
         #expect(port.contains("Reversal requested</strong> by carrier@test.example, for Verizon"))
         // The other carrier's staff and keys are not named.

@@ -18,7 +18,7 @@ struct MergerNewsTests {
         draft.ocn = RegistryFixture.telnyx
         let mail = try #require(MailAddress("manager@telnyx.example"))
         let request = RegistryFixture.request("telnyx-manager", web.core.administrator)
-        _ = try WebFixture.value(await web.core.registry.accounts.make(mail, draft, request))
+        _ = try await web.core.registry.accounts.make(mail, draft, request)
     }
 
     private func merge(blocks: String = "") async throws {

@@ -12,7 +12,12 @@ struct NoRouteTests {
     init() async throws {
         web = try await WebFixture()
         let request = RegistryFixture.request("a", web.core.telnyxCaller)
-        _ = await web.core.registry.numbers.allocate(RegistryFixture.number(number), to: nil, changes: .none, request)
+        _ = try await web.core.registry.numbers.allocate(
+            RegistryFixture.number(number),
+            to: nil,
+            changes: .none,
+            request
+        )
     }
 
     @Test("The form asks first, and the question has no PIN in it")
@@ -68,7 +73,11 @@ struct NoRouteTests {
     @Test("The home page, the list and the number's page say so until it has a route")
     func afterward() async throws {
         let request = RegistryFixture.request("h", web.core.telnyxCaller)
-        _ = await web.core.registry.ports.handOver(RegistryFixture.number(number), to: RegistryFixture.verizon, request)
+        _ = try await web.core.registry.ports.handOver(
+            RegistryFixture.number(number),
+            to: RegistryFixture.verizon,
+            request
+        )
         for isShown in [true, false] {
             for (path, text) in [
                 ("/home", "have no route"), ("/numbers?route=none", "0777"), ("/numbers/" + number, "Calls fail"),

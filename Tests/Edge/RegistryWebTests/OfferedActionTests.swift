@@ -13,18 +13,18 @@ struct OfferedActionTests {
     init() async throws {
         web = try await WebFixture()
         let allocate = RegistryFixture.request("second", web.core.verizonCaller)
-        _ = try WebFixture.value(await web.core.registry.numbers.allocate(second, to: nil, changes: .none, allocate))
+        _ = try await web.core.registry.numbers.allocate(second, to: nil, changes: .none, allocate)
     }
 
     /// Orders both numbers away from the visitor's carrier, and returns the order's path.
     private func order(dueInHours hours: Int64) async throws -> String {
         let dueAt = web.core.clock.now.adding(milliseconds: hours * 3_600_000)
         let draft = PortOrderDraft(numbers: [WebFixture.number, second], dueAt: dueAt)
-        let answer = await web.core.registry.portOrders.place(
+        let answer = try await web.core.registry.portOrders.place(
             draft,
             RegistryFixture.request("place", web.core.telnyxCaller)
         )
-        return "/port-orders/" + (try #require(try WebFixture.value(answer).order)).record.id.uuid
+        return "/port-orders/" + (try #require(answer.order)).record.id.uuid
     }
 
     private func page(_ path: String, as visitor: WebFixture.Visitor = .carrier) async throws -> String {
@@ -82,7 +82,7 @@ struct OfferedActionTests {
     func registryLocks(lock: NumberLocks, action: String) async throws {
         #expect(try await page(numberPath).contains(numberPath + action))
         let request = RegistryFixture.request("lock", web.core.administrator)
-        _ = try WebFixture.value(await web.core.registry.numbers.lock(WebFixture.number, lock, request))
+        _ = try await web.core.registry.numbers.lock(WebFixture.number, lock, request)
         #expect(try await !page(numberPath).contains(numberPath + action))
         #expect(try await page(numberPath, as: .systemAdministrator).contains(numberPath + action))
     }

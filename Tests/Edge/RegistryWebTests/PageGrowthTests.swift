@@ -49,7 +49,7 @@ struct PageGrowthTests {
         let user = try #require(
             registry.records.tables.accounts.all(in: .everybody(nil)).first { $0.record.mail == mail }?.record.customer
         )
-        _ = try await registry.customers.remove(user, RegistryFixture.request("remove", caller)).done()
+        _ = try await registry.customers.remove(user, RegistryFixture.request("remove", caller))
         let review = try await web.post("/erase/review", as: .ocnManager, ["kind": "account", "record": mail.text]).text
         #expect(review.contains("will be removed from any other record"), "\(review)")
 
@@ -80,7 +80,6 @@ struct PageGrowthTests {
             let changes = try NumberChanges(["cnam": step == 399 ? "RED FOX" : ["RED HEN", "OLD FOX"][step % 2]])
             let number = try #require(first.advanced(by: 3 * step))
             _ = try await numbers.update(number, changes: changes, RegistryFixture.request("name-\(step)", caller))
-                .done()
         }
         #expect(
             try await web.ask(.get, "/numbers?q=red+fox", as: .systemAdministrator).text.contains(
@@ -122,7 +121,6 @@ struct PageGrowthTests {
         let (last, caller) = (RegistryFixture.number("+14153000479"), web.core.verizonCaller)
         let changes = try NumberChanges(["tags": "rare", "cnam": "ZEBRA"])
         _ = try await web.core.registry.numbers.update(last, changes: changes, RegistryFixture.request("tag", caller))
-            .done()
         for visitor in [WebFixture.Visitor.carrier, .systemAdministrator] {
             for query in ["tag=rare", "q=zebra"] {
                 #expect(

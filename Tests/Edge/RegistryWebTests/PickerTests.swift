@@ -13,7 +13,7 @@ struct PickerTests {
         draft.name = name
         draft.reference = reference
         let request = RegistryFixture.request("add-" + reference, web.core.verizonCaller)
-        return try WebFixture.value(await web.core.registry.customers.add(draft, request)).record.id
+        return try await web.core.registry.customers.add(draft, request).record.id
     }
 
     @Test("A carrier is found by name, OCN or suggestion", arguments: ["verizon", "9104", "Anything (9104)"])

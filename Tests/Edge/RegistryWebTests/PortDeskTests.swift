@@ -31,7 +31,7 @@ struct PortDeskTests {
     private func telnyxNumbers(_ count: Int) async throws -> (numbers: [TelephoneNumber], customer: CustomerID) {
         var draft = CustomerDraft()
         draft.name = "Zenith"
-        let id = try world.value(await registry.customers.add(draft, world.request(telnyx))).record.id
+        let id = try await registry.customers.add(draft, world.request(telnyx)).record.id
         let numbers = world.numbers(count)
         let changes = try NumberChanges(["customer": id.description])
         _ = try await registry.orders.place(
@@ -58,7 +58,7 @@ struct PortDeskTests {
         let numbers = try await world.allocate(54, to: world.acme)
         let id = try await world.order(Array(numbers[52...]))
         for number in numbers[..<52] {
-            _ = try world.value(await registry.ports.request(of: number, to: nil, pin: nil, world.request(telnyx)))
+            _ = try await registry.ports.request(of: number, to: nil, pin: nil, world.request(telnyx))
         }
         for path in ["/home", "/ports", "/ports?q=nothing"] { #expect(try await attention(path) == ["53", "53"]) }
         let first = try await page("/ports?view=attention&sort=number&order=descending")
@@ -87,10 +87,13 @@ struct PortDeskTests {
         let (verizon, due) = (web.core.verizonCaller, web.core.clock.now.adding(days: 12))
         var path = "/numbers/\(numbers[0])/port"
         if count == 1 {
-            _ = try world.value(await registry.ports.request(of: numbers[0], to: nil, pin: nil, world.request(verizon)))
+            _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, world.request(verizon))
         } else {
-            let placed = await registry.portOrders.place(.init(numbers: numbers, dueAt: due), world.request(verizon))
-            path = "/port-orders/" + (try #require(try world.value(placed).order).record.id.uuid)
+            let placed = try await registry.portOrders.place(
+                .init(numbers: numbers, dueAt: due),
+                world.request(verizon)
+            )
+            path = "/port-orders/" + (try #require(placed.order).record.id.uuid)
         }
         var web = web
         func submit(_ verb: String, _ fields: [String: String] = [:]) async throws -> String {
@@ -107,8 +110,8 @@ struct PortDeskTests {
         // Silence approves the port, and its day begins.
         web.core.clock.advance(days: 13)
         let name = LogInName.account(try #require(MailAddress("carrier@test.example")))
-        let login = await registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin())
-        web.sessions[.carrier] = try login.done().token.text
+        let login = try await registry.sessions.logIn(name, password: WebFixture.password, from: RequestOrigin())
+        web.sessions[.carrier] = login.token.text
         #expect(try await web.ask(.get, "/ports?view=scheduled", as: .carrier).text.contains("You can port now"))
         #expect(try await submit("now").contains("Started early"))
     }
@@ -131,7 +134,7 @@ struct PortDeskTests {
     @Test("The PIN survives the check without appearing in the page, and is never dropped silently")
     func keptPIN() async throws {
         let (numbers, customer) = try await telnyxNumbers(4)
-        let issued = try world.value(await registry.ports.setPIN(ofCustomer: customer, nil, world.request(telnyx)))
+        let issued = try await registry.ports.setPIN(ofCustomer: customer, nil, world.request(telnyx))
         let pin = try #require(issued.pin).text
         // It is 7:00 AM in New York, and this time has already passed in UTC.
         let typed = ["pin": pin, "due": home.choose(us: "2026-01-31T07:05", gb: "2026-01-31T12:05"), "run": "dry"]
@@ -175,7 +178,7 @@ struct PortDeskTests {
         let id = try await order(at: path).id
         func reject(_ number: TelephoneNumber) async throws {
             let step = ChangePortOrder.Step.reject(.accountNumberMismatch)
-            _ = try world.value(await registry.portOrders.change(id, step, numbers: [number], world.request(telnyx)))
+            _ = try await registry.portOrders.change(id, step, numbers: [number], world.request(telnyx))
         }
         try await reject(numbers[1])
         #expect(try await attention("/home") == ["1", "1"])
@@ -210,7 +213,7 @@ struct PortDeskTests {
         for (cause, rejected) in [(PortCause.numberNotServed, numbers[..<1]), (.notAuthorised, numbers[1..<3])] {
             web.core.clock.advance(seconds: 1)
             let (id, request) = (try await order(at: path).id, world.request(telnyx))
-            _ = try world.value(await registry.portOrders.change(id, .reject(cause), numbers: Array(rejected), request))
+            _ = try await registry.portOrders.change(id, .reject(cause), numbers: Array(rejected), request)
         }
         for expected in [numbers[1..<3], numbers[..<1]] {
             let placed = try await web.portIn(as: .carrier, WebFixture.portForm(in: try await page(path)))
@@ -225,17 +228,15 @@ struct PortDeskTests {
         let path = try #require(try await web.portIn(as: .carrier, typed).location)
         let (id, cause) = (try await order(at: path).id, PortCause.numberNotServed)
         let rejected = Array(numbers[..<2])
-        _ = try world.value(
-            await registry.portOrders.change(id, .reject(cause), numbers: rejected, world.request(telnyx))
-        )
+        _ = try await registry.portOrders.change(id, .reject(cause), numbers: rejected, world.request(telnyx))
         let again = typed.merging(["csv": "\(numbers[0])", "corrects": id.uuid]) { $1 }
         let correction = try #require(try await web.portIn(as: .carrier, again).location)
         _ = try await web.portIn(as: .carrier, ["csv": "\(numbers[3])"])
-        _ = try world.value(await registry.ports.move(of: numbers[3], .reject(cause), world.request(telnyx)))
+        _ = try await registry.ports.move(of: numbers[3], .reject(cause), world.request(telnyx))
         #expect(try await attention("/home") == ["2", "2"])
 
         let scope = MergerScope(source: RegistryFixture.telnyx, target: RegistryFixture.verizon)
-        _ = try world.value(await registry.mergers.start(scope, world.request(web.core.administrator)))
+        _ = try await registry.mergers.start(scope, world.request(web.core.administrator))
         await registry.mergers.workOnce()
         #expect(try await attention("/home") == ["0", "0"])
         for address in [path, correction] {
@@ -251,9 +252,7 @@ struct PortDeskTests {
         let number = try await telnyxNumbers(1).numbers[0]
         let path = "/numbers/\(number)/port"
         _ = try await web.portIn(as: .carrier, ["csv": "\(number)", "accountNumber": "4711"])
-        _ = try world.value(
-            await registry.ports.move(of: number, .reject(.accountNumberMismatch), world.request(telnyx))
-        )
+        _ = try await registry.ports.move(of: number, .reject(.accountNumberMismatch), world.request(telnyx))
         let home = try await page("/home")
         #expect(home.contains(path) && home.contains("The account number does not match"))
         var fields = try form(path + "/resubmit", in: try await page(path))
@@ -284,7 +283,7 @@ struct PortDeskTests {
             #expect(try await page("/home", as: visitor).contains("Approve or reject"))
         }
         let draft = BlockRequestDraft(areaCode: try #require(AreaCode("\(home.code)-212")), purpose: "A new campus")
-        _ = try world.value(await registry.blockRequests.ask(draft, for: nil, world.request(telnyx)))
+        _ = try await registry.blockRequests.ask(draft, for: nil, world.request(telnyx))
         #expect(!(try await page("/home")).contains("A new campus"))
         let quiet = try await page("/home", as: .systemAdministrator)
         #expect(quiet.contains("A new campus") && quiet.contains("No port needs attention"))

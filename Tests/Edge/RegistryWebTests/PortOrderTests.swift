@@ -14,7 +14,7 @@ struct PortOrderTests {
         await web.core.setDefaultLRNs()
         let second = RegistryFixture.number("\(home)2127360777")
         let allocate = RegistryFixture.request("second", web.core.verizonCaller)
-        _ = await web.core.registry.numbers.allocate(second, to: nil, changes: .none, allocate)
+        _ = try await web.core.registry.numbers.allocate(second, to: nil, changes: .none, allocate)
         let fields = [
             "csv": "\(WebFixture.number)\n\(second)\n", "due": "2026-02-07T22:00", "ocn": "073H",
             "reference": "<b>PO-7</b>",
@@ -42,11 +42,11 @@ struct PortOrderTests {
         let web = try await WebFixture()
         let (orders, now, gaining) = (web.core.registry.portOrders, web.core.clock.now, web.core.telnyxCaller)
         let draft = PortOrderDraft(numbers: [WebFixture.number], dueAt: now.adding(days: 7))
-        let id = try #require(try await orders.place(draft, RegistryFixture.request("place", gaining)).done().order)
+        let id = try #require(try await orders.place(draft, RegistryFixture.request("place", gaining)).order)
             .record.id
         let path = "/port-orders/" + id.uuid
         #expect(try await web.ask(.get, path, as: .carrier).text.contains(#"name="reschedulings" value="0""#))
-        _ = try await orders.change(id, .move(to: now.adding(days: 1)), RegistryFixture.request("move", gaining)).done()
+        _ = try await orders.change(id, .move(to: now.adding(days: 1)), RegistryFixture.request("move", gaining))
         #expect(try await web.post(path + "/approve", as: .carrier, ["reschedulings": "0"]).status == 412)
         #expect(try await web.post(path + "/approve", as: .carrier, ["reschedulings": "1"]).status == 303)
     }
@@ -60,7 +60,7 @@ struct PortOrderTests {
         let numbers = stride(from: 0, to: all.count, by: step).map { all[$0] }
         let draft = PortOrderDraft(numbers: numbers, dueAt: web.core.clock.now.adding(days: 7))
         let place = RegistryFixture.request("place", web.core.telnyxCaller)
-        let order = try #require(try await web.core.registry.portOrders.place(draft, place).done().order)
+        let order = try #require(try await web.core.registry.portOrders.place(draft, place).order)
         return ("/port-orders/" + order.record.id.uuid, numbers)
     }
 

@@ -30,7 +30,7 @@ struct PortRoutingPageTests {
         let numbers = world.numbers(3)
         for number in numbers {
             let request = world.request(web.core.telnyxCaller)
-            _ = try world.value(await web.core.registry.numbers.allocate(number, to: nil, changes: .none, request))
+            _ = try await web.core.registry.numbers.allocate(number, to: nil, changes: .none, request)
         }
         self.web = web
         self.world = world
@@ -62,15 +62,15 @@ struct PortRoutingPageTests {
 
     private func order(at path: String) async throws -> PortOrderRecord {
         let id = try #require(Identifier(uuid: String(path.suffix(36))))
-        return try world.value(await registry.portOrders.show(id, caller: web.core.verizonCaller)).record
+        return try await registry.portOrders.show(id, caller: web.core.verizonCaller).record
     }
 
     @Test("A number gets the routing of its request when it ports")
     func requested() async throws {
         let shown = try await page(try await requestPort())
         for value in ["\(home)2125550000", "NEW NAME"] { #expect(shown.contains("<dd>\(value)</dd>")) }
-        _ = try world.value(await registry.ports.move(of: numbers[0], .approve(dueAt: web.core.clock.now), telnyx))
-        let status = try world.value(await registry.numbers.show(numbers[0], caller: web.core.verizonCaller))
+        _ = try await registry.ports.move(of: numbers[0], .approve(dueAt: web.core.clock.now), telnyx)
+        let status = try await registry.numbers.show(numbers[0], caller: web.core.verizonCaller)
         guard case .held(let entry) = status else { throw RequestFailure.unknown }
         let record = entry.record
         #expect(record.ocn == RegistryFixture.verizon && record.routingNumber == Self.lrn)
@@ -107,10 +107,10 @@ struct PortRoutingPageTests {
             reachability: "sip:trunk@private.example",
             cnam: "NEW NAME"
         )
-        _ = try world.value(await registry.ports.request(of: own[0], to: nil, pin: nil, routing: routing, telnyx))
+        _ = try await registry.ports.request(of: own[0], to: nil, pin: nil, routing: routing, telnyx)
         let id = try await world.order(Array(own[1...]))
         let changes = PortOrderRouting.Changes(common: routing, numbers: [own[1]: routing])
-        _ = try world.value(await registry.portOrders.setRouting(of: id, changes, telnyx))
+        _ = try await registry.portOrders.setRouting(of: id, changes, telnyx)
         for path in ["/numbers/\(own[0])/port", "/port-orders/" + id.uuid] {
             let text = try await page(path)
             #expect(text.contains("<dd>\(home)2125550000</dd>") && !text.contains(path + "/routing"))
@@ -136,7 +136,7 @@ struct PortRoutingPageTests {
         #expect(changed.contains("<dd>OTHER</dd>") && changed.contains("New customer"))
         #expect(!changed.contains("private.example") && changed.ranges(of: "Routing changed").count == 2)
 
-        _ = try world.value(await registry.ports.move(of: numbers[0], .reject(.notAuthorised), telnyx))
+        _ = try await registry.ports.move(of: numbers[0], .reject(.notAuthorised), telnyx)
         let rejected = try await page(path)
         #expect(!rejected.contains(path + "/routing"))
         let resubmitted = try await submit(path + "/resubmit", on: rejected, ["routingNumber": "\(home)2125550001"])
@@ -163,7 +163,7 @@ struct PortRoutingPageTests {
         #expect(original.routing.common.cnam == "OTHER" && original.routing.common.routingNumber == Self.lrn)
 
         let step = ChangePortOrder.Step.reject(.notAuthorised)
-        _ = try world.value(await registry.portOrders.change(original.id, step, numbers: [numbers[0]], telnyx))
+        _ = try await registry.portOrders.change(original.id, step, numbers: [numbers[0]], telnyx)
         let edits = ["csv": "\(numbers[0])", "due": "2026-02-20T22:00", "cnam": ""]
         let preview = try await submit(new, on: try await page(path), edits).text
         let resubmitted = try await submit(new, on: preview, edits.merging(["run": "checked"]) { $1 })

@@ -14,11 +14,11 @@ struct PortTests {
     }
 
     /// The other carrier asks for the subscriber's number by the API.
-    private func ask(_ web: WebFixture, pin: PINText? = nil, _ id: String = "ask") async -> Answer<
-        Versioned<NumberRecord>
+    private func ask(_ web: WebFixture, pin: PINText? = nil, _ id: String = "ask") async throws -> Versioned<
+        NumberRecord
     > {
         let request = RegistryFixture.request(id, web.core.telnyxCaller)
-        return await web.core.registry.ports.request(of: WebFixture.number, to: nil, pin: pin, request)
+        return try await web.core.registry.ports.request(of: WebFixture.number, to: nil, pin: pin, request)
     }
 
     @Test("A PIN is shown once, in the answer to its form alone, and its page says how long it is good")
@@ -84,7 +84,7 @@ struct PortTests {
         let pin = try secret(try await web.post(path + "/pin", as: .subscriber, ["mode": "generate"]))
         let request = RegistryFixture.request("other", web.core.verizonCaller)
         let other = RegistryFixture.number("\(home)2122200124")
-        _ = try WebFixture.value(await web.core.registry.numbers.allocate(other, to: nil, changes: .none, request))
+        _ = try await web.core.registry.numbers.allocate(other, to: nil, changes: .none, request)
         let list = "2122200123, \(pin)\n(212) 220-0124\nnonsense 1\n2122200999\n"
         let reply = try await web.portIn(as: .systemAdministrator, ["csv": list, "ocn": "073H"])
         #expect(reply.status == 200, "\(reply.text)")
@@ -101,7 +101,7 @@ struct PortTests {
     @Test("The losing carrier finds what is asked of it at the port desk, and rejects it for a permitted cause only")
     func reject() async throws {
         let web = try await WebFixture()
-        _ = try WebFixture.value(await ask(web))
+        _ = try await ask(web)
         #expect(!(try await web.ask(.get, "/help", as: .systemAdministrator)).text.contains("badge-count"))
         let desk = try await web.ask(.get, "/ports", as: .carrier)
         #expect(desk.text.contains("class=\"badge-count\">1<"))
@@ -130,7 +130,7 @@ struct PortTests {
     @Test("The subscriber stops a port and undoes that, as the table of states allows")
     func stop() async throws {
         let web = try await WebFixture()
-        _ = try WebFixture.value(await ask(web))
+        _ = try await ask(web)
         let page = try await web.ask(.get, path, as: .subscriber)
         #expect(page.text.contains("Stop port") && page.text.contains("port pending"))
         #expect(!page.text.contains("port/approve") && !page.text.contains("port/reject"))
@@ -152,7 +152,7 @@ struct PortTests {
     @Test("The losing carrier approves, objects once, or hands a number over")
     func approve() async throws {
         let web = try await WebFixture()
-        _ = try WebFixture.value(await ask(web))
+        _ = try await ask(web)
         let objected = try await web.post(path + "/port/dispute", as: .carrier, ["cause": "due-date-mismatch"])
         #expect(objected.status == 303)
         let conflict = try await web.ask(.get, path, as: .carrier)
@@ -165,7 +165,7 @@ struct PortTests {
                 portOf: WebFixture.number,
                 soon,
                 RegistryFixture.request(id, caller)
-            ).done()
+            )
         }
         web.core.clock.advance(seconds: 120)
         #expect(try await web.ask(.get, path).text.contains("Telnyx LLC"))

@@ -22,14 +22,14 @@ struct PortWordingTests {
 
     private func request() async throws {
         let request = RegistryFixture.request("ask", web.core.telnyxCaller)
-        _ = try WebFixture.value(await registry.ports.request(of: WebFixture.number, to: nil, pin: nil, request))
+        _ = try await registry.ports.request(of: WebFixture.number, to: nil, pin: nil, request)
     }
 
     /// Orders the number for Telnyx, and returns the order's path.
     private func order() async throws -> String {
         let draft = PortOrderDraft(numbers: [WebFixture.number], dueAt: web.core.clock.now.adding(days: 10))
-        let answer = await registry.portOrders.place(draft, RegistryFixture.request("place", web.core.telnyxCaller))
-        return "/port-orders/" + (try #require(try WebFixture.value(answer).order)).record.id.uuid
+        let answer = try await registry.portOrders.place(draft, RegistryFixture.request("place", web.core.telnyxCaller))
+        return "/port-orders/" + (try #require(answer.order)).record.id.uuid
     }
 
     /// The entries of the number's history, newest first, such as `Ported by the registry`.
@@ -117,10 +117,10 @@ struct PortWordingTests {
     @Test("The history names who approved a reversal")
     func reversalActor() async throws {
         let handOver = RegistryFixture.request("hand-over", web.core.verizonCaller)
-        _ = try WebFixture.value(await registry.ports.handOver(WebFixture.number, to: RegistryFixture.telnyx, handOver))
+        _ = try await registry.ports.handOver(WebFixture.number, to: RegistryFixture.telnyx, handOver)
         let request = RegistryFixture.request("reverse", web.core.telnyxCaller)
-        let asked = await registry.portReversals.request(.number(WebFixture.number), cause: .wrongNumber, request)
-        _ = try await web.post("/port-reversals/\(try WebFixture.value(asked).record.id.uuid)/approve", as: .carrier)
+        let asked = try await registry.portReversals.request(.number(WebFixture.number), cause: .wrongNumber, request)
+        _ = try await web.post("/port-reversals/\(asked.record.id.uuid)/approve", as: .carrier)
         #expect(try await history().first == "Port reversed by carrier@test.example, number administrator")
     }
 
@@ -156,7 +156,7 @@ struct PortWordingTests {
         let queue = try await page("/ports?ocn=073H", as: .systemAdministrator)
         #expect(queue.contains(#/Resubmit by</span> \w{3}, \w{3} \d+,/#))
         let again = RegistryFixture.request("again", web.core.telnyxCaller)
-        let record = try WebFixture.value(await registry.ports.move(of: WebFixture.number, .resubmit, again)).record
+        let record = try await registry.ports.move(of: WebFixture.number, .resubmit, again).record
         #expect(record.port?.details.answer == nil)
     }
 
@@ -164,8 +164,13 @@ struct PortWordingTests {
     func expiredDispute() async throws {
         try await request()
         let dispute = RegistryFixture.request("dispute", web.core.verizonCaller)
-        let answer = await registry.ports.move(of: WebFixture.number, .dispute(.general), remarks: "Call us", dispute)
-        let record = try WebFixture.value(answer).record
+        let answer = try await registry.ports.move(
+            of: WebFixture.number,
+            .dispute(.general),
+            remarks: "Call us",
+            dispute
+        )
+        let record = answer.record
         #expect(record.port?.details.answer == "Call us")
         let port = try #require(record.settled(at: web.core.clock.now.adding(days: 31)).port)
         #expect(port.state == .expired && port.details.answer == nil)

@@ -27,11 +27,11 @@ struct ReportPageTests {
         let web = try await WebFixture()
         let registry = web.core.registry
         let grant = RegistryFixture.request("grant", web.core.administrator)
-        _ = await registry.blocks.change(RegistryFixture.block("1212220-0"), .grant(RegistryFixture.verizon), grant)
+        _ = try await registry.blocks.change(RegistryFixture.block("1212220-0"), .grant(RegistryFixture.verizon), grant)
         let outside = RegistryFixture.number("+12123300000")
         let caller = web.core.verizonCaller
-        _ = await registry.numbers.allocate(outside, to: nil, changes: .none, RegistryFixture.request("a", caller))
-        _ = await registry.numbers.release(outside, RegistryFixture.request("r", caller))
+        _ = try await registry.numbers.allocate(outside, to: nil, changes: .none, RegistryFixture.request("a", caller))
+        _ = try await registry.numbers.release(outside, RegistryFixture.request("r", caller))
         #expect(try await lines("/reports?format=csv", web) == ["212,,1,0,0,1,0,999,1000,0.1,0.2,5994.0"])
         #expect(try await web.ask(.get, "/reports?format=xlsx", as: .carrier).text.hasPrefix("PK"))
         #expect(try await web.ask(.get, "/reports?format=csv&ocn=073H", as: .carrier).status == 403)
@@ -41,7 +41,7 @@ struct ReportPageTests {
     func disconnected() async throws {
         let web = try await WebFixture()
         let request = RegistryFixture.request("release", web.core.verizonCaller)
-        _ = await web.core.registry.numbers.release(WebFixture.number, request)
+        _ = try await web.core.registry.numbers.release(WebFixture.number, request)
         let path = "/reports/disconnected?"
         #expect(try await web.ask(.get, path, as: .carrier).text.contains("not reassigned"))
         let day = try await lines(path + "format=csv&from=2026-01-31&through=2026-01-31", web)
@@ -56,7 +56,7 @@ struct ReportPageTests {
             let caller = index.isMultiple(of: 2) ? web.core.verizonCaller : web.core.telnyxCaller
             let number = RegistryFixture.number("+1212330\(1_000 + index)")
             let request = RegistryFixture.request("n\(index)", caller)
-            _ = await web.core.registry.numbers.allocate(number, to: nil, changes: .none, request)
+            _ = try await web.core.registry.numbers.allocate(number, to: nil, changes: .none, request)
         }
         var listed: [String] = []
         var path: String? = "/activity"

@@ -21,13 +21,13 @@ struct RivalPageTests {
             to: RegistryFixture.telnyx,
             changes: .none,
             cluster.beta.request
-        ).done()
+        )
         try await cluster.requireApprovals()
     }
 
     @Test("A number offers only what can be proposed, and doesn't reveal that it has a PIN")
     func buttons() async throws {
-        _ = try await web.core.registry.ports.setPIN(of: number, chosen: nil, cluster.beta.request).done()
+        _ = try await web.core.registry.ports.setPIN(of: number, chosen: nil, cluster.beta.request)
         let page = try await web.ask(.get, "/numbers/\(number)", as: .systemAdministrator).text
         let verbs = [
             "lock", "quarantine", "port/hand-over", "update", "release", "suspend", "invite", "pin", "intermediate",
@@ -39,9 +39,8 @@ struct RivalPageTests {
     @Test("A reversal that the other company doesn't answer can be put to a vote")
     func reversal() async throws {
         let registry = web.core.registry
-        _ = try await registry.ports.handOver(number, to: RegistryFixture.verizon, cluster.beta.request).done()
+        _ = try await registry.ports.handOver(number, to: RegistryFixture.verizon, cluster.beta.request)
         let asked = try await registry.portReversals.request(.number(number), cause: .other, cluster.alpha.request)
-            .done()
         let path = "/port-reversals/\(asked.record.id.uuid)"
         let page = try await web.ask(.get, path, as: .systemAdministrator).text
         #expect(page.contains("Ask member companies to decide") && !page.contains(path + "/decline"))

@@ -16,7 +16,7 @@ struct RouteTests {
         var draft = OCNDraft()
         draft.areaRouting[try #require(AreaCode("907"))] = RegistryFixture.number("+19075550000")
         let request = RegistryFixture.request("line", web.core.verizonCaller)
-        _ = await peer.registry.ocns.put(RegistryFixture.verizon, draft, mustExist: true, request)
+        _ = try await peer.registry.ocns.put(RegistryFixture.verizon, draft, mustExist: true, request)
 
         #expect(
             try await web.post(path, as: .carrier, ["old.routing": "907 +19075550000", "routing": ""]).status == 303

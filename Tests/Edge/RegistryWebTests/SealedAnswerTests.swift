@@ -314,7 +314,7 @@ struct SealedAnswerTests {
     @Test("A file with a former member's carrier clears nothing at the node that still has the key")
     func formerCarrier() async throws {
         let company = MemberCompany(name: "alpha", carriers: [])
-        _ = try await cluster.alpha.registry.companies.update(company, cluster.alpha.request).done()
+        _ = try await cluster.alpha.registry.companies.update(company, cluster.alpha.request)
         for file in try await rival.exports() {
             #expect(try await own.must(.post, Self.load, file)["unchanged"] == .number("3"))
         }

@@ -31,7 +31,7 @@ struct TaskTests {
         let web = try await WebFixture()
         let number = RegistryFixture.number("+12122200777")
         let request = RegistryFixture.request("race", core(web).telnyxCaller)
-        _ = try WebFixture.value(await core(web).registry.numbers.allocate(number, to: nil, changes: .none, request))
+        _ = try await core(web).registry.numbers.allocate(number, to: nil, changes: .none, request)
         let reply = try await web.post("/numbers/\(number)/allocate", as: .carrier)
         #expect(reply.status == 409)
         #expect(reply.text.contains("Taken by Telnyx LLC (073H)"))
@@ -236,7 +236,7 @@ struct TaskTests {
         // A held number shows its state, whatever the numbering plan says about the others.
         let request = RegistryFixture.request("555", demo.core.verizonCaller)
         let number = RegistryFixture.number("+12125550142")
-        _ = try WebFixture.value(await demo.core.registry.numbers.allocate(number, to: nil, changes: .none, request))
+        _ = try await demo.core.registry.numbers.allocate(number, to: nil, changes: .none, request)
         let after = try await demo.ask(.get, "/blocks/1212555-0", as: .carrier)
         #expect(after.text.contains("available</span> 99") && after.text.contains("assigned</span> 1"))
         let strict = try await WebFixture()

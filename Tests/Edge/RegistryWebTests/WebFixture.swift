@@ -91,34 +91,27 @@ struct WebFixture: Sendable {
             draft.name = "Test \(role.rawValue)"
             draft.role = role
             draft.ocn = role == .systemAdministrator ? .some(nil) : RegistryFixture.verizon
-            let made = await registry.accounts.make(
+            _ = try await registry.accounts.make(
                 mail,
                 draft,
                 RegistryFixture.request("make-\(role.rawValue)", core.administrator)
             )
-            _ = try value(made)
-            let issued = try value(
-                await registry.accounts.invite(
-                    mail,
-                    RegistryFixture.request("invite-\(role.rawValue)", core.administrator)
-                )
+            let issued = try await registry.accounts.invite(
+                mail,
+                RegistryFixture.request("invite-\(role.rawValue)", core.administrator)
             )
             sessions[Visitor(rawValue: role.rawValue) ?? .nobody] = try await logIn(.account(mail), issued, registry)
         }
-        _ = try value(
-            await registry.numbers.allocate(
-                number,
-                to: nil,
-                changes: try NumberChanges(["cnam": "JANE DOE"]),
-                RegistryFixture.request("number", core.verizonCaller)
-            )
+        _ = try await registry.numbers.allocate(
+            number,
+            to: nil,
+            changes: try NumberChanges(["cnam": "JANE DOE"]),
+            RegistryFixture.request("number", core.verizonCaller)
         )
         sessions[.customer] = try await logInCustomer(core)
-        let issued = try value(
-            await registry.accounts.inviteSubscriber(
-                of: number,
-                RegistryFixture.request("invite-number", core.verizonCaller)
-            )
+        let issued = try await registry.accounts.inviteSubscriber(
+            of: number,
+            RegistryFixture.request("invite-number", core.verizonCaller)
         )
         sessions[.subscriber] = try await logIn(.number(number), issued, registry)
         return sessions
@@ -131,34 +124,24 @@ struct WebFixture: Sendable {
         var customer = CustomerDraft()
         customer.name = "Acme Inc."
         customer.reference = "A-1077"
-        let made = await registry.customers.add(customer, RegistryFixture.request("customer", core.verizonCaller))
+        let made = try await registry.customers.add(customer, RegistryFixture.request("customer", core.verizonCaller))
         var draft = AccountDraft()
         draft.name = "Test customer"
         draft.role = .customer
-        draft.customer = try value(made).record.id
-        _ = try value(
-            await registry.accounts.make(mail, draft, RegistryFixture.request("make-customer", core.verizonCaller))
-        )
+        draft.customer = made.record.id
+        _ = try await registry.accounts.make(mail, draft, RegistryFixture.request("make-customer", core.verizonCaller))
         let changes = try NumberChanges(["customer": "A-1077"])
         let named = RegistryFixture.request("name-customer", core.verizonCaller)
-        _ = try value(await registry.numbers.update(number, changes: changes, named))
+        _ = try await registry.numbers.update(number, changes: changes, named)
         let invitation = RegistryFixture.request("invite-customer", core.verizonCaller)
-        return try await logIn(.account(mail), try value(await registry.accounts.invite(mail, invitation)), registry)
+        return try await logIn(.account(mail), try await registry.accounts.invite(mail, invitation), registry)
     }
 
     private static func logIn(_ name: LogInName, _ issued: IssuedCode, _ registry: Registry) async throws -> String {
         let origin = RequestOrigin()
         let code = try #require(issued.code?.text)
-        _ = try value(await registry.accounts.setPassword(of: name, code: code, to: password, from: origin))
-        return try value(await registry.sessions.logIn(name, password: password, from: origin)).token.text
-    }
-
-    static func value<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else {
-            Issue.record("not done: \(answer)")
-            throw RequestFailure.unknown
-        }
-        return value
+        _ = try await registry.accounts.setPassword(of: name, code: code, to: password, from: origin)
+        return try await registry.sessions.logIn(name, password: password, from: origin).token.text
     }
 
     // MARK: - Asking

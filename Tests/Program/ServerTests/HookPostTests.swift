@@ -47,32 +47,22 @@ struct HookPostTests {
         /// Allocates a number to Verizon, and requests it for Telnyx.
         func port(at node: Registry) async throws {
             let (number, allocation) = (HookPostTests.number, RegistryFixture.request("a", fixture.verizonCaller))
-            _ = try await node.numbers.allocate(number, to: nil, changes: .none, allocation).done()
+            _ = try await node.numbers.allocate(number, to: nil, changes: .none, allocation)
             _ = try await node.ports.request(
                 of: number,
                 to: nil,
                 pin: nil,
                 RegistryFixture.request("b", fixture.telnyxCaller)
-            ).done()
+            )
         }
 
         func addHook(_ address: String, _ caller: Caller) async throws {
             let draft = HookDraft(address: try #require(WebAddress(address)), ocn: caller.ocn)
-            let answer = await fixture.registry.hooks.add(
+            _ = try await fixture.registry.hooks.add(
                 draft,
                 RegistryFixture.request("hook-" + address.suffix(3), caller)
             )
-            _ = try HookPostTests.value(answer)
         }
-    }
-
-    private struct NotDone: Error {
-        let answer: String
-    }
-
-    private static func value<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else { throw NotDone(answer: "\(answer)") }
-        return value
     }
 
     private static let number = RegistryFixture.number("+12127360001")
@@ -95,7 +85,7 @@ struct HookPostTests {
         try await server.run { address in
             let (verizon, telnyx) = (cluster.fixture.verizonCaller, cluster.fixture.telnyxCaller)
             let posts = [try cluster.post(cluster.fixture.registry), try cluster.post(cluster.second)]
-            _ = await cluster.fixture.registry.numbers.allocate(
+            _ = try await cluster.fixture.registry.numbers.allocate(
                 RegistryFixture.number("+12127360009"),
                 to: nil,
                 changes: .none,
@@ -104,7 +94,7 @@ struct HookPostTests {
             cluster.fixture.clock.advance(seconds: 1)
             try await cluster.addHook(address + "/9104", verizon)
             try await cluster.addHook(address + "/073H", telnyx)
-            _ = await cluster.fixture.registry.numbers.allocate(
+            _ = try await cluster.fixture.registry.numbers.allocate(
                 Self.number,
                 to: nil,
                 changes: .none,
@@ -112,25 +102,23 @@ struct HookPostTests {
             )
             cluster.fixture.clock.advance(seconds: 1)
             // Two changes between polls: the feed has only the last version.
-            let locked = await cluster.fixture.registry.numbers.lock(
+            _ = try await cluster.fixture.registry.numbers.lock(
                 Self.number,
                 [.carrierPort],
                 RegistryFixture.request("b", verizon)
             )
-            _ = await cluster.fixture.registry.numbers.unlock(
+            _ = try await cluster.fixture.registry.numbers.unlock(
                 Self.number,
                 [.carrierPort],
                 RegistryFixture.request("c", verizon)
             )
-            _ = try Self.value(locked)
             cluster.fixture.clock.advance(seconds: 1)
-            let port = await cluster.second.ports.request(
+            _ = try await cluster.second.ports.request(
                 of: Self.number,
                 to: nil,
                 pin: nil,
                 RegistryFixture.request("d", telnyx)
             )
-            _ = try Self.value(port)
             for _ in 0..<2 { await Self.work(posts[0], posts[1]) }
         }
         func told(_ path: String) throws -> [String] {
@@ -161,7 +149,7 @@ struct HookPostTests {
         try await server.run { address in
             func add(_ path: String, _ ocn: OCN?, by company: SharedCluster.Company) async throws -> String {
                 let draft = HookDraft(address: try #require(WebAddress(address + path)), ocn: ocn)
-                return try await registry.hooks.add(draft, company.request).done().hook.record.id
+                return try await registry.hooks.add(draft, company.request).hook.record.id
             }
             _ = try await add("/alpha-all", nil, by: shared.alpha)
             _ = try await add("/beta-all", nil, by: shared.beta)
@@ -172,21 +160,20 @@ struct HookPostTests {
                 taken,
                 HookEdit(address: WebAddress(address + "/taken")),
                 shared.alpha.request
-            ).done()
+            )
             try await shared.requireApprovals()
             _ = try await registry.numbers.allocate(
                 Self.number,
                 to: nil,
                 changes: .none,
                 RegistryFixture.request("a", telnyx)
-            ).done()
+            )
             await Self.work(try cluster.post(registry))
             #expect(server.asked.map(\.path).sorted() == ["/beta-all", "/beta-own"])
 
-            let paused = try registry.hooks.list(visibleTo: telnyx).done().filter { $0.record.pauseReason != nil }
+            let paused = try registry.hooks.list(visibleTo: telnyx).filter { $0.record.pauseReason != nil }
             #expect(Set(paused.map(\.record.id)) == [planted, taken])
             _ = try await registry.hooks.change(planted, HookEdit(state: .active), RegistryFixture.request("b", telnyx))
-                .done()
             #expect(registry.hooks.active(planted) != nil)
         }
     }
@@ -226,7 +213,7 @@ struct HookPostTests {
             for line in 1000...1000 + port {
                 let number = RegistryFixture.number("+1212736\(line)")
                 let request = RegistryFixture.request("old-\(line)", cluster.fixture.verizonCaller)
-                _ = try await node.numbers.allocate(number, to: nil, changes: .none, request).done()
+                _ = try await node.numbers.allocate(number, to: nil, changes: .none, request)
             }
             clock.advance(days: 1)
             try #require(await node.hooks.position(of: clock.now) > port)
@@ -264,7 +251,7 @@ struct HookPostTests {
         let server = LocalServer { _, _ in .init(200, "") }
         try await server.run { address in
             let draft = HookDraft(address: try #require(WebAddress(address)), kinds: [.port], ocn: nil)
-            _ = try await delta.registry.hooks.add(draft, delta.request).done()
+            _ = try await delta.registry.hooks.add(draft, delta.request)
             try await cluster.port(at: beta)
             let (rival, own) = (try cluster.post(beta), try cluster.post(delta.registry))
             for post in [rival, own] { while await post.feed.step() {} }
@@ -287,7 +274,7 @@ struct HookPostTests {
         try await server.run { address in
             let caller = cluster.fixture.verizonCaller
             try await cluster.addHook(address, caller)
-            _ = await cluster.fixture.registry.numbers.allocate(
+            _ = try await cluster.fixture.registry.numbers.allocate(
                 Self.number,
                 to: nil,
                 changes: .none,
@@ -311,8 +298,8 @@ struct HookPostTests {
             // The event is resent with the same ID, once per request.
             for _ in 0..<2 {
                 let request = RegistryFixture.request("again", caller)
-                let again = await cluster.fixture.registry.hooks.resend(delivery.id, of: hook.id, request)
-                let sent = try Self.value(again)
+                let again = try await cluster.fixture.registry.hooks.resend(delivery.id, of: hook.id, request)
+                let sent = again
                 #expect(sent.state == "sent" && sent.event == delivery.event)
             }
             #expect(try server.asked.map(Self.id) == [delivery.event, delivery.event])
@@ -326,7 +313,7 @@ struct HookPostTests {
         try await server.run { address in
             let (caller, registry) = (cluster.fixture.verizonCaller, cluster.fixture.registry)
             try await cluster.addHook(address, caller)
-            _ = await registry.numbers.allocate(
+            _ = try await registry.numbers.allocate(
                 Self.number,
                 to: nil,
                 changes: .none,
@@ -360,7 +347,7 @@ struct HookPostTests {
             let (caller, registry) = (cluster.fixture.verizonCaller, cluster.fixture.registry)
             let post = try cluster.post(registry)
             try await cluster.addHook(address, caller)
-            _ = await registry.numbers.allocate(
+            _ = try await registry.numbers.allocate(
                 Self.number,
                 to: nil,
                 changes: .none,

@@ -26,7 +26,7 @@ struct HookPriorityTests {
         let server = LocalServer { _, _ in .init(200, "") }
         try await server.run { address in
             let draft = HookDraft(address: try #require(WebAddress(address)), ocn: verizon.ocn)
-            _ = await registry.hooks.add(draft, RegistryFixture.request("hook", verizon))
+            _ = try await registry.hooks.add(draft, RegistryFixture.request("hook", verizon))
             let dispatcher = WebhookDispatcher(
                 registry: registry,
                 members: [1],
@@ -40,7 +40,7 @@ struct HookPriorityTests {
             while await dispatcher.feed.step() {}
             fixture.clock.advance(seconds: 1)
             let request = RegistryFixture.request("port", fixture.telnyxCaller)
-            _ = await registry.ports.request(of: first, to: nil, pin: nil, request)
+            _ = try await registry.ports.request(of: first, to: nil, pin: nil, request)
             for _ in 0..<4 {
                 while await dispatcher.feed.step() {}
                 await dispatcher.sender.sendDue()

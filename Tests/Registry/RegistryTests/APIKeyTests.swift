@@ -12,7 +12,7 @@ struct APIKeyTests {
         #expect(caller.role == .carrier)
         #expect(caller.ocn == RegistryFixture.verizon)
         let id = String(caller.actor.dropFirst("key:".count))
-        _ = await fixture.registry.apiKeys.change(
+        _ = try await fixture.registry.apiKeys.change(
             id,
             name: nil,
             scopes: [.showNumber],
@@ -22,7 +22,7 @@ struct APIKeyTests {
         #expect(try fixture.registry.apiKeys.authenticate(fixture.verizonToken).scopes == [.showNumber])
         fixture.clock.advance(days: 2)
         #expect(throws: AuthenticationError.expired) { try fixture.registry.apiKeys.authenticate(fixture.verizonToken) }
-        _ = await fixture.registry.apiKeys.revoke(id, RegistryFixture.request("revoke", fixture.administrator))
+        _ = try await fixture.registry.apiKeys.revoke(id, RegistryFixture.request("revoke", fixture.administrator))
         #expect(throws: AuthenticationError.revoked) { try fixture.registry.apiKeys.authenticate(fixture.verizonToken) }
     }
 
@@ -47,9 +47,10 @@ struct APIKeyTests {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("same", fixture.administrator)
         let draft = APIKeyDraft(name: "Twice", role: .carrier, ocn: RegistryFixture.telnyx)
-        guard case .done(let first, false) = await fixture.registry.apiKeys.make(draft, request),
-            case .done(let second, true) = await fixture.registry.apiKeys.make(draft, request)
-        else { throw Unexpected() }
+        let first = try await fixture.registry.apiKeys.make(draft, request)
+        #expect(!first.isReplay)
+        let second = try await fixture.registry.apiKeys.make(draft, request)
+        #expect(second.isReplay)
         #expect(first.token != nil)
         #expect(second.token == nil)
         #expect(first.key == second.key)
@@ -58,15 +59,11 @@ struct APIKeyTests {
     @Test("A carrier can list and create keys only for its own OCN")
     func carriers() async throws {
         let fixture = try await RegistryFixture()
-        guard case .done(let visible, _) = fixture.registry.apiKeys.list(visibleTo: fixture.verizonCaller) else {
-            throw Unexpected()
-        }
+        let visible = try fixture.registry.apiKeys.list(visibleTo: fixture.verizonCaller)
         #expect(visible.map(\.record.ocn) == [RegistryFixture.verizon])
         let foreign = APIKeyDraft(name: "x", role: .carrier, ocn: RegistryFixture.telnyx)
         let request = RegistryFixture.request("x", fixture.verizonCaller)
-        guard case .rejected(.denied(.otherOCN)) = await fixture.registry.apiKeys.make(foreign, request) else {
-            throw Unexpected()
-        }
+        #expect(await refusal { try await fixture.registry.apiKeys.make(foreign, request) } == .denied(.otherOCN))
     }
 
     @Test("The bootstrap key round-trips through its text form and is installed once")
@@ -76,9 +73,8 @@ struct APIKeyTests {
         let read = try #require(BootstrapKey(key.description))
         #expect(read == key)
         #expect(!key.description.contains(token.text))
-        guard case .done(_, false) = await fixture.registry.apiKeys.bootstrap(read),
-            case .done(_, true) = await fixture.registry.apiKeys.bootstrap(read)
-        else { throw Unexpected() }
+        #expect(try await !fixture.registry.apiKeys.bootstrap(read).isReplay)
+        #expect(try await fixture.registry.apiKeys.bootstrap(read).isReplay)
         #expect(try fixture.registry.apiKeys.authenticate(token.text).role == .systemAdministrator)
         #expect(BootstrapKey("x:y:z") == nil)
         #expect(

@@ -22,16 +22,15 @@ struct AdministrationLogTests {
     private func allocate(_ lines: Range<Int>) async throws {
         for line in lines {
             _ = try await registry.numbers.allocate(number(line), to: RegistryFixture.verizon, changes: .none, request)
-                .done()
         }
     }
 
     private func rename(_ name: String) async throws {
-        _ = try await registry.numbers.update(number(0), changes: NumberChanges(["cnam": name]), request).done()
+        _ = try await registry.numbers.update(number(0), changes: NumberChanges(["cnam": name]), request)
     }
 
     private func search(until end: Timestamp = .latest) async throws -> AdministrationLog.Findings {
-        try await registry.administration.acts(in: Timestamp.epoch...end, for: fixture.administrator).done()
+        try await registry.administration.acts(in: Timestamp.epoch...end, for: fixture.administrator)
     }
 
     private func names(until end: Timestamp = .latest) async throws -> Set<String> {
@@ -47,15 +46,15 @@ struct AdministrationLogTests {
 
     private func suspend(_ lines: Range<Int>) async throws {
         try await allocate(lines)
-        for line in lines { _ = try await registry.numbers.suspend(number(line), request).done() }
+        for line in lines { _ = try await registry.numbers.suspend(number(line), request) }
     }
 
     @Test("Neither a new number nor a carrier's change gets a row")
     func noRows() async throws {
         let before = await rows()
         try await allocate(0..<1)
-        _ = try await registry.numbers.reserve(number(1), for: RegistryFixture.verizon, request).done()
-        _ = try await registry.numbers.suspend(number(0), RegistryFixture.request("own", fixture.verizonCaller)).done()
+        _ = try await registry.numbers.reserve(number(1), for: RegistryFixture.verizon, request)
+        _ = try await registry.numbers.suspend(number(0), RegistryFixture.request("own", fixture.verizonCaller))
         #expect(await rows() == before)
     }
 
@@ -82,12 +81,12 @@ struct AdministrationLogTests {
         let mail = SharedCluster.mail("jane@verizon.example")
         var draft = AccountDraft()
         (draft.name, draft.role, draft.ocn) = ("Jane", .carrier, RegistryFixture.verizon)
-        _ = try await registry.accounts.make(mail, draft, request).done()
+        _ = try await registry.accounts.make(mail, draft, request)
         #expect(try await values().contains(mail.text))
         #expect(await !rows().contains { String(decoding: $0, as: UTF8.self).contains("jane") })
         draft.isDisabled = true
-        _ = try await registry.accounts.change(mail, draft, request).done()
-        _ = try await registry.erasures.erase(account: mail, request).done()
+        _ = try await registry.accounts.change(mail, draft, request)
+        _ = try await registry.erasures.erase(account: mail, request)
         #expect(try await !values().contains { $0.lowercased().contains("jane") })
     }
 
@@ -163,12 +162,12 @@ struct AdministrationLogTests {
     func erasure() async throws {
         try await allocate(0..<1)
         try await rename("JANE")
-        _ = try await registry.numbers.release(number(0), request).done()
-        _ = try await registry.numbers.lock(number(0), .legalHold, request).done()
+        _ = try await registry.numbers.release(number(0), request)
+        _ = try await registry.numbers.lock(number(0), .legalHold, request)
         #expect(try await names() == ["JANE"])
         var overriding = request
         overriding.overridesHold = true
-        _ = try await registry.erasures.erase(number(0), overriding).done()
+        _ = try await registry.erasures.erase(number(0), overriding)
         #expect(try await names().isEmpty)
         let acts = try await search().acts
         #expect(acts.contains { $0.effect == .erasedUnderHold })

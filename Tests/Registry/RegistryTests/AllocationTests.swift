@@ -12,23 +12,25 @@ struct AllocationTests {
     @Test("A carrier gets an available number, and other callers are told who holds it and since when")
     func taken() async throws {
         let fixture = try await RegistryFixture()
-        let first = await fixture.registry.numbers.allocate(
+        let entry = try await fixture.registry.numbers.allocate(
             number,
             to: nil,
             changes: try NumberChanges(["cnam": "JANE DOE"]),
             RegistryFixture.request("a", fixture.verizonCaller)
         )
-        guard case .done(let entry, false) = first else { throw Unexpected() }
+        #expect(!entry.isReplay)
         #expect(entry.version == 1)
         #expect(entry.record.ocn == RegistryFixture.verizon)
         #expect(entry.record.cnam == "JANE DOE")
-        let second = await fixture.registry.numbers.allocate(
-            number,
-            to: nil,
-            changes: .none,
-            RegistryFixture.request("b", fixture.telnyxCaller)
-        )
-        guard case .rejected(.taken(let holder, let since)) = second else { throw Unexpected() }
+        let second = await refusal {
+            try await fixture.registry.numbers.allocate(
+                number,
+                to: nil,
+                changes: .none,
+                RegistryFixture.request("b", fixture.telnyxCaller)
+            )
+        }
+        guard case .taken(let holder, let since)? = second else { throw Unexpected() }
         #expect(holder == RegistryFixture.verizon)
         #expect(since == fixture.clock.now)
     }
@@ -38,21 +40,15 @@ struct AllocationTests {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("same", fixture.verizonCaller)
         fixture.registers.prepare(.unknown(isWritten: isWritten))
-        guard case .unknown = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request) else {
-            throw Unexpected()
-        }
-        let again = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
-        guard case .done(let entry, let isReplay) = again else { throw Unexpected() }
-        #expect(isReplay == isWritten)
+        #expect(
+            await failure { try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request) }
+                == .unknown
+        )
+        let entry = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
+        #expect(entry.isReplay == isWritten)
         #expect(entry.version == 1)
-        guard
-            case .done(let third, true) = await fixture.registry.numbers.allocate(
-                number,
-                to: nil,
-                changes: .none,
-                request
-            )
-        else { throw Unexpected() }
+        let third = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
+        #expect(third.isReplay)
         #expect(third.record.id == entry.record.id)
     }
 
@@ -60,25 +56,24 @@ struct AllocationTests {
     func replayAfterDeactivation() async throws {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("same", fixture.verizonCaller)
-        _ = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
         var draft = OCNDraft()
         draft.isActive = false
-        _ = await fixture.registry.ocns.put(
+        _ = try await fixture.registry.ocns.put(
             RegistryFixture.verizon,
             draft,
             RegistryFixture.request("off", fixture.administrator)
         )
-        guard case .done(_, true) = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
-        else {
-            throw Unexpected()
+        #expect(try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request).isReplay)
+        let other = await refusal {
+            try await fixture.registry.numbers.allocate(
+                RegistryFixture.number("+12122200124"),
+                to: nil,
+                changes: .none,
+                RegistryFixture.request("new", fixture.verizonCaller)
+            )
         }
-        let other = await fixture.registry.numbers.allocate(
-            RegistryFixture.number("+12122200124"),
-            to: nil,
-            changes: .none,
-            RegistryFixture.request("new", fixture.verizonCaller)
-        )
-        guard case .rejected(.ocnInactive) = other else { throw Unexpected() }
+        guard case .ocnInactive? = other else { throw Unexpected() }
     }
 
     @Test("A request that breaks a rule is rejected without a consensus round")
@@ -88,13 +83,15 @@ struct AllocationTests {
         for (text, rule) in [
             ("+19112200123", NumberingPlanRule.unassignableAreaCode), ("+12129580123", .reservedExchange),
         ] {
-            let answer = await fixture.registry.numbers.allocate(
-                RegistryFixture.number(text),
-                to: nil,
-                changes: .none,
-                RegistryFixture.request("r", fixture.verizonCaller)
-            )
-            guard case .rejected(.rule(let violation)) = answer else { throw Unexpected() }
+            let answer = await refusal {
+                try await fixture.registry.numbers.allocate(
+                    RegistryFixture.number(text),
+                    to: nil,
+                    changes: .none,
+                    RegistryFixture.request("r", fixture.verizonCaller)
+                )
+            }
+            guard case .rule(let violation)? = answer else { throw Unexpected() }
             #expect(violation.rule == rule)
         }
         #expect(fixture.registers.proposalCount == before)
@@ -103,20 +100,24 @@ struct AllocationTests {
     @Test("A carrier cannot allocate for another carrier, and a system administrator must specify a carrier")
     func authorization() async throws {
         let fixture = try await RegistryFixture()
-        let foreign = await fixture.registry.numbers.allocate(
-            number,
-            to: RegistryFixture.telnyx,
-            changes: .none,
-            RegistryFixture.request("f", fixture.verizonCaller)
-        )
-        guard case .rejected(.denied(.otherOCN)) = foreign else { throw Unexpected() }
-        let nobody = await fixture.registry.numbers.allocate(
-            number,
-            to: nil,
-            changes: .none,
-            RegistryFixture.request("n", fixture.administrator)
-        )
-        guard case .rejected(.field(let error)) = nobody else { throw Unexpected() }
+        let foreign = await refusal {
+            try await fixture.registry.numbers.allocate(
+                number,
+                to: RegistryFixture.telnyx,
+                changes: .none,
+                RegistryFixture.request("f", fixture.verizonCaller)
+            )
+        }
+        #expect(foreign == .denied(.otherOCN))
+        let nobody = await refusal {
+            try await fixture.registry.numbers.allocate(
+                number,
+                to: nil,
+                changes: .none,
+                RegistryFixture.request("n", fixture.administrator)
+            )
+        }
+        guard case .field(let error)? = nobody else { throw Unexpected() }
         #expect(error.field == "ocn")
     }
 
@@ -124,68 +125,67 @@ struct AllocationTests {
     func blocks() async throws {
         let fixture = try await RegistryFixture()
         let administrator = fixture.administrator
-        _ = await fixture.registry.blocks.change(
+        _ = try await fixture.registry.blocks.change(
             RegistryFixture.block("1212220"),
             .correct(RegistryFixture.telnyx),
             RegistryFixture.request("b1", administrator)
         )
-        let held = await fixture.registry.numbers.allocate(
-            number,
-            to: nil,
-            changes: .none,
-            RegistryFixture.request("h", fixture.verizonCaller)
-        )
-        guard case .rejected(.blockHeldBy(RegistryFixture.telnyx)) = held else { throw Unexpected() }
-        _ = await fixture.registry.blocks.change(
+        let held = await refusal {
+            try await fixture.registry.numbers.allocate(
+                number,
+                to: nil,
+                changes: .none,
+                RegistryFixture.request("h", fixture.verizonCaller)
+            )
+        }
+        #expect(held == .blockHeldBy(RegistryFixture.telnyx))
+        _ = try await fixture.registry.blocks.change(
             RegistryFixture.block("1212220-0"),
             .correct(nil),
             RegistryFixture.request("b2", administrator)
         )
-        let open = await fixture.registry.numbers.allocate(
+        _ = try await fixture.registry.numbers.allocate(
             number,
             to: nil,
             changes: .none,
             RegistryFixture.request("o", fixture.verizonCaller)
         )
-        guard case .done = open else { throw Unexpected() }
     }
 
     @Test("A released number ages, and then becomes available with a higher version")
     func release() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
-        _ = await fixture.registry.numbers.allocate(
+        _ = try await fixture.registry.numbers.allocate(
             number,
             to: nil,
             changes: .none,
             RegistryFixture.request("a", caller)
         )
-        guard
-            case .done(let released, false) = await fixture.registry.numbers.release(
-                number,
-                RegistryFixture.request("r", caller)
-            )
-        else { throw Unexpected() }
+        let released = try await fixture.registry.numbers.release(number, RegistryFixture.request("r", caller))
+        #expect(!released.isReplay)
         #expect(released.record.state == .aging)
-        let early = await fixture.registry.numbers.allocate(
-            number,
-            to: nil,
-            changes: .none,
-            RegistryFixture.request("e", fixture.telnyxCaller)
-        )
-        guard case .rejected(.aging) = early else { throw Unexpected() }
+        let early = await refusal {
+            try await fixture.registry.numbers.allocate(
+                number,
+                to: nil,
+                changes: .none,
+                RegistryFixture.request("e", fixture.telnyxCaller)
+            )
+        }
+        guard case .aging? = early else { throw Unexpected() }
         fixture.clock.advance(days: 46)
-        guard case .done(.available(let available), _) = await fixture.registry.numbers.show(number, caller: nil) else {
+        guard case .available(let available) = try await fixture.registry.numbers.show(number, caller: nil) else {
             throw Unexpected()
         }
         #expect(available.version == 3, "the end of the aging period is a version of its own")
-        let late = await fixture.registry.numbers.allocate(
+        let entry = try await fixture.registry.numbers.allocate(
             number,
             to: nil,
             changes: .none,
             RegistryFixture.request("l", fixture.telnyxCaller)
         )
-        guard case .done(let entry, false) = late else { throw Unexpected() }
+        #expect(!entry.isReplay)
         #expect(entry.version == 4)
         #expect(entry.record.gusi != released.record.gusi)
     }
@@ -198,18 +198,18 @@ struct AllocationTests {
             .init(number: 1, base: .none, content: [0xFF], hash: .none)
         )
         let request = RegistryFixture.request("a", fixture.verizonCaller)
-        guard case .unreadable = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
-        else {
-            throw Unexpected()
-        }
-        guard case .unreadable = await fixture.registry.numbers.show(number, caller: nil) else { throw Unexpected() }
+        #expect(
+            await failure { try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request) }
+                == .unreadable
+        )
+        #expect(await failure { try await fixture.registry.numbers.show(number, caller: nil) } == .unreadable)
     }
 
     @Test("A node without a quorum rejects writes, and serves local reads on request")
     func noQuorum() async throws {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
-        _ = await fixture.registry.numbers.allocate(
+        _ = try await fixture.registry.numbers.allocate(
             number,
             to: nil,
             changes: .none,
@@ -217,19 +217,17 @@ struct AllocationTests {
         )
         fixture.registers.setQuorumReachable(false)
         #expect(!fixture.registry.records.isReady)
-        guard case .unavailable(.noQuorum) = await fixture.registry.numbers.show(number, caller: nil) else {
+        #expect(
+            await failure { try await fixture.registry.numbers.show(number, caller: nil) } == .unavailable(.noQuorum)
+        )
+        guard case .held = try await fixture.registry.numbers.show(number, consistency: .local, caller: nil) else {
             throw Unexpected()
         }
-        guard case .done(.held, _) = await fixture.registry.numbers.show(number, consistency: .local, caller: nil)
-        else {
-            throw Unexpected()
-        }
-        guard
-            case .unavailable(.noQuorum) = await fixture.registry.numbers.release(
-                number,
-                RegistryFixture.request("r", caller)
-            )
-        else { throw Unexpected() }
+        #expect(
+            await failure {
+                try await fixture.registry.numbers.release(number, RegistryFixture.request("r", caller))
+            } == .unavailable(.noQuorum)
+        )
     }
 }
 

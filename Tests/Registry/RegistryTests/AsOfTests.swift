@@ -16,21 +16,21 @@ struct AsOfTests {
         var times = [fixture.clock.now]
         func change(_ id: String, _ name: String) async throws {
             let changes = try NumberChanges(["cnam": name])
-            _ = await registry.numbers.update(number, changes: changes, RegistryFixture.request(id, verizon))
+            _ = try await registry.numbers.update(number, changes: changes, RegistryFixture.request(id, verizon))
         }
         fixture.clock.advance(days: 1)
-        _ = await registry.numbers.allocate(number, to: nil, changes: .none, RegistryFixture.request("1", verizon))
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, RegistryFixture.request("1", verizon))
         times.append(fixture.clock.now)
         fixture.clock.advance(days: 10)
         try await change("2", "ANNA")
         times.append(fixture.clock.now)
         fixture.clock.advance(days: 10)
         try await change("3", "BERTA")
-        _ = await registry.numbers.release(number, RegistryFixture.request("4", verizon))
+        _ = try await registry.numbers.release(number, RegistryFixture.request("4", verizon))
         times.append(fixture.clock.now)
         fixture.clock.advance(days: 100)
         times.append(fixture.clock.now)
-        _ = await registry.numbers.allocate(
+        _ = try await registry.numbers.allocate(
             number,
             to: nil,
             changes: .none,
@@ -45,11 +45,7 @@ struct AsOfTests {
         let (fixture, times) = try await twoHolders()
         let registry = fixture.registry
         func version(_ past: PastVersion) async -> UInt64? {
-            guard case .done(let entry, _) = await registry.numbers.show(number, past, caller: fixture.administrator)
-            else {
-                return nil
-            }
-            return entry.version
+            try? await registry.numbers.show(number, past, caller: fixture.administrator).version
         }
         #expect(await version(.asOf(times[0])) == nil)
         #expect(await version(.asOf(times[1])) == 1)
@@ -60,7 +56,9 @@ struct AsOfTests {
         #expect(await version(.number(3)) == 3)
         #expect(await version(.number(6)) == nil)
         guard
-            case .rejected(.denied) = await registry.numbers.show(number, .number(1), caller: fixture.verizonCaller)
+            case .denied? = await refusal(of: {
+                try await registry.numbers.show(number, .number(1), caller: fixture.verizonCaller)
+            })
         else { throw Unexpected() }
     }
 
@@ -69,13 +67,12 @@ struct AsOfTests {
         let (fixture, times) = try await twoHolders()
         fixture.registers.forget(RegisterKey("n" + number.digits), version: 3)
         let registry = fixture.registry
-        guard case .unavailable = await registry.numbers.show(number, .number(3), caller: fixture.administrator),
-            case .done(let second, _) = await registry.numbers.show(
-                number,
-                .asOf(times[1]),
-                caller: fixture.administrator
-            )
+        guard
+            case .unavailable? = await failure(of: {
+                try await registry.numbers.show(number, .number(3), caller: fixture.administrator)
+            })
         else { throw Unexpected() }
+        let second = try await registry.numbers.show(number, .asOf(times[1]), caller: fixture.administrator)
         #expect(second.version == 1)
     }
 
@@ -83,7 +80,7 @@ struct AsOfTests {
     func holdingsAtADate() async throws {
         let (fixture, times) = try await twoHolders()
         let kept = RegistryFixture.number("+12122200007")
-        _ = await fixture.registry.numbers.allocate(
+        _ = try await fixture.registry.numbers.allocate(
             kept,
             to: nil,
             changes: .none,
@@ -94,9 +91,7 @@ struct AsOfTests {
             query.asOf = time
             var found: [TelephoneNumber] = []
             repeat {
-                guard case .done(let page, _) = await fixture.registry.numbers.list(query, caller: caller) else {
-                    throw Unexpected()
-                }
+                let page = try await fixture.registry.numbers.list(query, caller: caller)
                 found += page.items.map(\.record.number)
                 query.after = page.next
             } while query.after != nil
@@ -117,17 +112,22 @@ struct AsOfTests {
         let administrator = fixture.administrator
         var draft = OCNDraft()
         draft.company = "Verizon New England"
-        _ = await registry.ocns.put(RegistryFixture.verizon, draft, RegistryFixture.request("o", administrator))
+        _ = try await registry.ocns.put(RegistryFixture.verizon, draft, RegistryFixture.request("o", administrator))
         let block = RegistryFixture.block("1212220")
         for (id, holder) in [("b1", RegistryFixture.verizon), ("b2", RegistryFixture.telnyx)] {
-            _ = await registry.blocks.change(block, .correct(holder), RegistryFixture.request(id, administrator))
+            _ = try await registry.blocks.change(block, .correct(holder), RegistryFixture.request(id, administrator))
         }
-        guard case .done(let ocn, _) = await registry.ocns.history(of: RegistryFixture.verizon, caller: administrator),
-            case .done(let grants, _) = await registry.blocks.history(of: block, caller: fixture.telnyxCaller),
-            let code = AreaCode("212"),
-            case .done(let area, _) = await registry.areaCodes.history(of: code, caller: administrator),
-            case .rejected(.denied) = await registry.blocks.history(of: block, caller: fixture.verizonCaller),
-            case .rejected(.denied) = await registry.areaCodes.history(of: code, caller: fixture.verizonCaller)
+        let ocn = try await registry.ocns.history(of: RegistryFixture.verizon, caller: administrator)
+        let grants = try await registry.blocks.history(of: block, caller: fixture.telnyxCaller)
+        guard let code = AreaCode("212") else { throw Unexpected() }
+        let area = try await registry.areaCodes.history(of: code, caller: administrator)
+        guard
+            case .denied? = await refusal(of: {
+                try await registry.blocks.history(of: block, caller: fixture.verizonCaller)
+            }),
+            case .denied? = await refusal(of: {
+                try await registry.areaCodes.history(of: code, caller: fixture.verizonCaller)
+            })
         else { throw Unexpected() }
         #expect(ocn.flaw == nil && grants.flaw == nil && area.flaw == nil)
         #expect(ocn.entries.map(\.version) == [1, 2])
@@ -142,11 +142,12 @@ struct AsOfTests {
     @Test("The history of an API key shows neither salt nor hash")
     func apiKey() async throws {
         let fixture = try await RegistryFixture()
-        guard case .done(let keys, _) = fixture.registry.apiKeys.list(visibleTo: fixture.verizonCaller),
-            let id = keys.first?.record.id,
-            case .done(let history, _) = await fixture.registry.apiKeys.history(of: id, caller: fixture.verizonCaller),
-            case .rejected = await fixture.registry.apiKeys.history(of: id, caller: fixture.telnyxCaller)
-        else { throw Unexpected() }
+        let keys = try fixture.registry.apiKeys.list(visibleTo: fixture.verizonCaller)
+        guard let id = keys.first?.record.id else { throw Unexpected() }
+        let history = try await fixture.registry.apiKeys.history(of: id, caller: fixture.verizonCaller)
+        #expect(
+            await refusal { try await fixture.registry.apiKeys.history(of: id, caller: fixture.telnyxCaller) } != nil
+        )
         let fields = Set(history.entries.flatMap(\.changes).map(\.field))
         #expect(
             fields.isSubset(of: [

@@ -10,10 +10,7 @@ struct AvailableTests {
         _ query: AvailableQuery,
         caller: Caller?
     ) async throws -> Page<TelephoneNumber, AvailableCursor> {
-        guard case .done(let page, _) = await fixture.registry.freeNumbers.find(query, caller: caller) else {
-            throw Unexpected()
-        }
-        return page
+        try await fixture.registry.freeNumbers.find(query, caller: caller)
     }
 
     @Test("A search of a nearly full block returns only its available numbers, in order")
@@ -34,19 +31,19 @@ struct AvailableTests {
     @Test("Block holders are loaded before the first search, and later grants are picked up")
     func loadedAhead() async throws {
         let fixture = try await RegistryFixture()
-        func grant(_ code: String) async {
+        func grant(_ code: String) async throws {
             let request = RegistryFixture.request(code, fixture.administrator)
-            _ = await fixture.registry.blocks.change(
+            _ = try await fixture.registry.blocks.change(
                 RegistryFixture.block(code),
                 .correct(RegistryFixture.telnyx),
                 request
             )
         }
-        await grant("1212200")
+        try await grant("1212200")
         let work = Task { [registry = fixture.registry] in await registry.work() }
         defer { work.cancel() }
         try await poll { fixture.registers.scanCount(prefix: "b1213") > 0 }
-        await grant("1212201")
+        try await grant("1212201")
         let scans = fixture.registers.scanCount(prefix: "b1212")
         let page = try await find(fixture, AvailableQuery(place: .areaCode(212), limit: 1), caller: nil)
         #expect(page.items == [RegistryFixture.number("+12122020000")])
@@ -73,17 +70,17 @@ struct AvailableTests {
     func blocks() async throws {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("b", fixture.administrator)
-        _ = await fixture.registry.blocks.change(
+        _ = try await fixture.registry.blocks.change(
             RegistryFixture.block("1212999"),
             .correct(RegistryFixture.verizon),
             request
         )
-        _ = await fixture.registry.blocks.change(
+        _ = try await fixture.registry.blocks.change(
             RegistryFixture.block("1212999-3"),
             .correct(RegistryFixture.telnyx),
             request
         )
-        _ = await fixture.registry.blocks.change(
+        _ = try await fixture.registry.blocks.change(
             RegistryFixture.block("1212200"),
             .correct(RegistryFixture.telnyx),
             request
@@ -111,7 +108,7 @@ struct AvailableTests {
         let fixture = try await RegistryFixture()
         for block in ["1212998-7", "1212999", "1212999-3"] {
             let request = RegistryFixture.request("b", fixture.administrator)
-            _ = await fixture.registry.blocks.change(
+            _ = try await fixture.registry.blocks.change(
                 RegistryFixture.block(block),
                 .correct(RegistryFixture.verizon),
                 request
@@ -166,7 +163,7 @@ struct AvailableTests {
         var draft = AreaCodeDraft()
         draft.place = "NY"
         let code = try #require(AreaCode("212"))
-        _ = await fixture.registry.areaCodes.put(code, draft, RegistryFixture.request("p", fixture.administrator))
+        _ = try await fixture.registry.areaCodes.put(code, draft, RegistryFixture.request("p", fixture.administrator))
         #expect(["ny", "New York State"].map(fixture.registry.freeNumbers.region(named:)) == ["NY", "NY"])
         #expect(fixture.registry.freeNumbers.region(named: "CA") == nil)
         let page = try await find(fixture, AvailableQuery(place: .region("ny"), limit: 3), caller: nil)
@@ -181,7 +178,7 @@ struct AvailableTests {
         #expect(before.items == [RegistryFixture.number("+12122000000")])
         for (id, holder) in [("g1", RegistryFixture.telnyx), ("g2", nil)] as [(String, OCN?)] {
             let request = RegistryFixture.request(id, fixture.administrator)
-            _ = await fixture.registry.blocks.change(RegistryFixture.block("1212200"), .correct(holder), request)
+            _ = try await fixture.registry.blocks.change(RegistryFixture.block("1212200"), .correct(holder), request)
             let after = try await find(fixture, query, caller: nil)
             let expected = holder == nil ? "+12122000000" : "+12122010000"
             #expect(after.items == [RegistryFixture.number(expected)])

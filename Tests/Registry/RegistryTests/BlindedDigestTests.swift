@@ -11,36 +11,35 @@ struct BlindedDigestTests {
     private let numbers = (0..<4).map { RegistryFixture.number("+1212220012\($0)") }
 
     private func allocate(_ fields: [String: String], _ index: Int = 0, at node: Registry, by caller: Caller)
-        async throws
-        -> Answer<Versioned<NumberRecord>>
+        async throws -> Versioned<NumberRecord>
     {
         let request = RegistryFixture.request("same", caller)
-        return await node.numbers.allocate(numbers[index], to: nil, changes: try NumberChanges(fields), request)
+        return try await node.numbers.allocate(numbers[index], to: nil, changes: NumberChanges(fields), request)
     }
 
-    private func digest(_ answer: Answer<Versioned<some RegistryRecord>>) throws -> UInt32 {
-        try #require(try answer.done().record.requests.entries.last).request.digest
+    private func digest(_ entry: Versioned<some RegistryRecord>) throws -> UInt32 {
+        try #require(entry.record.requests.entries.last).request.digest
     }
 
     /// Makes the same requests in any cluster, and returns what it stores for those with private values.
     private func traces(at node: Registry, _ fixture: RegistryFixture) async throws -> [String] {
         let (caller, ask) = (fixture.verizonCaller, { RegistryFixture.request($0, fixture.verizonCaller) })
         let first = try await allocate(["notes": "Lobby"], at: node, by: caller)
-        var digests = [try digest(first), try #require(try first.done().record.allocatedBy).digest]
+        var digests = [try digest(first), try #require(first.record.allocatedBy).digest]
         digests.append(try digest(await node.customers.add(CustomerDraft(name: "Acme", reference: "A1"), ask("add"))))
         for field in ["tags", "reference", "customer"] {
             digests.append(
                 try digest(await node.numbers.update(numbers[0], changes: NumberChanges([field: "A1"]), ask(field)))
             )
         }
-        _ = try await allocate([:], 1, at: node, by: fixture.telnyxCaller).done()
+        _ = try await allocate([:], 1, at: node, by: fixture.telnyxCaller)
         let details = try PortDetails(accountNumber: "4711")
         digests.append(
             try digest(await node.ports.request(of: numbers[1], to: nil, pin: nil, details: details, ask("port")))
         )
         var row = NumberImportRow(line: 1, number: numbers[2], ocn: nil, changes: try NumberChanges(["customer": "A2"]))
         row.customer = ListedCustomer(name: "Globex", reference: "A2")
-        _ = try await node.orders.importNumbers([row], ask("import")).done()
+        _ = try await node.orders.importNumbers([row], ask("import"))
         let stored = try #require(fixture.registers.local(RegisterKeys.key(numbers[2]))).version.content
         return digests.map { "\($0)" } + [try #require(try NumberRecord(decoding: stored).customer).description]
     }
@@ -86,9 +85,9 @@ struct BlindedDigestTests {
         try await cluster.setKeys(keys, of: cluster.alpha)
         let node = await cluster.node(1, with: keys)
         for index in 0...2 {
-            #expect(try await allocate(["notes": "Lobby"], index, at: node, by: caller).done().version == 1)
+            #expect(try await allocate(["notes": "Lobby"], index, at: node, by: caller).version == 1)
             #expect(
-                try await allocate(["notes": "Attic"], index, at: node, by: caller).refusal
+                await refusal { try await allocate(["notes": "Attic"], index, at: node, by: caller) }
                     == .requestIDReused(.allocateNumber)
             )
         }
@@ -100,7 +99,7 @@ struct BlindedDigestTests {
         try await cluster.setKeys([], of: cluster.beta)
         for node in cluster.companies.map(\.registry) {
             #expect(
-                try await allocate(["notes": "Lobby"], at: node, by: cluster.fixture.telnyxCaller).done().version == 1
+                try await allocate(["notes": "Lobby"], at: node, by: cluster.fixture.telnyxCaller).version == 1
             )
         }
     }

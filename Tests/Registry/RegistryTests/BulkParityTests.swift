@@ -70,7 +70,7 @@ struct BulkParityTests {
             let expected = try await single(operation, one, actor, in: registry)
             let changes = try NumberChanges(["cnam": "NEW NAME"])
             let row = NumberImportRow(line: 1, number: many, ocn: holder, changes: changes)
-            let report = try world.value(await registry.orders.importNumbers([row], request(actor, many)))
+            let report = try await registry.orders.importNumbers([row], request(actor, many))
             #expect(report.problems.isEmpty == (expected == "done"), "\(actor): \(report.problems)")
             #expect(try await effect(on: many) == effect(on: one), "\(actor)")
         }
@@ -82,17 +82,17 @@ struct BulkParityTests {
         let (one, many) = (numbers[0], numbers[1])
         let (ports, request) = (registry.ports, request(.customer, one))
         switch action {
-        case "stop": _ = await ports.move(of: one, .cancel, request)
-        case "lock": _ = await registry.numbers.lock(one, nil, request)
-        case "unlock": _ = await registry.numbers.unlock(one, nil, request)
-        default: _ = await ports.setPIN(of: one, chosen: nil, request)
+        case "stop": _ = try? await ports.move(of: one, .cancel, request)
+        case "lock": _ = try? await registry.numbers.lock(one, nil, request)
+        case "unlock": _ = try? await registry.numbers.unlock(one, nil, request)
+        default: _ = try? await ports.setPIN(of: one, chosen: nil, request)
         }
         let expected = try await effect(on: one)
         let all = self.request(.customer, many)
         switch action {
-        case "stop": _ = try world.value(await ports.stopPorts(of: world.acme, portID: nil, all))
-        case "pin": _ = try world.value(await ports.setPIN(ofCustomer: world.acme, nil, all))
-        default: _ = try world.value(await ports.setLocks(of: world.acme, isLocked: action == "lock", all))
+        case "stop": _ = try await ports.stopPorts(of: world.acme, portID: nil, all)
+        case "pin": _ = try await ports.setPIN(ofCustomer: world.acme, nil, all)
+        default: _ = try await ports.setLocks(of: world.acme, isLocked: action == "lock", all)
         }
         #expect(try await effect(on: many) == expected)
     }
@@ -110,7 +110,7 @@ struct BulkParityTests {
     func foreignReferences() async throws {
         let number = RegistryFixture.number("+12127369000")
         let stranger = world.fixture.telnyxCaller
-        _ = try world.value(await registry.numbers.allocate(number, to: nil, changes: .none, world.request(stranger)))
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, world.request(stranger))
         var answers: Set<String> = []
         for reference in ["acme", "nobody"] {
             let changes = try NumberChanges(["customer": reference])
@@ -125,7 +125,8 @@ struct BulkParityTests {
                 }
             }
             let row = NumberImportRow(line: 1, number: number, ocn: RegistryFixture.verizon, changes: changes)
-            texts.append("\(await registry.orders.importNumbers([row], world.request(stranger)))")
+            let imported = await Answer.of { try await registry.orders.importNumbers([row], world.request(stranger)) }
+            texts.append("\(imported)")
             answers.insert(texts.joined().replacing(reference, with: ""))
         }
         #expect(answers.count == 1, "\(answers)")
@@ -143,8 +144,7 @@ struct BulkParityTests {
         #expect(report.count { if case .unavailable = $0 { true } else { false } } == 3)
         fixture.registers.prepare(.refused(.overloaded))
         let row = NumberImportRow(line: 1, number: first, ocn: nil, changes: .none)
-        let answer = await fixture.registry.orders.importNumbers([row], world.request(fixture.verizonCaller))
-        let imported = try world.value(answer)
+        let imported = try await fixture.registry.orders.importNumbers([row], world.request(fixture.verizonCaller))
         #expect(imported.changed == 0 && imported.problems.count == 1)
     }
 
@@ -168,20 +168,20 @@ struct BulkParityTests {
         let (carrier, administrator) = (request(.carrier, number), request(.administrator, number))
         switch situation {
         case .available, .assigned, .orderRequested, .orderApproved, .orderClosed, .orderDue: break
-        case .reserved: _ = try world.value(await numbers.reserve(number, for: nil, carrier))
-        case .suspended: _ = try world.value(await numbers.suspend(number, carrier))
-        case .aging: _ = try world.value(await numbers.release(number, carrier))
-        case .quarantined: _ = try world.value(await numbers.quarantine(number, administrator))
-        case .withPIN: _ = try world.value(await ports.setPIN(of: number, chosen: nil, carrier))
-        case .subscriberLock: _ = try world.value(await numbers.lock(number, nil, request(.customer, number)))
-        case .carrierLock: _ = try world.value(await numbers.lock(number, nil, carrier))
+        case .reserved: _ = try await numbers.reserve(number, for: nil, carrier)
+        case .suspended: _ = try await numbers.suspend(number, carrier)
+        case .aging: _ = try await numbers.release(number, carrier)
+        case .quarantined: _ = try await numbers.quarantine(number, administrator)
+        case .withPIN: _ = try await ports.setPIN(of: number, chosen: nil, carrier)
+        case .subscriberLock: _ = try await numbers.lock(number, nil, request(.customer, number))
+        case .carrierLock: _ = try await numbers.lock(number, nil, carrier)
         case .registryLocks:
             let locks: NumberLocks = [.registryPort, .registryUpdate, .registryRelease]
-            _ = try world.value(await numbers.lock(number, locks, administrator))
+            _ = try await numbers.lock(number, locks, administrator)
         case .portRequested, .portApproved, .portDue:
-            _ = try world.value(await ports.request(of: number, to: nil, pin: nil, request(.gainingCarrier, number)))
+            _ = try await ports.request(of: number, to: nil, pin: nil, request(.gainingCarrier, number))
             guard situation != .portRequested else { return }
-            _ = try world.value(await ports.move(of: number, .approve(dueAt: nil), carrier))
+            _ = try await ports.move(of: number, .approve(dueAt: nil), carrier)
         }
     }
 
@@ -210,20 +210,22 @@ struct BulkParityTests {
         in registry: Registry
     ) async throws -> String {
         let (numbers, request, order) = (registry.numbers, request(actor, number), try order(operation, number))
-        let answer =
+        do throws(RequestFailure) {
             switch operation {
-            case .allocate: await numbers.allocate(number, to: order.ocn, changes: order.changes, request)
-            case .release: await numbers.release(number, request)
-            case .update: await numbers.update(number, changes: order.changes, request)
-            case .lock: await numbers.lock(number, nil, request)
-            case .unlock: await numbers.unlock(number, nil, request)
-            case .suspend: await numbers.suspend(number, request)
-            case .resume: await numbers.resume(number, request)
-            case .reclaim: await numbers.reclaim(number, for: RegistryFixture.verizon, request)
+            case .allocate: _ = try await numbers.allocate(number, to: order.ocn, changes: order.changes, request)
+            case .release: _ = try await numbers.release(number, request)
+            case .update: _ = try await numbers.update(number, changes: order.changes, request)
+            case .lock: _ = try await numbers.lock(number, nil, request)
+            case .unlock: _ = try await numbers.unlock(number, nil, request)
+            case .suspend: _ = try await numbers.suspend(number, request)
+            case .resume: _ = try await numbers.resume(number, request)
+            case .reclaim: _ = try await numbers.reclaim(number, for: RegistryFixture.verizon, request)
             }
-        if case .rejected(let refusal) = answer { return refusal.code }
-        _ = try world.value(answer)
-        return "done"
+            return "done"
+        } catch {
+            guard let refusal = error.refusal else { throw error }
+            return refusal.code
+        }
     }
 
     private func order(_ operation: Order.Operation, _ number: TelephoneNumber) throws -> Order {
@@ -243,12 +245,12 @@ struct BulkParityTests {
     ) async throws -> String {
         var order = try order(operation, number)
         order.isDryRun = isDryRun
-        do throws(OrderError) {
+        do throws(RequestFailure) {
             let result = try await registry.orders.place(order, request(actor, number)).results[0]
             if case .rejected(let refusal) = result.outcome { return refusal.code }
             return result.isDone ? "done" : "\(result.outcome)"
         } catch {
-            guard case .refused(let refusal) = error else { return "\(error)" }
+            guard let refusal = error.refusal else { return "\(error)" }
             return refusal.code
         }
     }
@@ -257,7 +259,7 @@ struct BulkParityTests {
     private func runJob(_ operation: Order.Operation, _ number: TelephoneNumber, _ actor: Actor) async throws -> Bool {
         do {
             return try await world.finish(order(operation, number), request(actor, number)).counts.done == 1
-        } catch OrderError.refused {
+        } catch RequestFailure.rejected {
             return false
         }
     }

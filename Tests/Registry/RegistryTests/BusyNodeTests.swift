@@ -42,9 +42,9 @@ struct BusyNodeTests {
         let mergers = fixture.registry.mergers
         let scope = MergerScope(source: RegistryFixture.verizon, target: RegistryFixture.telnyx)
         fixture.registers.pause(firstKey)
-        let id = try world.value(await mergers.start(scope, world.request(fixture.administrator))).record.id
+        let id = try await mergers.start(scope, world.request(fixture.administrator)).record.id
         await fixture.registers.arrival(firstKey)
-        _ = try world.value(await mergers.stop(id, world.request(fixture.administrator)))
+        _ = try await mergers.stop(id, world.request(fixture.administrator))
         refuseBatch()
         fixture.registers.resume(firstKey)
         await mergers.workOnce()
@@ -56,7 +56,7 @@ struct BusyNodeTests {
         let wanted = world.numbers(2)
         fixture.registers.beforeNextWrite(prefix: RegisterKeys.key(wanted[0]).text) {
             fixture.clock.advance(seconds: 660)
-            _ = await fixture.registry.numbers.allocate(
+            _ = try? await fixture.registry.numbers.allocate(
                 wanted[1],
                 to: nil,
                 changes: .none,
@@ -77,7 +77,7 @@ struct BusyNodeTests {
             }
         }
         fixture.registers.beforeNextWrite(prefix: RegisterKeys.prefix(.number)) {
-            _ = await peer.customers.remove(world.bolt, world.request(fixture.verizonCaller))
+            _ = try? await peer.customers.remove(world.bolt, world.request(fixture.verizonCaller))
             fixture.clock.advance(seconds: 1_200)
         }
         _ = try await world.allocate(2, to: world.bolt)
@@ -89,7 +89,7 @@ struct BusyNodeTests {
     @Test("Retention starts over after a refusal, so that it reads the policy again")
     func retention() async throws {
         for number in numbers {
-            _ = try world.value(await fixture.registry.numbers.release(number, world.request(fixture.verizonCaller)))
+            _ = try await fixture.registry.numbers.release(number, world.request(fixture.verizonCaller))
         }
         fixture.clock.advance(days: 400)
         await fixture.registry.numbers.expireDue()

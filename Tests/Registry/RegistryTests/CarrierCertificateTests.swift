@@ -30,35 +30,35 @@ struct CarrierCertificateTests {
             RegistryFixture.request(id, caller ?? fixture.verizonCaller)
         }
         for text in ["9104 first", "9104 second"] {
-            guard case .done = await certificates.add(text, to: verizon, request(String(text.suffix(5)))) else {
-                throw Unexpected()
-            }
+            _ = try await certificates.add(text, to: verizon, request(String(text.suffix(5))))
         }
         #expect(certificates.list(of: verizon).count == 2)
-        guard case .rejected(.field) = await certificates.add("073H x", to: verizon, request("x")),
-            case .rejected(.denied(.otherOCN)) =
-                await certificates.add("9104 third", to: verizon, request("y", fixture.telnyxCaller))
+        guard case .field? = await refusal(of: { try await certificates.add("073H x", to: verizon, request("x")) })
         else { throw Unexpected() }
+        #expect(
+            await refusal { try await certificates.add("9104 third", to: verizon, request("y", fixture.telnyxCaller)) }
+                == .denied(.otherOCN)
+        )
 
         let name = try #require(certificates.list(of: verizon).first).record.certificate.fingerprintText
-        guard
-            case .rejected(.denied(.otherOCN)) =
-                await certificates.remove(name, of: verizon, request("theirs", fixture.telnyxCaller)),
-            case .done = await certificates.remove(name, of: verizon, request("gone")),
-            case .done(_, isReplay: true) = await certificates.remove(name, of: verizon, request("gone")),
-            case .rejected(.revoked) = await certificates.remove(name, of: verizon, request("again"))
+        #expect(
+            await refusal { try await certificates.remove(name, of: verizon, request("theirs", fixture.telnyxCaller)) }
+                == .denied(.otherOCN)
+        )
+        _ = try await certificates.remove(name, of: verizon, request("gone"))
+        #expect(try await certificates.remove(name, of: verizon, request("gone")).isReplay)
+        guard case .revoked? = await refusal(of: { try await certificates.remove(name, of: verizon, request("again")) })
         else { throw Unexpected() }
         #expect(certificates.list(of: verizon).count == 1 && certificates.show(name, of: verizon) == nil)
-        let readable = await certificates.history(of: name, verizon, caller: fixture.verizonCaller)
-        guard case .done(let history, _) = readable,
-            case .rejected(.denied(.otherOCN)) =
-                await certificates.history(of: name, verizon, caller: fixture.telnyxCaller)
-        else { throw Unexpected() }
+        let history = try await certificates.history(of: name, verizon, caller: fixture.verizonCaller)
+        #expect(
+            await refusal { try await certificates.history(of: name, verizon, caller: fixture.telnyxCaller) }
+                == .denied(.otherOCN)
+        )
         #expect(history.entries.last?.changes.map(\.field) == ["removedAt"])
         let text = name.hasPrefix("39313034206669") ? "9104 first" : "9104 second"
-        guard case .rejected(.revoked) = await certificates.add(text, to: verizon, request("back")) else {
-            throw Unexpected()
-        }
+        guard case .revoked? = await refusal(of: { try await certificates.add(text, to: verizon, request("back")) })
+        else { throw Unexpected() }
     }
 
     @Test("A carrier is notified before its last certificate expires, but not if it has a newer one")
@@ -67,7 +67,7 @@ struct CarrierCertificateTests {
         let certificates = fixture.registry.certificates
         let verizon = try #require(fixture.verizonCaller.ocn)
         let add = RegistryFixture.request("first", fixture.verizonCaller)
-        _ = await certificates.add("9104 first", to: verizon, add)
+        _ = try await certificates.add("9104 first", to: verizon, add)
         var found: [String] = []
         for _ in 0..<90 {
             let start = fixture.clock.now
@@ -77,7 +77,7 @@ struct CarrierCertificateTests {
         #expect(found == [".14", "5.3"], "sixty days are most of its life")
 
         let renew = RegistryFixture.request("second", fixture.verizonCaller)
-        _ = await certificates.add("9104 second", to: verizon, renew)
+        _ = try await certificates.add("9104 second", to: verizon, renew)
         #expect(certificates.endings(since: .epoch, until: fixture.clock.now).isEmpty)
     }
 
@@ -90,32 +90,30 @@ struct CarrierCertificateTests {
         for (index, text) in [ported, cleared, kept].enumerated() {
             let number = RegistryFixture.number(text)
             let request = RegistryFixture.request("take\(index)", fixture.verizonCaller)
-            _ = await registry.numbers.allocate(number, to: nil, changes: .none, request)
+            _ = try await registry.numbers.allocate(number, to: nil, changes: .none, request)
             let certify = RegistryFixture.request("certify\(index)", fixture.verizonCaller)
-            guard case .done = await registry.numbers.update(number, changes: .none, certificate: text, certify) else {
-                throw Unexpected()
-            }
+            _ = try await registry.numbers.update(number, changes: .none, certificate: text, certify)
         }
         let telnyx = try #require(fixture.telnyxCaller.ocn)
         let handOver = RegistryFixture.request("over", fixture.verizonCaller)
         let clear = RegistryFixture.request("clear", fixture.verizonCaller)
-        guard
-            case .done = await registry.ports.handOver(RegistryFixture.number(ported), to: telnyx, handOver),
-            case .done = await registry.numbers.update(
-                RegistryFixture.number(cleared),
-                changes: try NumberChanges(["certificate": ""]),
-                clear
-            )
-        else { throw Unexpected() }
+        _ = try await registry.ports.handOver(RegistryFixture.number(ported), to: telnyx, handOver)
+        _ = try await registry.numbers.update(
+            RegistryFixture.number(cleared),
+            changes: try NumberChanges(["certificate": ""]),
+            clear
+        )
 
         let again = RegistryFixture.request("again", fixture.verizonCaller)
         guard
-            case .rejected(.field(let error)) = await registry.numbers.update(
-                RegistryFixture.number(cleared),
-                changes: .none,
-                certificate: cleared,
-                again
-            )
+            case .field(let error)? = await refusal(of: {
+                try await registry.numbers.update(
+                    RegistryFixture.number(cleared),
+                    changes: .none,
+                    certificate: cleared,
+                    again
+                )
+            })
         else { throw Unexpected() }
         #expect(error.rule.contains("must be new; this one was removed"))
 

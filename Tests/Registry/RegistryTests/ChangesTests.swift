@@ -17,14 +17,12 @@ struct ChangesTests {
         caller: Caller? = nil
     ) async throws -> ChangePage {
         let caller = caller ?? fixture.administrator
-        let answer = await fixture.registry.changes.list(from: start, kinds: kinds, limit: limit, caller: caller)
-        guard case .done(let page, _) = answer else { throw Unexpected() }
-        return page
+        return try await fixture.registry.changes.list(from: start, kinds: kinds, limit: limit, caller: caller)
     }
 
-    private func allocate(_ number: TelephoneNumber, _ id: String, _ fixture: RegistryFixture) async {
+    private func allocate(_ number: TelephoneNumber, _ id: String, _ fixture: RegistryFixture) async throws {
         let request = RegistryFixture.request(id, fixture.verizonCaller)
-        _ = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
     }
 
     @Test("A follower gets each change once, in order, and the latest version of what changed twice")
@@ -32,9 +30,9 @@ struct ChangesTests {
         let fixture = try await RegistryFixture()
         let start = try await page(fixture, from: .latest)
         #expect(start.changes.isEmpty)
-        await allocate(first, "1", fixture)
-        await allocate(second, "2", fixture)
-        _ = await fixture.registry.numbers.update(
+        try await allocate(first, "1", fixture)
+        try await allocate(second, "2", fixture)
+        _ = try await fixture.registry.numbers.update(
             first,
             changes: try NumberChanges(["cnam": "ANNA"]),
             RegistryFixture.request("3", fixture.verizonCaller)
@@ -56,7 +54,7 @@ struct ChangesTests {
         let fixture = try await RegistryFixture()
         for index in 0..<9 {
             let number = try #require(first.advanced(by: index))
-            await allocate(number, "r\(index)", fixture)
+            try await allocate(number, "r\(index)", fixture)
         }
         var found: [String] = []
         var start = Changes.Start.beginning
@@ -72,7 +70,7 @@ struct ChangesTests {
     @Test("A cursor that covers only another node's feed restarts from the beginning and reports that")
     func foreignCursor() async throws {
         let fixture = try await RegistryFixture()
-        await allocate(first, "1", fixture)
+        try await allocate(first, "1", fixture)
         let foreign = try #require(ChangeCursor("0000000000000abc-12"))
         let page = try await page(fixture, from: .cursor(foreign))
         #expect(page.isRestarted)
@@ -84,12 +82,12 @@ struct ChangesTests {
     func omittedRecord() async throws {
         let fixture = try await RegistryFixture()
         let start = try await page(fixture, from: .latest).next
-        await allocate(first, "1", fixture)
-        await allocate(second, "2", fixture)
+        try await allocate(first, "1", fixture)
+        try await allocate(second, "2", fixture)
         let settled = fixture.registers.status.settledThrough
         // Only this node has accepted the next version. If it dies now, the other node still has version 1, at a
         // position that this node's feed contains.
-        _ = await fixture.registry.numbers.update(
+        _ = try await fixture.registry.numbers.update(
             first,
             changes: try NumberChanges(["cnam": "ANNA"]),
             RegistryFixture.request("3", fixture.verizonCaller)
@@ -110,7 +108,7 @@ struct ChangesTests {
     @Test("A cursor past the end of the feed, such as after a disk restore, restarts from the beginning")
     func cursorFromTheFuture() async throws {
         let fixture = try await RegistryFixture()
-        await allocate(first, "1", fixture)
+        try await allocate(first, "1", fixture)
         let cursor = try #require(ChangeCursor("\(fixture.registry.records.status.store)-999999"))
         let page = try await page(fixture, from: .cursor(cursor))
         #expect(page.isRestarted)
@@ -120,7 +118,7 @@ struct ChangesTests {
     @Test("API key changes require permission to manage keys, and a change's author requires history access")
     func access() async throws {
         let fixture = try await RegistryFixture()
-        await allocate(first, "1", fixture)
+        try await allocate(first, "1", fixture)
         let own = try await page(fixture, from: .beginning, kinds: [.number, .apiKey], caller: fixture.verizonCaller)
         #expect(own.changes.filter { $0.content.kind == .apiKey }.count == 1)
         #expect(own.changes.last?.showsActor == true)
@@ -129,11 +127,9 @@ struct ChangesTests {
         var subscriber = fixture.verizonCaller
         subscriber.role = .subscriber
         guard
-            case .rejected(.denied) = await fixture.registry.changes.list(
-                from: .beginning,
-                limit: 1,
-                caller: subscriber
-            )
+            case .denied? = await refusal(of: {
+                try await fixture.registry.changes.list(from: .beginning, limit: 1, caller: subscriber)
+            })
         else { throw Unexpected() }
     }
 
@@ -179,10 +175,10 @@ struct ChangesTests {
         let start = try await page(fixture, from: .latest).next
         let found = try await fixture.registry.sessions.authentication(by: token)
         let id = try #require(found.session)
-        _ = await fixture.registry.sessions.end(id, RegistryFixture.request("out", found.caller))
+        _ = try await fixture.registry.sessions.end(id, RegistryFixture.request("out", found.caller))
         var draft = AccountDraft()
         draft.isDisabled = true
-        _ = await fixture.registry.accounts.change(
+        _ = try await fixture.registry.accounts.change(
             LogInTests.jane,
             draft,
             RegistryFixture.request("off", fixture.administrator)

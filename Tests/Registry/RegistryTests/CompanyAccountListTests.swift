@@ -14,14 +14,14 @@ struct CompanyAccountListTests {
                 var draft = AccountDraft()
                 (draft.name, draft.role, draft.ocn) = ("Clerk", .carrier, ocn)
                 let mail = try #require(MailAddress("user\(index)@\(company.name).example"))
-                _ = try await company.registry.accounts.make(mail, draft, company.request).done()
+                _ = try await company.registry.accounts.make(mail, draft, company.request)
             }
         }
         var (query, found, cursors) = (AccountQuery(limit: 50), [String](), [String]())
         repeat {
             let page = try cluster.alpha.registry.accounts.list(query, caller: cluster.alpha.caller) {
                 $0.mail.text.contains("9@")
-            }.done()
+            }
             found += page.items.map(\.record.mail.text)
             query.after = page.next
             cursors += page.next.map { [$0] } ?? []

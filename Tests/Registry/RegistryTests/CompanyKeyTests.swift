@@ -57,7 +57,6 @@ struct CompanyKeyTests {
         let (applicant, alpha) = (cluster.applicant(name, mail: "second@\(name).example"), cluster.alpha)
         let join = applicant.request
         _ = try await alpha.registry.proposals.admit(join, fingerprint: join.fingerprint, replacing: old, alpha.request)
-            .done()
         try await cluster.start(applicant)
         await alpha.registry.runDueWork()
     }
@@ -67,7 +66,7 @@ struct CompanyKeyTests {
     }
 
     private func state(_ cluster: SharedCluster, at registry: Registry? = nil) throws -> String {
-        try (registry ?? cluster.alpha.registry).companies.list(for: cluster.alpha.caller).done()[1].sealing.text
+        try (registry ?? cluster.alpha.registry).companies.list(for: cluster.alpha.caller)[1].sealing.text
     }
 
     @Test("A key enters when all of the company's nodes have it, and leaves only when all call it lost")
@@ -106,7 +105,7 @@ struct CompanyKeyTests {
         await restart(2, of: cluster, [first, second])
         let alpha = cluster.alpha
         _ = try await alpha.registry.cluster.changeMembership(.remove(NodeID(3)), alpha.request).get()
-        try await alpha.registry.companies.remove("gamma", alpha.request).done()
+        try await alpha.registry.companies.remove("gamma", alpha.request)
         await restart(2, of: cluster, [first, second])
         #expect(keys(cluster) == ["\(first)"])
     }

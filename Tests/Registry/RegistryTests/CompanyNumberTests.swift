@@ -19,11 +19,11 @@ struct CompanyNumberTests {
         cluster = try await SharedCluster(RegistryFixture())
         var draft = OCNDraft()
         draft.company = "Guest"
-        _ = try await registry.ocns.put(guest, draft, alpha.request).done()
+        _ = try await registry.ocns.put(guest, draft, alpha.request)
         let changes = try NumberChanges(anywhere: ["tags": "test", "notes": "marked"])
         for line in 0..<6 {
             let (ocn, author) = ([RegistryFixture.verizon, rival, guest][line % 3], cluster.companies[line % 3])
-            _ = try await registry.numbers.allocate(number(line), to: ocn, changes: changes, author.request).done()
+            _ = try await registry.numbers.allocate(number(line), to: ocn, changes: changes, author.request)
         }
     }
 
@@ -40,7 +40,7 @@ struct CompanyNumberTests {
     private func lines(_ query: HoldingsQuery) async throws -> [Int] {
         var (query, found) = (query, [Int]())
         repeat {
-            let page = try await registry.numbers.list(query, caller: alpha.caller).done()
+            let page = try await registry.numbers.list(query, caller: alpha.caller)
             found += page.items.map { line($0.record.number) }
             query.after = page.next
         } while query.after != nil
@@ -53,7 +53,7 @@ struct CompanyNumberTests {
     private func finish(_ order: Order, _ request: RegistryRequest) async throws -> OrderJob {
         _ = try await registry.orders.submit(order, request)
         await registry.orders.waitForJobs()
-        return try await registry.orders.job(request.id, caller: request.caller).done()
+        return try await registry.orders.job(request.id, caller: request.caller)
     }
 
     // MARK: - Selections
@@ -81,11 +81,11 @@ struct CompanyNumberTests {
 
     @Test("A range skips the numbers of others, and the preview of a list names their carriers")
     func atOnce() async throws {
-        _ = try await registry.numbers.lock(number(1), nil, alpha.request).done()
+        _ = try await registry.numbers.lock(number(1), nil, alpha.request)
         var order = Order(operation: .lock, selection: .range(first: number(0), count: 6))
         let report = try await registry.orders.place(order, alpha.request)
         #expect(report.results.filter(\.isDone).map { line($0.number) } == [0, 3])
-        await #expect(throws: OrderError.self) { try await registry.orders.place(order, cluster.gamma.request) }
+        await #expect(throws: RequestFailure.self) { try await registry.orders.place(order, cluster.gamma.request) }
 
         order = Order(operation: .release, selection: .numbers([0, 2, 4].map(number)))
         let (preview, request) = (ChangePreview(for: try alpha.caller), try alpha.request)
@@ -104,7 +104,6 @@ struct CompanyNumberTests {
         let own = RegistryFixture.request("cleanup", try alpha.caller)
         _ = try await registry.orders.place(Order(operation: .release, selection: .numbers([0, 2].map(number))), own)
         _ = try await registry.numbers.release(number(1), RegistryFixture.request("cleanup", cluster.beta.caller))
-            .done()
         try await finish(Order(undoing: own.id), alpha.request)
         #expect(try await aging() == [1])
     }
@@ -128,19 +127,21 @@ struct CompanyNumberTests {
         alpha.registers.pause(key)
         _ = try await orders.submit(order, request)
         await alpha.registers.arrival(key)
-        let listed = try await orders.list(after: nil, limit: 10, caller: cluster.gamma.caller).done().items.map(\.id)
+        let listed = try await orders.list(after: nil, limit: 10, caller: cluster.gamma.caller).items.map(\.id)
         try await cluster.requireApprovals()
         let gamma = try cluster.gamma.caller
-        #expect(try await orders.list(after: nil, limit: 10, caller: gamma).done().items.isEmpty && listed.count == 1)
+        #expect(try await orders.list(after: nil, limit: 10, caller: gamma).items.isEmpty && listed.count == 1)
         for id in listed + [request.id] {
-            #expect(await orders.job(id, caller: gamma).rejection == .notFound)
-            #expect(await orders.cancel(id, caller: gamma).rejection == .notFound)
+            #expect(await refusal { try await orders.job(id, caller: gamma) } == .notFound)
+            #expect(await refusal { try await orders.cancel(id, caller: gamma) } == .notFound)
         }
         alpha.registers.resume(key)
         await orders.waitForJobs()
-        let job = try await orders.job(request.id, caller: alpha.caller).done()
+        let job = try await orders.job(request.id, caller: alpha.caller)
         #expect(job.step == .cancelled && job.position == 1_000)
-        await #expect(throws: OrderError.refused(.denied(.otherOCN))) { try await orders.submit(order, alpha.request) }
+        await #expect(throws: RequestFailure.rejected(.denied(.otherOCN))) {
+            try await orders.submit(order, alpha.request)
+        }
     }
 
     // MARK: - Reads
@@ -148,7 +149,7 @@ struct CompanyNumberTests {
     @Test("Lists and counts have what the administrator oversees, and scan no other records", arguments: [1, 2, 100])
     func lists(limit: Int) async throws {
         for (line, ocn) in [(6, rival), (7, nil), (8, guest)] {
-            _ = try await registry.numbers.setAdministrative(number(line), for: ocn, alpha.request).done()
+            _ = try await registry.numbers.setAdministrative(number(line), for: ocn, alpha.request)
         }
         #expect(try await lines(query(limit: limit)) == Array(0...8))
         try await cluster.requireApprovals()
@@ -163,7 +164,7 @@ struct CompanyNumberTests {
         ]
         for (query, expected) in cases {
             #expect(try await lines(query) == expected)
-            let total = try await registry.numbers.count(query, caller: alpha.caller).done()
+            let total = try await registry.numbers.count(query, caller: alpha.caller)
             #expect(total.isExact && total.count == expected.count)
         }
         #expect(alpha.registers.scanCount(prefix: RegisterKeys.numberPrefix("")) == scans)
@@ -172,10 +173,10 @@ struct CompanyNumberTests {
     @Test("A custom filter works for the administrator, but confirms nothing about another member")
     func customFilter() async throws {
         let field = CustomField(name: "deal", kind: .text, handling: FieldHandling(.audited))
-        _ = try await registry.records.customFields.change(.add(field), alpha.request).done()
+        _ = try await registry.records.customFields.change(.add(field), alpha.request)
         let changes = try NumberChanges([field.key: "gold"], plan: nil, fields: [field])
         for line in 0...1 {
-            _ = try await registry.numbers.update(number(line), changes: changes, alpha.request).done()
+            _ = try await registry.numbers.update(number(line), changes: changes, alpha.request)
         }
         try await cluster.requireApprovals()
         #expect(try await lines(query { $0.custom = CustomFilter("deal=gold") }) == [0])
@@ -187,28 +188,32 @@ struct CompanyNumberTests {
         let (fixture, before) = (cluster.fixture, cluster.fixture.clock.now)
         await fixture.setDefaultLRNs()
         fixture.clock.advance(seconds: 60)
-        _ = try await registry.ports.handOver(number(0), to: rival, alpha.request).done()
-        _ = try await registry.ports.handOver(number(1), to: RegistryFixture.verizon, cluster.beta.request).done()
+        _ = try await registry.ports.handOver(number(0), to: rival, alpha.request)
+        _ = try await registry.ports.handOver(number(1), to: RegistryFixture.verizon, cluster.beta.request)
         for (line, ocn, author) in [(6, rival, cluster.beta), (7, RegistryFixture.verizon, alpha)] {
-            _ = try await registry.numbers.reserve(number(line), for: ocn, author.request).done()
-            _ = try await registry.numbers.release(number(line), author.request).done()
+            _ = try await registry.numbers.reserve(number(line), for: ocn, author.request)
+            _ = try await registry.numbers.release(number(line), author.request)
         }
         try await cluster.requireApprovals()
         let caller = try alpha.caller
         #expect(try await lines(query(limit: 1) { $0.asOf = before }) == [0, 2, 3, 5])
         for line in [0, 4, 6] {
-            #expect(await registry.numbers.history(of: number(line), caller: caller).rejection == .denied(.otherOCN))
             #expect(
-                await registry.numbers.show(number(line), .number(1), caller: caller).rejection == .denied(.otherOCN)
+                await refusal { try await registry.numbers.history(of: number(line), caller: caller) }
+                    == .denied(.otherOCN)
+            )
+            #expect(
+                await refusal { try await registry.numbers.show(number(line), .number(1), caller: caller) }
+                    == .denied(.otherOCN)
             )
         }
         #expect(await registry.numbers.hasHistory(number(7), for: caller))
-        let arrived = try await registry.numbers.history(of: number(1), caller: caller).done().entries
+        let arrived = try await registry.numbers.history(of: number(1), caller: caller).entries
         #expect(arrived.count > 1 && !arrived.flatMap(\.changes).contains { ["notes", "tags"].contains($0.field) })
 
-        let activity = try await registry.changes.activity(of: nil, through: nil, limit: 50, caller: caller).done()
+        let activity = try await registry.changes.activity(of: nil, through: nil, limit: 50, caller: caller)
         #expect(activity.items.map { line($0.record.number) }.sorted() == [0, 1, 2, 3, 5, 7])
-        let feed = try await registry.changes.list(from: .beginning, limit: 1_000, caller: caller).done().changes
+        let feed = try await registry.changes.list(from: .beginning, limit: 1_000, caller: caller).changes
         let attributed = feed.filter { $0.content.kind == .number && $0.showsActor }.map(\.content.key)
         #expect(attributed.sorted() == [1, 2, 3, 5, 7].map { number($0).description })
         #expect(feed.filter { $0.content.kind == .account }.map(\.content.key) == [alpha.mail.text])
@@ -217,15 +222,15 @@ struct CompanyNumberTests {
 
     @Test("Reports leave out the other members")
     func reports() async throws {
-        for line in 0..<3 { _ = try await registry.numbers.release(number(line), alpha.request).done() }
+        for line in 0..<3 { _ = try await registry.numbers.release(number(line), alpha.request) }
         for (block, ocn) in [("1212221-0", rival), ("1212221-1", guest), ("1212221-2", guest)] {
-            _ = try await registry.blocks.change(RegistryFixture.block(block), .grant(ocn), alpha.request).done()
+            _ = try await registry.blocks.change(RegistryFixture.block(block), .grant(ocn), alpha.request)
         }
         try await cluster.requireApprovals()
         for grouping in [ReportGrouping.ocn, .areaCode, .block] {
             var (query, rows) = (ReportQuery(grouping: grouping, limit: 1), [Utilization]())
             repeat {
-                let page = try await registry.reports.utilization(query, caller: alpha.caller).done()
+                let page = try await registry.reports.utilization(query, caller: alpha.caller)
                 (rows, query.after) = (rows + page.items.map(\.utilization), page.next)
             } while query.after != nil
             #expect(rows.map(\.capacity).reduce(0, +) == 2_000)
@@ -233,7 +238,7 @@ struct CompanyNumberTests {
         }
         var (query, found) = (DisconnectionQuery(limit: 1), [Int]())
         repeat {
-            let page = try await registry.reports.disconnections(query, caller: alpha.caller).done()
+            let page = try await registry.reports.disconnections(query, caller: alpha.caller)
             (found, query.after) = (found + page.items.map { line($0.number) }, page.next)
         } while query.after != nil
         #expect(found.sorted() == [0, 2])
@@ -243,16 +248,15 @@ struct CompanyNumberTests {
     func customerReference() async throws {
         try await cluster.requireApprovals()
         let changes = try NumberChanges(anywhere: ["customer": "A-1"])
-        let before = try await registry.numbers.allocate(number(9), to: rival, changes: changes, alpha.request)
-            .rejection
+        let before = await refusal {
+            try await registry.numbers.allocate(number(9), to: rival, changes: changes, alpha.request)
+        }
         var draft = CustomerDraft()
         (draft.name, draft.reference) = ("Acme", "A-1")
-        _ = try await registry.customers.add(draft, RegistryFixture.request("add", cluster.fixture.telnyxCaller)).done()
-        let after = try await registry.numbers.allocate(number(9), to: rival, changes: changes, alpha.request).rejection
+        _ = try await registry.customers.add(draft, RegistryFixture.request("add", cluster.fixture.telnyxCaller))
+        let after = await refusal {
+            try await registry.numbers.allocate(number(9), to: rival, changes: changes, alpha.request)
+        }
         #expect(before != nil && before == after)
     }
-}
-
-extension Answer {
-    fileprivate var rejection: Refusal? { if case .rejected(let refusal) = self { refusal } else { nil } }
 }

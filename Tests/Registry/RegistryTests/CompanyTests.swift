@@ -17,8 +17,9 @@ struct CompanyTests {
 
     private var members: [String] { alpha.registry.records.status.latest.members.filter(\.isVoter).map(\.name) }
 
-    private func proposal<Value>(_ answer: Answer<Value>) throws -> String {
-        let id: String? = if case .rejected(.approvalNeeded(let id)) = answer { id } else { nil }
+    private func proposal<Value>(of request: () async throws -> Value) async throws -> String {
+        let answer = await Answer.of(request)
+        let id: String? = if case .approvalNeeded(let id)? = answer.refusal { id } else { nil }
         return try #require(id, "\(answer)")
     }
 
@@ -28,24 +29,23 @@ struct CompanyTests {
         return try #require(id, "\(result)")
     }
 
-    private func answer(_ id: String, _ approves: Bool, by company: SharedCluster.Company) async throws -> Answer<
-        ProposalState
-    > {
-        await company.registry.proposals.answer(id, approves: approves, try company.request).map(\.record.state)
+    private func answer(_ id: String, _ approves: Bool, by company: SharedCluster.Company) async throws -> ProposalState
+    {
+        try await company.registry.proposals.answer(id, approves: approves, company.request).record.state
     }
 
-    private func refusal<Value>(_ answer: Answer<Value>) -> String {
-        if case .rejected(let refusal) = answer { "\(refusal)" } else { "" }
+    private func refusalText<Value>(of request: () async throws -> Value) async -> String {
+        await refusal(of: request).map { "\($0)" } ?? ""
     }
 
     @Test("Nodes and administrators belong to their companies, and so do the keys that they create")
     func belonging() async throws {
         #expect(members == ["1 (alpha)", "2 (beta)", "3 (gamma)"])
         let draft = APIKeyDraft(name: "second", role: .systemAdministrator, ocn: nil)
-        let key = try await alpha.registry.apiKeys.make(draft, beta.request).done().key.record
-        let listed = try alpha.registry.companies.list(for: gamma.caller).done()
+        let key = try await alpha.registry.apiKeys.make(draft, beta.request).key.record
+        let listed = try alpha.registry.companies.list(for: gamma.caller)
         #expect(Set(listed[1].administrators ?? []) == ["ops@beta.example", try beta.caller.actor, "key:" + key.id])
-        #expect(try alpha.registry.companies.list(for: cluster.fixture.verizonCaller).done()[1].administrators == nil)
+        #expect(try alpha.registry.companies.list(for: cluster.fixture.verizonCaller)[1].administrators == nil)
         #expect(await alpha.registry.nodes.featuresInUse().names == ["member companies"])
     }
 
@@ -64,10 +64,10 @@ struct CompanyTests {
     @Test("An admission is refused for a wrong fingerprint, a taken carrier or address, and a node that was removed")
     func refusedAdmissions() async throws {
         func admit(_ join: JoinRequest, _ fingerprint: String? = nil) async throws -> String {
-            let fingerprint = fingerprint ?? join.fingerprint
-            return refusal(
-                try await alpha.registry.proposals.admit(join, fingerprint: fingerprint, replacing: nil, alpha.request)
-            )
+            let (fingerprint, request) = (fingerprint ?? join.fingerprint, try alpha.request)
+            return await refusalText {
+                try await alpha.registry.proposals.admit(join, fingerprint: fingerprint, replacing: nil, request)
+            }
         }
         let join = cluster.applicant("delta").request
         #expect(try await admit(join, "7Q4M").contains("match the request"))
@@ -88,11 +88,13 @@ struct CompanyTests {
         #expect(alpha.registry.records.knownCharter?.companies.count == 3)
 
         #expect(try await admit(join) == "")
-        #expect(try alpha.registry.admissions.membership(awaiting: join.nodeKey).done().largestNode == NodeID(4))
+        #expect(try alpha.registry.admissions.membership(awaiting: join.nodeKey).largestNode == NodeID(4))
         _ = try await alpha.registry.cluster.changeMembership(.remove(NodeID(4)), alpha.request).get()
         await alpha.registry.runDueWork()
         #expect(alpha.registry.records.status.latest.members.count == 3)
-        #expect(refusal(alpha.registry.admissions.membership(awaiting: join.nodeKey)).contains("failed"))
+        #expect(
+            await refusalText { try alpha.registry.admissions.membership(awaiting: join.nodeKey) }.contains("failed")
+        )
         #expect(try await admit(join).contains("was admitted before"))
     }
 
@@ -105,7 +107,7 @@ struct CompanyTests {
             fingerprint: join.fingerprint,
             replacing: NodeID(3),
             beta.request
-        ).done()
+        )
         await beta.registry.runDueWork()
         #expect(members == ["1 (alpha)", "2 (beta)", "3 (gamma)"])
         try await cluster.start(applicant)
@@ -118,10 +120,10 @@ struct CompanyTests {
     @Test("Two companies remove the node of one that has vanished, replace the company and shut it out")
     mutating func vanished() async throws {
         try await cluster.requireApprovals()
-        #expect(try await answer(removal(of: 3, by: alpha), true, by: beta).done() == .done)
+        #expect(try await answer(removal(of: 3, by: alpha), true, by: beta) == .done)
         #expect(members == ["1 (alpha)", "2 (beta)"])
-        let early = try proposal(await alpha.registry.companies.remove("gamma", alpha.request))
-        let preview = try await beta.registry.proposals.show(early, to: beta.caller).done().record.request.preview
+        let early = try await proposal { try await alpha.registry.companies.remove("gamma", alpha.request) }
+        let preview = try await beta.registry.proposals.show(early, to: beta.caller).record.request.preview
         #expect(preview.last?.new == Charter.warningForTwo)
 
         let applicant = cluster.applicant("delta")
@@ -132,11 +134,11 @@ struct CompanyTests {
             replacing: nil,
             alpha.request
         )
-        #expect(try await answer(admission.done().record.id, true, by: beta).done() == .approved)
+        #expect(try await answer(admission.record.id, true, by: beta) == .approved)
         try await cluster.start(applicant)
-        let id = try proposal(await alpha.registry.companies.remove("gamma", alpha.request))
-        #expect(try await answer(id, true, by: beta).done() == .open)
-        #expect(try await answer(id, true, by: cluster.companies[3]).done() == .done)
+        let id = try await proposal { try await alpha.registry.companies.remove("gamma", alpha.request) }
+        #expect(try await answer(id, true, by: beta) == .open)
+        #expect(try await answer(id, true, by: cluster.companies[3]) == .done)
         #expect(throws: AuthenticationError.revoked) { try alpha.registry.apiKeys.authenticate(gamma.token) }
         #expect(alpha.registry.records.tables.account(gamma.mail)?.record.isDisabled == true)
     }
@@ -145,16 +147,16 @@ struct CompanyTests {
     func endings() async throws {
         try await cluster.requireApprovals()
         let rejected = try await removal(of: 3, by: alpha)
-        #expect(try await answer(rejected, false, by: gamma).done() == .open)
-        #expect(try await answer(rejected, false, by: beta).done() == .rejected)
+        #expect(try await answer(rejected, false, by: gamma) == .open)
+        #expect(try await answer(rejected, false, by: beta) == .rejected)
         let canceled = try await removal(of: 3, by: alpha)
-        #expect(try await answer(canceled, true, by: alpha).done() == .open)
-        #expect(try await answer(canceled, false, by: alpha).done() == .canceled)
+        #expect(try await answer(canceled, true, by: alpha) == .open)
+        #expect(try await answer(canceled, false, by: alpha) == .canceled)
         let expired = try await removal(of: 3, by: alpha)
         #expect(try beta.registry.records.unansweredProposals(of: beta.caller) == 1)
         cluster.fixture.clock.advance(days: Proposal.lifetimeDays)
         for id in [rejected, canceled, expired] {
-            #expect(refusal(try await answer(id, true, by: beta)).hasPrefix("proposalClosed"))
+            #expect(await refusalText { try await answer(id, true, by: beta) }.hasPrefix("proposalClosed"))
         }
         #expect(members.count == 3)
     }
@@ -163,17 +165,17 @@ struct CompanyTests {
     func proposedKey() async throws {
         try await cluster.requireApprovals()
         let (draft, request) = (APIKeyDraft(name: "on call", role: .systemAdministrator, ocn: nil), try beta.request)
-        let made = try await beta.registry.apiKeys.make(draft, request).done()
+        let made = try await beta.registry.apiKeys.make(draft, request)
         let (id, token) = (try #require(made.proposal), try #require(made.token?.text))
         #expect(throws: AuthenticationError.unknownToken) { try beta.registry.apiKeys.authenticate(token) }
-        let retried = try await gamma.registry.apiKeys.make(draft, request).done()
+        let retried = try await gamma.registry.apiKeys.make(draft, request)
         #expect(retried.proposal == id && retried.token == nil)
-        let preview = try await alpha.registry.proposals.show(id, to: alpha.caller).done().record.request.preview
+        let preview = try await alpha.registry.proposals.show(id, to: alpha.caller).record.request.preview
         #expect(
             preview.contains(.init("company", new: "beta"))
                 && preview.contains(.init("role", new: "systemAdministrator"))
         )
-        #expect(try await answer(id, true, by: gamma).done() == .done)
+        #expect(try await answer(id, true, by: gamma) == .done)
         #expect(
             try alpha.registry.records.knownCharter?.company(of: alpha.registry.apiKeys.authenticate(token)) == "beta"
         )
@@ -182,15 +184,17 @@ struct CompanyTests {
     @Test("A company ends its own credentials at once, and their proposals end with them")
     func stolenKey() async throws {
         let draft = APIKeyDraft(name: "stolen", role: .systemAdministrator, ocn: nil)
-        let stolen = try await beta.registry.apiKeys.make(draft, beta.request).done()
+        let stolen = try await beta.registry.apiKeys.make(draft, beta.request)
         try await cluster.requireApprovals()
         let thief = RegistryFixture.request(
             "theft",
             try beta.registry.apiKeys.authenticate(try #require(stolen.token).text)
         )
-        let id = try proposal(await beta.registry.policies.set(["requireApproval": "false"], thief))
-        _ = try await beta.registry.apiKeys.revoke(stolen.key.record.id, beta.request).done()
-        #expect(refusal(try await answer(id, true, by: gamma)).contains("no longer a system administrator"))
+        let id = try await proposal { try await beta.registry.policies.set(["requireApproval": "false"], thief) }
+        _ = try await beta.registry.apiKeys.revoke(stolen.key.record.id, beta.request)
+        #expect(
+            await refusalText { try await answer(id, true, by: gamma) }.contains("no longer a system administrator")
+        )
     }
 
     @Test("Approvals need two companies, and leave a company's own credentials alone")
@@ -198,13 +202,15 @@ struct CompanyTests {
         let alone = try await RegistryFixture()
         let request = RegistryFixture.request("on", alone.administrator)
         #expect(
-            refusal(await alone.registry.policies.set(["requireApproval": "true"], request)).contains("needs 2 member")
+            await refusalText { try await alone.registry.policies.set(["requireApproval": "true"], request) }.contains(
+                "needs 2 member"
+            )
         )
         try await cluster.requireApprovals()
-        _ = try proposal(await beta.registry.policies.set(["pinDays": "3"], beta.request))
+        _ = try await proposal { try await beta.registry.policies.set(["pinDays": "3"], beta.request) }
         for ocn in [RegistryFixture.telnyx, RegistryFixture.defunct] {
             let draft = APIKeyDraft(name: "billing", role: .carrier, ocn: ocn)
-            #expect(try await beta.registry.apiKeys.make(draft, beta.request).done().proposal == nil)
+            #expect(try await beta.registry.apiKeys.make(draft, beta.request).proposal == nil)
         }
     }
 
@@ -212,10 +218,10 @@ struct CompanyTests {
     func inheritedKeys() async throws {
         try await cluster.requireApprovals()
         let maker = String(alpha.token.split(separator: "_")[1])
-        let id = try proposal(await alpha.registry.apiKeys.revoke(maker, alpha.request))
-        let preview = try await beta.registry.proposals.show(id, to: beta.caller).done().record.request.preview
+        let id = try await proposal { try await alpha.registry.apiKeys.revoke(maker, alpha.request) }
+        let preview = try await beta.registry.proposals.show(id, to: beta.caller).record.request.preview
         #expect(preview.last?.new?.contains(cluster.fixture.telnyxToken.split(separator: "_")[1]) == true)
-        _ = try await alpha.registry.apiKeys.revoke(maker, keepingKeys: true, alpha.request).done()
+        _ = try await alpha.registry.apiKeys.revoke(maker, keepingKeys: true, alpha.request)
         #expect(try alpha.registry.apiKeys.authenticate(cluster.fixture.telnyxToken).ocn == RegistryFixture.telnyx)
     }
 
@@ -226,10 +232,10 @@ struct CompanyTests {
         var (clerk, move, promotion) = (AccountDraft(), AccountDraft(), AccountDraft())
         (clerk.name, clerk.ocn) = ("Clerk", RegistryFixture.verizon)
         (move.ocn, promotion.role) = (RegistryFixture.telnyx, .ocnManager)
-        _ = try await alpha.registry.accounts.make(mail, clerk, alpha.request).done()
-        let id = try proposal(await alpha.registry.accounts.change(mail, move, alpha.request))
-        _ = try await alpha.registry.accounts.change(mail, promotion, alpha.request).done()
-        #expect(try await answer(id, true, by: beta).done() == .done)
+        _ = try await alpha.registry.accounts.make(mail, clerk, alpha.request)
+        let id = try await proposal { try await alpha.registry.accounts.change(mail, move, alpha.request) }
+        _ = try await alpha.registry.accounts.change(mail, promotion, alpha.request)
+        #expect(try await answer(id, true, by: beta) == .done)
         #expect(alpha.registry.records.tables.account(mail)?.record.role == .carrier)
     }
 
@@ -246,18 +252,20 @@ struct CompanyTests {
         )
         var draft = AccountDraft()
         (draft.name, draft.role) = ("Squatter", .auditor)
-        _ = try await gamma.registry.accounts.make(SharedCluster.mail("ops@delta.example"), draft, gamma.request).done()
-        #expect(try await answer(admission.done().record.id, true, by: beta).done() == .approved)
+        _ = try await gamma.registry.accounts.make(SharedCluster.mail("ops@delta.example"), draft, gamma.request)
+        #expect(try await answer(admission.record.id, true, by: beta) == .approved)
         #expect(try alpha.registry.apiKeys.authenticate(applicant.token).credential.company == "delta")
     }
 
     @Test("A node with a wrong clock counts no logins and takes no administrator's change")
     func wrongClock() async throws {
         gamma.registers.setTimeCertain(false)
-        let login = await gamma.registry.sessions.logIn(.account(beta.mail), password: "wrong", from: RequestOrigin())
-        #expect(refusal(login) == "clockOff")
+        let login = await refusalText {
+            try await gamma.registry.sessions.logIn(.account(beta.mail), password: "wrong", from: RequestOrigin())
+        }
+        #expect(login == "clockOff")
         let company = MemberCompany(name: "gamma", carriers: [RegistryFixture.defunct])
-        #expect(refusal(try await gamma.registry.companies.update(company, gamma.request)) == "clockOff")
+        #expect(await refusalText { try await gamma.registry.companies.update(company, gamma.request) } == "clockOff")
     }
 
     @Test("Erasing an account erases it from proposals")
@@ -265,10 +273,10 @@ struct CompanyTests {
         try await cluster.requireApprovals()
         var draft = AccountDraft()
         draft.isDisabled = true
-        let id = try proposal(await alpha.registry.accounts.change(gamma.mail, draft, alpha.request))
-        #expect(try await answer(id, true, by: beta).done() == .done)
-        _ = try await gamma.registry.erasures.erase(account: gamma.mail, gamma.request).done()
-        let stored = try alpha.registry.proposals.list(for: alpha.caller).done()
+        let id = try await proposal { try await alpha.registry.accounts.change(gamma.mail, draft, alpha.request) }
+        #expect(try await answer(id, true, by: beta) == .done)
+        _ = try await gamma.registry.erasures.erase(account: gamma.mail, gamma.request)
+        let stored = try alpha.registry.proposals.list(for: alpha.caller)
         #expect(!"\(stored)".contains(gamma.mail.text))
     }
 
@@ -283,12 +291,14 @@ struct CompanyTests {
         try await cluster.revokeFoundersKey()
         #expect(alpha.registry.records.warning(aboutApprovalsIn: policy) == nil)
         _ = try await alpha.registry.cluster.changeMembership(.remove(NodeID(3)), alpha.request).get()
-        try await alpha.registry.companies.remove("gamma", alpha.request).done()
+        try await alpha.registry.companies.remove("gamma", alpha.request)
         #expect(alpha.registry.records.warning(aboutApprovalsIn: policy) == Charter.warningForTwo)
         try await cluster.requireApprovals()
         for (approves, state) in [(false, ProposalState.rejected), (true, .done)] {
-            let id = try proposal(await alpha.registry.policies.set(["requireApproval": "false"], alpha.request))
-            #expect(try await answer(id, approves, by: beta).done() == state)
+            let id = try await proposal {
+                try await alpha.registry.policies.set(["requireApproval": "false"], alpha.request)
+            }
+            #expect(try await answer(id, approves, by: beta) == state)
         }
     }
 }

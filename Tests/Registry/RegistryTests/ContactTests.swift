@@ -13,30 +13,18 @@ struct ContactTests {
     init() async throws {
         fixture = try await RegistryFixture()
         mail = try #require(MailAddress("jane@example.net"))
-        _ = try done(
-            await fixture.registry.numbers.allocate(
-                number,
-                to: nil,
-                changes: .none,
-                request("take", fixture.verizonCaller)
-            )
+        _ = try await fixture.registry.numbers.allocate(
+            number,
+            to: nil,
+            changes: .none,
+            request("take", fixture.verizonCaller)
         )
     }
 
     private func request(_ id: String, _ caller: Caller) -> RegistryRequest { RegistryFixture.request(id, caller) }
 
-    private func done<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else { throw Unexpected() }
-        return value
-    }
-
-    private func refusal<Value>(_ answer: Answer<Value>) -> Numbering.Refusal? {
-        guard case .rejected(let refusal) = answer else { return nil }
-        return refusal
-    }
-
-    private func set(_ address: ContactAddress, _ id: String, _ caller: Caller? = nil) async -> Answer<IssuedCode> {
-        await fixture.registry.accounts.setContact(
+    private func set(_ address: ContactAddress, _ id: String, _ caller: Caller? = nil) async throws -> IssuedCode {
+        try await fixture.registry.accounts.setContact(
             of: number,
             to: address,
             request(id, caller ?? fixture.verizonCaller),
@@ -44,8 +32,8 @@ struct ContactTests {
         )
     }
 
-    private func verify(_ code: String, _ caller: Caller? = nil) async -> Answer<Versioned<SubscriberContacts>> {
-        await fixture.registry.accounts.verifyContact(
+    private func verify(_ code: String, _ caller: Caller? = nil) async throws -> Versioned<SubscriberContacts> {
+        try await fixture.registry.accounts.verifyContact(
             of: number,
             code: code,
             by: caller ?? subscriber,
@@ -68,47 +56,49 @@ struct ContactTests {
 
     private func verified(_ address: ContactAddress, _ id: String) async throws {
         fixture.clock.advance(seconds: 61)
-        _ = try done(await set(address, id))
-        _ = try done(await verify(try lastCode().code))
+        _ = try await set(address, id)
+        _ = try await verify(try lastCode().code)
     }
 
     @Test("A verification code goes only to the contact, never into a response, and entering it verifies the contact")
     func verification() async throws {
-        let issued = try done(await set(.mail(mail), "set"))
+        let issued = try await set(.mail(mail), "set")
         #expect(issued.code == nil)
         let (code, recipient) = try lastCode()
         #expect(recipient == .mail(mail, name: ""))
-        let before = try done(await fixture.registry.accounts.contacts(of: number, caller: fixture.verizonCaller))
+        let before = try await fixture.registry.accounts.contacts(of: number, caller: fixture.verizonCaller)
             .record
         #expect(before.addresses.isEmpty && before.claim?.address == .mail(mail))
-        #expect(try done(await set(.mail(mail), "set")).expiresAt == issued.expiresAt)
+        #expect(try await set(.mail(mail), "set").expiresAt == issued.expiresAt)
         #expect(fixture.outbox.entries.count == 1, "the repeated request sends nothing")
-        let after = try done(await verify(code.lowercased().replacing("-", with: " "))).record
+        let after = try await verify(code.lowercased().replacing("-", with: " ")).record
         #expect(after.addresses == [.mail(mail)] && after.claim == nil)
     }
 
     @Test("A code stops working after five wrong attempts on any node, or after ten minutes")
     func wrongCodes() async throws {
-        _ = try done(await set(.mail(mail), "set"))
+        _ = try await set(.mail(mail), "set")
         let code = try lastCode().code
         let other = fixture.anotherNode()
         for index in 0..<5 {
             let node = index.isMultiple(of: 2) ? fixture.registry : other
-            let answer = await node.accounts.verifyContact(
-                of: number,
-                code: index == 3 ? "no code at all" : "0000-0000",
-                by: subscriber,
-                from: RequestOrigin()
-            )
-            #expect(refusal(answer) == .wrongCode)
+            let answer = await refusal {
+                try await node.accounts.verifyContact(
+                    of: number,
+                    code: index == 3 ? "no code at all" : "0000-0000",
+                    by: subscriber,
+                    from: RequestOrigin()
+                )
+            }
+            #expect(answer == .wrongCode)
         }
-        #expect(refusal(await verify(code)) == .wrongCode)
+        #expect(await refusal { try await verify(code) } == .wrongCode)
         fixture.clock.advance(seconds: 61)
-        _ = try done(await set(.sms(mobile), "set-2"))
+        _ = try await set(.sms(mobile), "set-2")
         let second = try lastCode().code
         fixture.clock.advance(seconds: 600)
-        #expect(refusal(await verify(second)) == .wrongCode)
-        let contacts = try done(await fixture.registry.accounts.contacts(of: number, caller: fixture.verizonCaller))
+        #expect(await refusal { try await verify(second) } == .wrongCode)
+        let contacts = try await fixture.registry.accounts.contacts(of: number, caller: fixture.verizonCaller)
             .record
         #expect(contacts == .none, "an old claim counts as none")
     }
@@ -117,7 +107,7 @@ struct ContactTests {
     func denials() async throws {
         try await verified(.mail(mail), "set")
         fixture.clock.advance(seconds: 61)
-        _ = try done(await set(.sms(mobile), "set-2", fixture.administrator))
+        _ = try await set(.sms(mobile), "set-2", fixture.administrator)
         let code = try lastCode().code
         let stranger = Caller(
             role: .subscriber,
@@ -126,40 +116,44 @@ struct ContactTests {
             number: RegistryFixture.number("+12122200199")
         )
         for caller in [fixture.telnyxCaller, stranger] {
-            #expect(refusal(await fixture.registry.accounts.contacts(of: number, caller: caller)) == .notHolder)
-            #expect(refusal(await set(.mail(mail), "foreign", caller)) == .notHolder)
+            #expect(
+                await refusal { try await fixture.registry.accounts.contacts(of: number, caller: caller) } == .notHolder
+            )
+            #expect(await refusal { try await set(.mail(mail), "foreign", caller) } == .notHolder)
         }
-        #expect(refusal(await verify(code, stranger)) == .notHolder)
-        let foreign = await fixture.registry.accounts.removeContact(.mail, of: number, request("off", stranger))
-        #expect(refusal(foreign) == .notHolder)
+        #expect(await refusal { try await verify(code, stranger) } == .notHolder)
+        let foreign = await refusal {
+            try await fixture.registry.accounts.removeContact(.mail, of: number, request("off", stranger))
+        }
+        #expect(foreign == .notHolder)
         // This includes the number's own carrier, which could otherwise reset the subscriber's password.
         for var caller in [fixture.verizonCaller, fixture.telnyxCaller] {
             caller.scopes = nil
-            #expect(refusal(await verify(code, caller)) == .denied(.roleNotPermitted(.carrier, .verifyContact)))
-            let removal = await fixture.registry.accounts.removeContact(.mail, of: number, request("off", caller))
-            #expect(refusal(removal) == .denied(.roleNotPermitted(.carrier, .removeContact)))
+            #expect(
+                await refusal { try await verify(code, caller) } == .denied(.roleNotPermitted(.carrier, .verifyContact))
+            )
+            let removal = await refusal {
+                try await fixture.registry.accounts.removeContact(.mail, of: number, request("off", caller))
+            }
+            #expect(removal == .denied(.roleNotPermitted(.carrier, .removeContact)))
         }
         var key = fixture.administrator
         key.scopes = [.updateNumber]
-        #expect(refusal(await set(.mail(mail), "scope", key)) == .denied(.outsideScopes(.setContact)))
-        #expect(refusal(await verify(code, key)) == .denied(.outsideScopes(.verifyContact)))
-        #expect(try done(await verify(code)).record.telephone?.address == .sms(mobile))
+        #expect(await refusal { try await set(.mail(mail), "scope", key) } == .denied(.outsideScopes(.setContact)))
+        #expect(await refusal { try await verify(code, key) } == .denied(.outsideScopes(.verifyContact)))
+        #expect(try await verify(code).record.telephone?.address == .sms(mobile))
     }
 
     @Test("A password reset code goes to the requested contact or nowhere, and the response is the same")
     func forgotten() async throws {
         let registry = fixture.registry
-        let invited = try done(
-            await registry.accounts.inviteSubscriber(of: number, request("invite", fixture.verizonCaller))
-        )
+        let invited = try await registry.accounts.inviteSubscriber(of: number, request("invite", fixture.verizonCaller))
         let first = try #require(invited.code?.text)
-        try done(
-            await registry.accounts.setPassword(
-                of: .number(number),
-                code: first,
-                to: "an earlier password",
-                from: RequestOrigin()
-            )
+        try await registry.accounts.setPassword(
+            of: .number(number),
+            code: first,
+            to: "an earlier password",
+            from: RequestOrigin()
         )
         try await verified(.mail(mail), "mail")
         try await verified(.voice(mobile), "mobile")
@@ -168,23 +162,21 @@ struct ContactTests {
         ]
         for (kind, recipient) in ways {
             fixture.clock.advance(seconds: 61)
-            try done(await registry.accounts.requestReset(of: .number(number), to: kind, from: RequestOrigin()))
+            try await registry.accounts.requestReset(of: .number(number), to: kind, from: RequestOrigin())
             #expect(try lastCode().recipient == recipient)
         }
         let code = try lastCode().code
         let name = LogInName.number(number)
-        try done(
-            await registry.accounts.setPassword(of: name, code: code, to: LogInTests.password, from: RequestOrigin())
-        )
+        try await registry.accounts.setPassword(of: name, code: code, to: LogInTests.password, from: RequestOrigin())
         let told = fixture.outbox.entries.filter { $0.event == .passwordChanged }.map(\.recipient)
         #expect(Set(told) == [.telephone(number), .mail(mail, name: ""), .voice(mobile)])
 
-        _ = try done(await registry.accounts.removeContact(.mail, of: number, request("off", subscriber)))
+        _ = try await registry.accounts.removeContact(.mail, of: number, request("off", subscriber))
         fixture.clock.advance(seconds: 61)
         let count = fixture.outbox.entries.count
-        try done(await registry.accounts.requestReset(of: name, to: .mail, from: RequestOrigin()))
+        try await registry.accounts.requestReset(of: name, to: .mail, from: RequestOrigin())
         let nobody = LogInName.number(RegistryFixture.number("+12122200177"))
-        try done(await registry.accounts.requestReset(of: nobody, to: .mail, from: RequestOrigin()))
+        try await registry.accounts.requestReset(of: nobody, to: .mail, from: RequestOrigin())
         #expect(fixture.outbox.entries.count == count)
     }
 
@@ -193,21 +185,21 @@ struct ContactTests {
         var refusals: [Numbering.Refusal] = []
         for index in 0..<11 {
             let number = RegistryFixture.number("+121222003\(10 + index)")
-            _ = try done(
-                await fixture.registry.numbers.allocate(
-                    number,
-                    to: nil,
-                    changes: .none,
-                    request("take-\(index)", fixture.verizonCaller)
+            _ = try await fixture.registry.numbers.allocate(
+                number,
+                to: nil,
+                changes: .none,
+                request("take-\(index)", fixture.verizonCaller)
+            )
+            let answer = await refusal {
+                try await fixture.registry.accounts.setContact(
+                    of: number,
+                    to: .mail(mail),
+                    request("set-\(index)", fixture.verizonCaller),
+                    from: RequestOrigin()
                 )
-            )
-            let answer = await fixture.registry.accounts.setContact(
-                of: number,
-                to: .mail(mail),
-                request("set-\(index)", fixture.verizonCaller),
-                from: RequestOrigin()
-            )
-            if let refusal = refusal(answer) { refusals.append(refusal) }
+            }
+            if let answer { refusals.append(answer) }
         }
         #expect(refusals.count == 1 && fixture.outbox.entries.count == 10)
         guard case .rateLimited = refusals.first else { throw Unexpected() }
@@ -217,13 +209,15 @@ struct ContactTests {
     func unreachable() async throws {
         let silent = fixture.registry(on: fixture.registers)
         await silent.start()
-        let answer = await silent.accounts.setContact(
-            of: number,
-            to: .mail(mail),
-            request("set", fixture.verizonCaller),
-            from: RequestOrigin()
-        )
-        guard case .field(let error) = refusal(answer) else { throw Unexpected() }
+        let answer = await refusal {
+            try await silent.accounts.setContact(
+                of: number,
+                to: .mail(mail),
+                request("set", fixture.verizonCaller),
+                from: RequestOrigin()
+            )
+        }
+        guard case .field(let error) = answer else { throw Unexpected() }
         #expect(error.field == "mail")
     }
 
@@ -231,7 +225,7 @@ struct ContactTests {
     func history() async throws {
         try await verified(.mail(mail), "set")
         let code = try lastCode().code
-        let history = try done(await fixture.registry.numbers.history(of: number, caller: fixture.verizonCaller))
+        let history = try await fixture.registry.numbers.history(of: number, caller: fixture.verizonCaller)
         let operations = history.entries.map(\.provenance.operation)
         #expect(operations.contains(.setContact) && operations.contains(.verifyContact))
         let text = "\(history)"

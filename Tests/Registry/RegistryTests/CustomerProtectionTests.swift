@@ -17,15 +17,11 @@ struct CustomerProtectionTests {
     }
 
     private func overview() async throws -> CustomerOverview {
-        try world.value(await ports.overview(of: world.acme, caller: user))
+        try await ports.overview(of: world.acme, caller: user)
     }
 
-    private func stop(_ portID: String?) async -> Answer<[OrderReport.Result]> {
-        await ports.stopPorts(of: world.acme, portID: portID, world.request(user))
-    }
-
-    private func refusal<Value>(_ answer: Answer<Value>) -> Numbering.Refusal? {
-        if case .rejected(let refusal) = answer { refusal } else { nil }
+    private func stop(_ portID: String?) async throws -> [OrderReport.Result] {
+        try await ports.stopPorts(of: world.acme, portID: portID, world.request(user))
     }
 
     @Test("A stop takes only the customer's numbers out of that order, and can be repeated")
@@ -37,23 +33,23 @@ struct CustomerProtectionTests {
         let second = try await world.order([own[3]])
         for number in own[4...] {
             let request = world.request(world.fixture.telnyxCaller)
-            _ = try world.value(await ports.request(of: number, to: nil, pin: nil, request))
+            _ = try await ports.request(of: number, to: nil, pin: nil, request)
         }
         let pending = try await overview().ports
         #expect(Set(pending.map(\.numbers)) == [Array(own[0..<3]), [own[3]], Array(own[4...])])
         let port = try #require(pending.first { $0.numbers.count == 3 })
         #expect(port.approvedCount == 3 && port.canStop && port.gaining == RegistryFixture.telnyx)
 
-        let results = try world.value(await stop(port.id))
+        let results = try await stop(port.id)
         #expect(results.map(\.number) == port.numbers && results.allSatisfy(\.isDone))
         let order = try await world.portOrder(first)
         #expect(order.numbers == others && order.state == .approved && order.remarks == CustomerWorld.secret)
         #expect(try await world.portOrder(second).count == 1)
         #expect(try await overview().ports.count == 2)
-        #expect(try world.value(await stop(port.id)).isEmpty)
-        #expect(refusal(await stop("unknown")) == .notFound)
+        #expect(try await stop(port.id).isEmpty)
+        #expect(await refusal { try await stop("unknown") } == .notFound)
 
-        #expect(try world.value(await stop(nil)).filter(\.isDone).map(\.number) == Array(own[3...]))
+        #expect(try await stop(nil).filter(\.isDone).map(\.number) == Array(own[3...]))
         world.fixture.clock.advance(days: CustomerWorld.notice + 1)
         for number in own { #expect(try await world.record(number)?.ocn == RegistryFixture.verizon) }
         for number in others { #expect(try await world.record(number)?.ocn == RegistryFixture.telnyx) }
@@ -66,13 +62,13 @@ struct CustomerProtectionTests {
         let id = try await world.order(own[1...] + others)
         let request = world.request(user)
         #expect(
-            try world.value(await ports.setLocks(of: world.acme, isLocked: true, request)).count(where: \.isDone) == 3
+            try await ports.setLocks(of: world.acme, isLocked: true, request).count(where: \.isDone) == 3
         )
         let locked = try await overview()
         #expect(locked.numberCount == 3 && locked.lockedCount == 3 && locked.ports.isEmpty)
         #expect(try await world.portOrder(id).numbers == others)
-        _ = try world.value(await ports.setLocks(of: world.acme, isLocked: false, world.request(user)))
-        _ = try world.value(await ports.setLocks(of: world.acme, isLocked: true, request))
+        _ = try await ports.setLocks(of: world.acme, isLocked: false, world.request(user))
+        _ = try await ports.setLocks(of: world.acme, isLocked: true, request)
         #expect(try await overview().lockedCount == 0)
     }
 
@@ -82,12 +78,12 @@ struct CustomerProtectionTests {
         world.fixture.clock.advance(seconds: CustomerWorld.notice * 86_400 - 30)
         let port = try #require(try await overview().ports.first)
         #expect(!port.canStop)
-        let results = try world.value(await stop(port.id))
+        let results = try await stop(port.id)
         #expect(results.count { if case .rejected(.portTooLate) = $0.outcome { true } else { false } } == 2)
         world.fixture.clock.advance(seconds: 60)
         #expect(try await overview().numberCount == 0)
         await world.fixture.registry.portOrders.workOnce()
-        #expect(refusal(await stop(port.id)) == .notFound)
+        #expect(await refusal { try await stop(port.id) } == .notFound)
     }
 
     @Test("A gaining carrier cannot block a stop with a burst of changes to its order")
@@ -96,9 +92,9 @@ struct CustomerProtectionTests {
         let dueAt = try await world.portOrder(id).dueAt
         for _ in 0..<RequestRing.maximumCount {
             let request = world.request(world.fixture.telnyxCaller)
-            _ = await world.fixture.registry.portOrders.change(id, .move(to: dueAt), request)
+            _ = try? await world.fixture.registry.portOrders.change(id, .move(to: dueAt), request)
         }
-        #expect(try world.value(await stop(nil)).count(where: \.isDone) == 2)
+        #expect(try await stop(nil).count(where: \.isDone) == 2)
         #expect(try await world.portOrder(id).state == .cancelled)
     }
 
@@ -114,9 +110,9 @@ struct CustomerProtectionTests {
         ]
         for caller in callers {
             let refusals = [
-                refusal(await ports.overview(of: world.acme, caller: caller)),
-                refusal(await ports.stopPorts(of: world.acme, portID: nil, world.request(caller))),
-                refusal(await ports.setLocks(of: world.acme, isLocked: true, world.request(caller))),
+                await refusal { try await ports.overview(of: world.acme, caller: caller) },
+                await refusal { try await ports.stopPorts(of: world.acme, portID: nil, world.request(caller)) },
+                await refusal { try await ports.setLocks(of: world.acme, isLocked: true, world.request(caller)) },
             ]
             #expect(refusals.allSatisfy { if case .denied? = $0 { true } else { false } }, "\(caller.role)")
         }
@@ -128,7 +124,10 @@ struct CustomerProtectionTests {
         _ = try await world.allocate(6, to: world.acme)
         #expect(try await overview().isComplete)
         _ = try await world.allocate(1, to: world.acme)
-        #expect(refusal(await ports.setLocks(of: world.acme, isLocked: true, world.request(user)))?.code == "field")
+        #expect(
+            await refusal { try await ports.setLocks(of: world.acme, isLocked: true, world.request(user)) }?.code
+                == "field"
+        )
         let partial = try await overview()
         #expect(!partial.isComplete && partial.numberCount == 6 && partial.lockedCount == 0)
     }

@@ -16,24 +16,11 @@ struct CustomerTests {
         RegistryFixture.request(id, caller ?? fixture.verizonCaller)
     }
 
-    private func done<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else {
-            Issue.record("not done: \(answer)")
-            throw Unexpected()
-        }
-        return value
-    }
-
-    private func refusal<Value>(_ answer: Answer<Value>) -> Numbering.Refusal? {
-        guard case .rejected(let refusal) = answer else { return nil }
-        return refusal
-    }
-
     private func add(_ name: String, _ reference: String? = nil, _ caller: Caller? = nil) async throws -> CustomerID {
         var draft = CustomerDraft()
         draft.name = name
         draft.reference = .some(reference)
-        return try done(await registry.customers.add(draft, request("add-\(name.filter(\.isLetter))", caller))).record
+        return try await registry.customers.add(draft, request("add-\(name.filter(\.isLetter))", caller)).record
             .id
     }
 
@@ -52,7 +39,7 @@ struct CustomerTests {
     private func list(_ caller: Caller, _ customer: String? = nil) async throws -> [TelephoneNumber] {
         var query = HoldingsQuery(limit: 100)
         query.customer = customer.map { CustomerName($0) }
-        return try done(await registry.numbers.list(query, caller: caller)).items.map(\.record.number)
+        return try await registry.numbers.list(query, caller: caller).items.map(\.record.number)
     }
 
     /// A logged-in user of the customer.
@@ -62,12 +49,12 @@ struct CustomerTests {
         draft.name = "Tom Roe"
         draft.role = .customer
         draft.customer = id
-        _ = try done(await registry.accounts.make(mail, draft, request("make-\(mail)")))
-        let code = try #require(try done(await registry.accounts.invite(mail, request("invite-\(mail)"))).code?.text)
+        _ = try await registry.accounts.make(mail, draft, request("make-\(mail)"))
+        let code = try #require(try await registry.accounts.invite(mail, request("invite-\(mail)")).code?.text)
         let password = "correct horse battery"
         let origin = RequestOrigin()
-        _ = try done(await registry.accounts.setPassword(of: .account(mail), code: code, to: password, from: origin))
-        return try done(await registry.sessions.logIn(.account(mail), password: password, from: origin)).caller
+        try await registry.accounts.setPassword(of: .account(mail), code: code, to: password, from: origin)
+        return try await registry.sessions.logIn(.account(mail), password: password, from: origin).caller
     }
 
     @Test("Customers are listed by name, found by text or reference, and removable once they have no numbers")
@@ -78,8 +65,8 @@ struct CustomerTests {
         #expect(try await add("Acme Inc.", "A-1077") == acme, "a repeated request")
         let caller = fixture.verizonCaller
         func found(_ text: String?, after: CustomerID? = nil, limit: Int = 10) async throws -> [CustomerID] {
-            let list = await registry.customers.list(containing: text, after: after, limit: limit, caller: caller)
-            return try done(list).items.map(\.record.id)
+            try await registry.customers.list(containing: text, after: after, limit: limit, caller: caller)
+                .items.map(\.record.id)
         }
         #expect(try await found(nil) == [acme, bakery, zoo])
         #expect(try await found(nil, limit: 2) == [acme, bakery])
@@ -89,18 +76,18 @@ struct CustomerTests {
         var draft = CustomerDraft()
         draft.name = "Other"
         draft.reference = "A-1077"
-        let taken = await registry.customers.add(draft, request("taken"))
-        guard case .field(let error)? = refusal(taken) else { throw Unexpected() }
+        let taken = await refusal { try await registry.customers.add(draft, request("taken")) }
+        guard case .field(let error)? = taken else { throw Unexpected() }
         #expect(error.field == "reference" && error.rule.contains(acme.description))
         let numbers = try await numbers(1, of: "A-1077", from: "+12122201000")
         let tom = try await person(acme, "tom@acme.example")
-        #expect(refusal(await registry.customers.remove(acme, request("too-early"))) == .hasNumbers)
+        #expect(await refusal { try await registry.customers.remove(acme, request("too-early")) } == .hasNumbers)
         let none = try NumberChanges(["customer": ""])
-        _ = try done(await registry.numbers.update(numbers[0], changes: none, request("none")))
-        _ = try done(await registry.customers.remove(acme, request("remove")))
+        _ = try await registry.numbers.update(numbers[0], changes: none, request("none"))
+        _ = try await registry.customers.remove(acme, request("remove"))
         #expect(try await found(nil) == [bakery, zoo])
         #expect(MailAddress("tom@acme.example").flatMap(registry.records.tables.account)?.record.isDisabled == true)
-        #expect(refusal(await registry.customers.show(acme, caller: caller)) == .notFound)
+        #expect(await refusal { try await registry.customers.show(acme, caller: caller) } == .notFound)
         #expect(tom.customer == acme)
     }
 
@@ -112,21 +99,18 @@ struct CustomerTests {
         #expect(try await list(fixture.verizonCaller, "A-1077") == ours)
         #expect(try await list(fixture.verizonCaller, acme.description) == ours)
         #expect(try await list(fixture.verizonCaller).count == 5)
-        let unknown = await registry.numbers.update(
-            ours[0],
-            changes: try NumberChanges(["customer": "nobody"]),
-            request("unknown")
-        )
-        guard case .field(let error)? = refusal(unknown) else { throw Unexpected() }
+        let nobody = try NumberChanges(["customer": "nobody"])
+        let unknown = await refusal { try await registry.numbers.update(ours[0], changes: nobody, request("unknown")) }
+        guard case .field(let error)? = unknown else { throw Unexpected() }
         #expect(error.field == "customer")
         var query = HoldingsQuery(limit: 10)
         query.customer = .id(acme)
         for caller in [fixture.telnyxCaller, fixture.administrator] {
             query.ocn = RegistryFixture.verizon
-            #expect(refusal(await registry.numbers.list(query, caller: caller)) != nil)
+            #expect(await refusal { try await registry.numbers.list(query, caller: caller) } != nil)
         }
-        let moved = await registry.ports.handOver(others[0], to: RegistryFixture.telnyx, request("move"))
-        #expect(try done(moved).record.customer == nil)
+        let moved = try await registry.ports.handOver(others[0], to: RegistryFixture.telnyx, request("move"))
+        #expect(moved.record.customer == nil)
     }
 
     @Test("An import links customers by ID or reference, and its other rows are imported without a customer")
@@ -140,7 +124,7 @@ struct CustomerTests {
                 changes: try NumberChanges(["customer": text])
             )
         }
-        let report = try done(await registry.orders.importNumbers(rows, request("import")))
+        let report = try await registry.orders.importNumbers(rows, request("import"))
         #expect(report.problems.map(\.line) == [4])
         #expect(try await list(fixture.verizonCaller, "A-1077").count == 3)
     }
@@ -153,26 +137,32 @@ struct CustomerTests {
         let tom = try await person(acme, "tom@acme.example")
         #expect(tom.role == .customer && tom.customer == acme)
         #expect(try await list(tom) == ours)
-        #expect(refusal(await registry.numbers.list(HoldingsQuery(limit: 10), caller: fixture.telnyxCaller)) == nil)
+        #expect(
+            await refusal { try await registry.numbers.list(HoldingsQuery(limit: 10), caller: fixture.telnyxCaller) }
+                == nil
+        )
         var query = HoldingsQuery(limit: 10)
         query.ocn = RegistryFixture.telnyx
-        #expect(refusal(await registry.numbers.list(query, caller: tom)) == .notHolder)
+        #expect(await refusal { try await registry.numbers.list(query, caller: tom) } == .notHolder)
         let name = try NumberChanges(["cnam": "ACME"])
         #expect(
-            try done(await registry.numbers.update(ours[0], changes: name, request("a", tom))).record.cnam == "ACME"
+            try await registry.numbers.update(ours[0], changes: name, request("a", tom)).record.cnam == "ACME"
         )
-        #expect(refusal(await registry.numbers.update(others[0], changes: name, request("b", tom))) == .notHolder)
-        #expect(try done(await registry.numbers.lock(ours[0], nil, request("c", tom))).record.locks == .subscriberPort)
-        #expect(refusal(await registry.numbers.lock(others[0], nil, request("d", tom))) == .notHolder)
-        #expect(refusal(await registry.numbers.history(of: others[0], caller: tom)) != nil)
-        #expect(try done(await registry.numbers.history(of: ours[0], caller: tom)).entries.count == 3)
-        #expect(refusal(await registry.customers.show(acme, caller: tom)) != nil)
-        #expect(refusal(registry.accounts.list(AccountQuery(limit: 9), caller: tom)) != nil)
+        #expect(
+            await refusal { try await registry.numbers.update(others[0], changes: name, request("b", tom)) }
+                == .notHolder
+        )
+        #expect(try await registry.numbers.lock(ours[0], nil, request("c", tom)).record.locks == .subscriberPort)
+        #expect(await refusal { try await registry.numbers.lock(others[0], nil, request("d", tom)) } == .notHolder)
+        #expect(await refusal { try await registry.numbers.history(of: others[0], caller: tom) } != nil)
+        #expect(try await registry.numbers.history(of: ours[0], caller: tom).entries.count == 3)
+        #expect(await refusal { try await registry.customers.show(acme, caller: tom) } != nil)
+        #expect(await refusal { try registry.accounts.list(AccountQuery(limit: 9), caller: tom) } != nil)
         // Once the number is reassigned, the customer can see neither the number nor its history.
         let none = try NumberChanges(["customer": ""])
-        _ = try done(await registry.numbers.update(ours[1], changes: none, request("none")))
+        _ = try await registry.numbers.update(ours[1], changes: none, request("none"))
         #expect(try await list(tom) == [ours[0], ours[2]])
-        #expect(refusal(await registry.numbers.history(of: ours[1], caller: tom)) != nil)
+        #expect(await refusal { try await registry.numbers.history(of: ours[1], caller: tom) } != nil)
     }
 
     @Test("A customer does not find its numbers by the carrier's tags")
@@ -180,12 +170,12 @@ struct CustomerTests {
         let acme = try await add("Acme Inc.", "A-1077")
         let ours = try await numbers(1, of: "A-1077", from: "+12122201000")
         let tagged = try NumberChanges(["tags": "badpayer", "cnam": "ACME"])
-        _ = try done(await registry.numbers.update(ours[0], changes: tagged, request("tag")))
+        _ = try await registry.numbers.update(ours[0], changes: tagged, request("tag"))
         let tom = try await person(acme, "tom@acme.example")
         for (text, count) in [("badpayer", 0), ("acme", 1)] {
             var query = HoldingsQuery(limit: 10)
             query.text = SearchText(text)
-            #expect(try done(await registry.numbers.list(query, caller: tom)).items.count == count, "\(text)")
+            #expect(try await registry.numbers.list(query, caller: tom).items.count == count, "\(text)")
         }
     }
 
@@ -194,9 +184,9 @@ struct CustomerTests {
         let acme = try await add("Acme Inc.", "A-1077")
         let ours = try await numbers(3, of: "A-1077", from: "+12122201000")
         let others = try await numbers(1, of: try await add("Zoo").description, from: "+12122202000")
-        _ = try done(await registry.numbers.lock(ours[2], nil, request("lock")))
+        _ = try await registry.numbers.lock(ours[2], nil, request("lock"))
         let tom = try await person(acme, "tom@acme.example")
-        let issued = try done(await registry.ports.setPIN(ofCustomer: acme, nil, request("pin", tom)))
+        let issued = try await registry.ports.setPIN(ofCustomer: acme, nil, request("pin", tom))
         let pin = try #require(issued.pin)
         #expect(issued.results.map(\.isDone) == [true, true, false])
         let told = fixture.outbox.entries.compactMap { entry -> Int? in
@@ -204,17 +194,17 @@ struct CustomerTests {
         }
         #expect(told == [2])
         for number in ours.prefix(2) {
-            let moved = await registry.ports.request(
+            let moved = try await registry.ports.request(
                 of: number,
                 to: nil,
                 pin: pin,
                 request("p\(number)", fixture.telnyxCaller)
             )
-            #expect(try done(moved).record.ocn == RegistryFixture.telnyx)
+            #expect(moved.record.ocn == RegistryFixture.telnyx)
         }
-        let foreign = await registry.ports.setPIN(ofCustomer: acme, others, request("foreign", tom))
-        #expect(try done(foreign).results.map(\.isDone) == [false])
-        let again = try done(await registry.ports.setPIN(ofCustomer: acme, [ours[2]], request("pin", tom)))
+        let foreign = try await registry.ports.setPIN(ofCustomer: acme, others, request("foreign", tom))
+        #expect(foreign.results.map(\.isDone) == [false])
+        let again = try await registry.ports.setPIN(ofCustomer: acme, [ours[2]], request("pin", tom))
         #expect(again.pin == nil, "locked, and asked for before")
     }
 
@@ -222,12 +212,14 @@ struct CustomerTests {
     func guessing() async throws {
         let acme = try await add("Acme Inc.", "A-1077")
         let ours = try await numbers(24, of: "A-1077", from: "+12122201000")
-        _ = try done(await registry.ports.setPIN(ofCustomer: acme, nil, request("pin")))
+        _ = try await registry.ports.setPIN(ofCustomer: acme, nil, request("pin"))
         let wrong = try PINText("7Q4M-K2XD-9F3T")
         var wrongOnes = 0
         for number in ours {
             let request = request("guess-\(number)", fixture.telnyxCaller)
-            if case .wrongPIN? = refusal(await registry.ports.request(of: number, to: nil, pin: wrong, request)) {
+            if case .wrongPIN? = await refusal(of: {
+                try await registry.ports.request(of: number, to: nil, pin: wrong, request)
+            }) {
                 wrongOnes += 1
             }
         }

@@ -26,10 +26,7 @@ struct DeactivationTests {
             var draft = OCNDraft()
             draft.isActive = isActive
             let request = RegistryFixture.request(id, fixture.administrator)
-            guard
-                case .done(let entry, _) = await fixture.registry.ocns.put(RegistryFixture.verizon, draft, request)
-            else { throw Unexpected() }
-            return entry.record
+            return try await fixture.registry.ocns.put(RegistryFixture.verizon, draft, request).record
         }
 
         /// Retries with the same request ID until the deactivation is waiting only for these nodes.
@@ -42,10 +39,10 @@ struct DeactivationTests {
             try await poll { try await deactivate().deactivation == nil }
         }
 
-        func allocate(_ number: TelephoneNumber, at registry: Registry, id: String) async
-            -> Answer<Versioned<NumberRecord>>
+        func allocate(_ number: TelephoneNumber, at registry: Registry, id: String) async throws
+            -> Versioned<NumberRecord>
         {
-            await registry.numbers.allocate(
+            try await registry.numbers.allocate(
                 number,
                 to: nil,
                 changes: .none,
@@ -60,9 +57,11 @@ struct DeactivationTests {
         let record = try await cluster.deactivate()
         #expect(!record.isActive)
         #expect(record.deactivation == nil)
-        guard case .rejected(.ocnInactive) = await cluster.allocate(number, at: cluster.second.registry, id: "a") else {
-            throw Unexpected()
-        }
+        guard
+            case .ocnInactive? = await refusal(of: {
+                try await cluster.allocate(number, at: cluster.second.registry, id: "a")
+            })
+        else { throw Unexpected() }
     }
 
     @Test("A deactivation stays pending while a node has not seen it and could still allocate")
@@ -70,15 +69,19 @@ struct DeactivationTests {
         let cluster = try await Cluster()
         cluster.second.registers.fallBehind()
         try await cluster.deactivation(waitsFor: [2])
-        guard case .rejected(.ocnInactive) = await cluster.allocate(other, at: cluster.fixture.registry, id: "here")
+        guard
+            case .ocnInactive? = await refusal(of: {
+                try await cluster.allocate(other, at: cluster.fixture.registry, id: "here")
+            })
         else { throw Unexpected() }
-        guard case .done = await cluster.allocate(number, at: cluster.second.registry, id: "there") else {
-            throw Unexpected()
-        }
+        _ = try await cluster.allocate(number, at: cluster.second.registry, id: "there")
         #expect(try await cluster.deactivate().deactivation != nil)
         cluster.second.registers.catchUp()
         try await cluster.waitUntilDeactivated()
-        guard case .rejected(.ocnInactive) = await cluster.allocate(other, at: cluster.second.registry, id: "late")
+        guard
+            case .ocnInactive? = await refusal(of: {
+                try await cluster.allocate(other, at: cluster.second.registry, id: "late")
+            })
         else { throw Unexpected() }
     }
 
@@ -91,7 +94,8 @@ struct DeactivationTests {
         await cluster.fixture.registers.arrival(key)
         try await cluster.deactivation(waitsFor: [2])
         cluster.fixture.registers.resume(key)
-        guard case .done(let entry, false) = await answer else { throw Unexpected() }
+        let entry = try await answer
+        #expect(!entry.isReplay)
         #expect(entry.record.ocn == RegistryFixture.verizon)
         try await cluster.waitUntilDeactivated()
     }
@@ -102,33 +106,33 @@ struct DeactivationTests {
         let fixture = cluster.fixture
         let registry = fixture.registry
         func request(_ id: String, _ caller: Caller) -> RegistryRequest { RegistryFixture.request(id, caller) }
-        _ = await registry.numbers.allocate(number, to: nil, changes: .none, request("take", fixture.telnyxCaller))
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, request("take", fixture.telnyxCaller))
         // Replacing a valid PIN triggers the hold period.
-        _ = await registry.ports.setPIN(of: number, chosen: nil, request("pin-1", fixture.telnyxCaller))
-        let pin = await registry.ports.setPIN(of: number, chosen: nil, request("pin-2", fixture.telnyxCaller))
-        guard case .done(let issued, _) = pin,
-            case .done(let pending, _) = await registry.ports.request(
-                of: number,
-                to: nil,
-                pin: issued.pin,
-                request("port", fixture.verizonCaller)
-            )
-        else { throw Unexpected() }
+        _ = try await registry.ports.setPIN(of: number, chosen: nil, request("pin-1", fixture.telnyxCaller))
+        let issued = try await registry.ports.setPIN(of: number, chosen: nil, request("pin-2", fixture.telnyxCaller))
+        let pending = try await registry.ports.request(
+            of: number,
+            to: nil,
+            pin: issued.pin,
+            request("port", fixture.verizonCaller)
+        )
         #expect(pending.record.portState == .cooling && pending.record.port?.gaining == RegistryFixture.verizon)
         // A node that learns of the deactivation late cannot keep the port alive.
         cluster.second.registers.fallBehind()
         try await cluster.deactivation(waitsFor: [2])
-        let restored = await registry.ports.move(of: number, .restore, request("again", fixture.administrator))
-        guard case .rejected(.ocnInactive) = restored else { throw Unexpected() }
+        let restored = await refusal {
+            try await registry.ports.move(of: number, .restore, request("again", fixture.administrator))
+        }
+        guard case .ocnInactive? = restored else { throw Unexpected() }
         fixture.clock.advance(days: 2)
         await registry.ports.completeDue()
         await cluster.second.registry.ports.completeDue()
         cluster.second.registers.catchUp()
         try await cluster.waitUntilDeactivated()
         await cluster.second.registry.ports.completeDue()
-        guard
-            case .done(.held(let entry), _) = await registry.numbers.show(number, caller: fixture.administrator)
-        else { throw Unexpected() }
+        guard case .held(let entry) = try await registry.numbers.show(number, caller: fixture.administrator) else {
+            throw Unexpected()
+        }
         #expect(entry.record.ocn == RegistryFixture.telnyx)
         #expect(entry.record.portState == .cancelled && entry.record.port?.cause == .gainingCarrierInactive)
     }
@@ -164,9 +168,7 @@ struct DeactivationTests {
         #expect(record.isActive)
         #expect(record.deactivation == nil)
         cluster.second.registers.catchUp()
-        guard case .done = await cluster.allocate(number, at: cluster.fixture.registry, id: "a") else {
-            throw Unexpected()
-        }
+        _ = try await cluster.allocate(number, at: cluster.fixture.registry, id: "a")
     }
 
     @Test("An inactive OCN cannot gain numbers, but its numbers can still leave")
@@ -174,32 +176,24 @@ struct DeactivationTests {
         let cluster = try await Cluster()
         let registry = cluster.fixture.registry
         let caller = cluster.fixture.verizonCaller
-        _ = await cluster.allocate(number, at: registry, id: "a")
-        _ = await cluster.allocate(other, at: registry, id: "b")
-        guard case .done = await registry.numbers.release(other, RegistryFixture.request("c", caller)) else {
-            throw Unexpected()
-        }
+        _ = try await cluster.allocate(number, at: registry, id: "a")
+        _ = try await cluster.allocate(other, at: registry, id: "b")
+        _ = try await registry.numbers.release(other, RegistryFixture.request("c", caller))
         try await cluster.waitUntilDeactivated()
         let free = RegistryFixture.number("+12122200125")
         guard
-            case .rejected(.ocnInactive) = await registry.numbers.reserve(
-                free,
-                for: nil,
-                RegistryFixture.request("d", caller)
-            ),
-            case .rejected(.ocnInactive) = await registry.numbers.setAdministrative(
-                free,
-                for: nil,
-                RegistryFixture.request("e", caller)
-            ),
-            case .rejected(.ocnInactive) = await registry.numbers.reclaim(
-                other,
-                for: nil,
-                RegistryFixture.request("f", caller)
-            ),
-            case .done = await registry.numbers.suspend(number, RegistryFixture.request("g", caller)),
-            case .done = await registry.numbers.release(number, RegistryFixture.request("h", caller))
+            case .ocnInactive? = await refusal(of: {
+                try await registry.numbers.reserve(free, for: nil, RegistryFixture.request("d", caller))
+            }),
+            case .ocnInactive? = await refusal(of: {
+                try await registry.numbers.setAdministrative(free, for: nil, RegistryFixture.request("e", caller))
+            }),
+            case .ocnInactive? = await refusal(of: {
+                try await registry.numbers.reclaim(other, for: nil, RegistryFixture.request("f", caller))
+            })
         else { throw Unexpected() }
+        _ = try await registry.numbers.suspend(number, RegistryFixture.request("g", caller))
+        _ = try await registry.numbers.release(number, RegistryFixture.request("h", caller))
     }
 
     @Test("No number is allocated from a transferred block until every node knows about the transfer")
@@ -208,32 +202,30 @@ struct DeactivationTests {
         let registry = cluster.fixture.registry
         let prefix = RegistryFixture.block("1212220-0")
         let root = cluster.fixture.administrator
-        _ = await cluster.allocate(other, at: registry, id: "before")
+        _ = try await cluster.allocate(other, at: registry, id: "before")
         cluster.second.registers.fallBehind()
-        let grant = await registry.blocks.change(
+        let changing = try await registry.blocks.change(
             prefix,
             .grant(RegistryFixture.telnyx),
             RegistryFixture.request("grant", root)
         )
-        guard case .done(let changing, _) = grant else { throw Unexpected() }
         #expect(changing.block.record.deactivation != nil)
         let telnyx = RegistryFixture.request("mine", cluster.fixture.telnyxCaller)
-        guard case .rejected(.blockChanging) = await registry.numbers.allocate(number, to: nil, changes: .none, telnyx)
-        else {
-            throw Unexpected()
-        }
+        guard
+            case .blockChanging? = await refusal(of: {
+                try await registry.numbers.allocate(number, to: nil, changes: .none, telnyx)
+            })
+        else { throw Unexpected() }
         // The lagging node still allocates it to another carrier, so the response for the block must list it.
-        guard case .done = await cluster.allocate(number, at: cluster.second.registry, id: "late") else {
-            throw Unexpected()
-        }
+        _ = try await cluster.allocate(number, at: cluster.second.registry, id: "late")
         cluster.second.registers.catchUp()
         try await poll {
-            let again = await registry.blocks.change(
+            let granted = try await registry.blocks.change(
                 prefix,
                 .grant(RegistryFixture.telnyx),
                 RegistryFixture.request("grant", root)
             )
-            guard case .done(let granted, true) = again else { throw Unexpected() }
+            #expect(granted.isReplay)
             guard granted.block.record.deactivation == nil else { return false }
             #expect(granted.contaminated == [number, other])
             return true

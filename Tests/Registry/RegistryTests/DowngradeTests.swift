@@ -16,12 +16,12 @@ struct DowngradeTests {
 
         let number = RegistryFixture.number("+12122200123")
         let changes = try NumberChanges(["cnam": "JANE DOE"])
-        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: changes, request("take"))
-        _ = await registry.numbers.release(number, request("release"))
-        _ = await registry.erasures.erase(number, request("erase"))
-        _ = await registry.policies.set(["porting.pinDays": "3"], request("policy"))
+        _ = try await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: changes, request("take"))
+        _ = try await registry.numbers.release(number, request("release"))
+        _ = try await registry.erasures.erase(number, request("erase"))
+        _ = try await registry.policies.set(["porting.pinDays": "3"], request("policy"))
         let scope = MergerScope(source: RegistryFixture.verizon, target: RegistryFixture.telnyx)
-        _ = await registry.mergers.start(scope, request("merger"))
+        _ = try await registry.mergers.start(scope, request("merger"))
         let features = await registry.nodes.featuresInUse()
         #expect(features.level == .third)
         #expect(features.names == ["the policy", "carrier mergers", "erasure"])
@@ -32,11 +32,10 @@ struct DowngradeTests {
         let core = try await RegistryFixture()
         let registry = core.registry
         let draft = APIKeyDraft(name: "Routes", role: .carrier, ocn: RegistryFixture.verizon, scopes: [.readRoutes])
-        let answer = await registry.apiKeys.make(draft, RegistryFixture.request("make", core.administrator))
-        guard case .done(let made, _) = answer else { throw Unexpected() }
+        let made = try await registry.apiKeys.make(draft, RegistryFixture.request("make", core.administrator))
         let before = await registry.nodes.featuresInUse()
         #expect(before.level == .third && before.names == ["API keys with newer scopes"])
-        _ = await registry.apiKeys.revoke(made.key.record.id, RegistryFixture.request("revoke", core.administrator))
+        _ = try await registry.apiKeys.revoke(made.key.record.id, RegistryFixture.request("revoke", core.administrator))
         let after = await registry.nodes.featuresInUse()
         #expect(after.level == .second && after.names.isEmpty)
     }
@@ -51,7 +50,7 @@ struct DowngradeTests {
         let other = NodeFile(policy: ["porting.silence": "approves"], settings: ["backup.keep": "3"])
         #expect(other.lacking(lines) == ["porting.silence: refuses"])
         #expect(old.lacking(lines).isEmpty)
-        _ = await core.registry.policies.set([:], RegistryFixture.request("policy", core.administrator))
+        _ = try await core.registry.policies.set([:], RegistryFixture.request("policy", core.administrator))
         #expect(core.registry.nodes.settings(of: NodeID(1)) == ["backup.keep: 7"])
     }
 }

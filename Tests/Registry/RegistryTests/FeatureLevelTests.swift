@@ -38,22 +38,19 @@ struct FeatureLevelTests {
 
     private let refused = Refusal.upgradeNeeded(nodes: [1])
 
-    private func refusal(_ answer: Answer<some Any>) -> Refusal? {
-        guard case .rejected(let refusal) = answer else { return nil }
-        return refusal
-    }
-
     private func request(_ id: String) -> RegistryRequest { RegistryFixture.request(id, core.administrator) }
 
-    private func makeKey(_ id: String, scopes: [Numbering.Operation]?) async -> Answer<NewAPIKey> {
+    private func makeKey(_ id: String, scopes: [Numbering.Operation]?) async throws -> NewAPIKey {
         let draft = APIKeyDraft(name: id, role: .carrier, ocn: RegistryFixture.verizon, scopes: scopes)
-        return await registry.apiKeys.make(draft, request(id))
+        return try await registry.apiKeys.make(draft, request(id))
     }
 
     private func addCustomer(_ id: String) async -> Refusal? {
         var draft = CustomerDraft()
         draft.name = id
-        return refusal(await registry.customers.add(draft, RegistryFixture.request(id, core.verizonCaller)))
+        return await refusal {
+            try await registry.customers.add(draft, RegistryFixture.request(id, core.verizonCaller))
+        }
     }
 
     @Test(
@@ -62,8 +59,8 @@ struct FeatureLevelTests {
     )
     func pinCost(level: FeatureLevel, logRounds: Int) async throws {
         peers.connect(level)
-        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("new"))
-        _ = try await registry.ports.setPIN(of: number, chosen: nil, request("pin")).done()
+        _ = try await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("new"))
+        _ = try await registry.ports.setPIN(of: number, chosen: nil, request("pin"))
         let content = try #require(core.registers.local(RegisterKeys.key(number))).version.content
         #expect(String(decoding: content, as: UTF8.self).contains("$scrypt$ln=\(logRounds),"))
     }
@@ -72,19 +69,18 @@ struct FeatureLevelTests {
     func customFields() async {
         let add = ChangeCatalog.Change.add(CustomField(name: "site", kind: .text, handling: FieldHandling(.audited)))
         peers.connect(.fourth)
-        #expect(refusal(await registry.records.customFields.change(add, request("early"))) == refused)
+        #expect(await refusal { try await registry.records.customFields.change(add, request("early")) } == refused)
         peers.connect(.current)
-        #expect(refusal(await registry.records.customFields.change(add, request("late"))) == nil)
+        #expect(await refusal { try await registry.records.customFields.change(add, request("late")) } == nil)
         #expect(await registry.nodes.featuresInUse().names == ["custom fields"])
     }
 
     @Test("The change feed's cursors keep the released format while a member can read no other")
     func cursors() async throws {
-        for id in ["one", "two"] { _ = await makeKey(id, scopes: nil) }
+        for id in ["one", "two"] { _ = try await makeKey(id, scopes: nil) }
         for (level, isExtended) in [(FeatureLevel.second, false), (.current, true)] {
             peers.connect(level)
-            let answer = await registry.changes.list(from: .beginning, limit: 1, caller: core.administrator)
-            guard case .done(let page, _) = answer else { return #expect(Bool(false), "The feed was not listed.") }
+            let page = try await registry.changes.list(from: .beginning, limit: 1, caller: core.administrator)
             #expect(page.hasMore && page.next.description.contains("~") == isExtended)
         }
     }
@@ -95,106 +91,114 @@ struct FeatureLevelTests {
             "country": "GB", "code": "44", "timeZone": "Europe/London", "numbers": ["prefix": "2", "digits": "10"],
         ]
         peers.connect(.third)
-        #expect(refusal(await registry.countries.put(plan, request("early"))) == refused)
+        #expect(await refusal { try await registry.countries.put(plan, request("early")) } == refused)
         #expect(registry.countries.all.count == 1)
         #expect(await registry.nodes.featuresInUse().names.isEmpty)
         peers.connect(.fourth)
-        #expect(refusal(await registry.countries.put(plan, request("late"))) == nil)
+        #expect(await refusal { try await registry.countries.put(plan, request("late")) } == nil)
         let features = await registry.nodes.featuresInUse()
         #expect(features.level == .fourth && features.names == ["numbering plans"])
     }
 
     @Test("A legal hold is refused until the member can read it")
-    func holds() async {
-        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
+    func holds() async throws {
+        _ = try await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
         peers.connect(.fourth)
-        #expect(refusal(await registry.numbers.lock(number, .legalHold, request("early"))) == refused)
+        #expect(await refusal { try await registry.numbers.lock(number, .legalHold, request("early")) } == refused)
         peers.connect(.fifth)
-        #expect(refusal(await registry.numbers.lock(number, .legalHold, request("late"))) == nil)
+        #expect(await refusal { try await registry.numbers.lock(number, .legalHold, request("late")) } == nil)
         #expect(await registry.nodes.featuresInUse().level == .fifth)
     }
 
     @Test("Remarks wait for the older member, and a port from its time never has Port now")
     func portSteps() async throws {
-        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
+        _ = try await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
         peers.connect(.fifth)
-        _ = try await registry.ports.request(of: number, to: RegistryFixture.telnyx, pin: nil, request("port")).done()
-        #expect(refusal(await registry.ports.amend(portOf: number, .remark("Ready?"), request("early"))) == refused)
+        _ = try await registry.ports.request(of: number, to: RegistryFixture.telnyx, pin: nil, request("port"))
+        #expect(
+            await refusal { try await registry.ports.amend(portOf: number, .remark("Ready?"), request("early")) }
+                == refused
+        )
         peers.connect(.sixth)
         let later = AmendPort.Step.move(to: core.clock.now.adding(days: 12))
-        let port = try await registry.ports.amend(portOf: number, later, request("late")).done().record.port
+        let port = try await registry.ports.amend(portOf: number, later, request("late")).record.port
         #expect(port?.isOpen == true && port?.portNowFrom == nil)
     }
 
     @Test("Each feature is refused until the member reaches its level, and ordinary work goes on")
     func levels() async throws {
         peers.connect(.first)
-        let allocation = await registry.numbers.allocate(
-            number,
-            to: RegistryFixture.verizon,
-            changes: .none,
-            request("a")
-        )
-        #expect(refusal(allocation) == nil)
+        _ = try await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
         #expect(await addCustomer("one") == refused)
-        #expect(refusal(await makeKey("hooks", scopes: [.manageHooks])) == refused)
+        #expect(await refusal { try await makeKey("hooks", scopes: [.manageHooks]) } == refused)
         let auditor = APIKeyDraft(name: "Auditor", role: .auditor, ocn: nil)
-        #expect(refusal(await registry.apiKeys.make(auditor, request("auditor"))) == refused)
+        #expect(await refusal { try await registry.apiKeys.make(auditor, request("auditor")) } == refused)
         peers.connect(.second)
         #expect(await addCustomer("one") == nil)
-        #expect(refusal(await makeKey("routes", scopes: [.readRoutes])) == refused)
-        #expect(refusal(await registry.erasures.erase(number, request("erase"))) == refused)
-        #expect(refusal(await registry.policies.set([:], request("policy"))) == refused)
+        #expect(await refusal { try await makeKey("routes", scopes: [.readRoutes]) } == refused)
+        #expect(await refusal { try await registry.erasures.erase(number, request("erase")) } == refused)
+        #expect(await refusal { try await registry.policies.set([:], request("policy")) } == refused)
         let scope = MergerScope(source: RegistryFixture.verizon, target: RegistryFixture.telnyx)
-        #expect(refusal(await registry.mergers.start(scope, request("merger"))) == refused)
+        #expect(await refusal { try await registry.mergers.start(scope, request("merger")) } == refused)
         #expect(
-            refusal(await registry.portReversals.request(.number(number), cause: .other, request("back"))) == refused
+            await refusal { try await registry.portReversals.request(.number(number), cause: .other, request("back")) }
+                == refused
         )
         peers.connect(.third)
-        #expect(refusal(await makeKey("routes", scopes: [.readRoutes])) == nil)
-        #expect(refusal(await registry.erasures.erase(number, request("erase"))) == nil)
-        #expect(refusal(await registry.mergers.start(scope, request("merger"))) != refused)
+        #expect(await refusal { try await makeKey("routes", scopes: [.readRoutes]) } == nil)
+        #expect(await refusal { try await registry.erasures.erase(number, request("erase")) } == nil)
+        #expect(await refusal { try await registry.mergers.start(scope, request("merger")) } != refused)
         #expect(Numbering.Operation.allCases.filter { $0.featureLevel > .third } == [.resolveFork])
     }
 
     @Test("Remarks on a single port wait for the fourth level, because an older member wouldn't erase them")
-    func remarks() async {
+    func remarks() async throws {
         peers.connect(.third)
-        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
+        _ = try await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
         let ask = RegistryFixture.request("ask", core.telnyxCaller)
-        #expect(refusal(await registry.ports.request(of: number, to: nil, pin: nil, ask)) == nil)
+        #expect(await refusal { try await registry.ports.request(of: number, to: nil, pin: nil, ask) } == nil)
         let reject = RegistryFixture.request("reject", core.verizonCaller)
-        let early = await registry.ports.move(of: number, .reject(.notAuthorised), remarks: "Call us", reject)
-        #expect(refusal(early) == refused)
+        let early = await refusal {
+            try await registry.ports.move(of: number, .reject(.notAuthorised), remarks: "Call us", reject)
+        }
+        #expect(early == refused)
         peers.connect(.fourth)
-        let late = await registry.ports.move(of: number, .reject(.notAuthorised), remarks: "Call us", reject)
-        #expect(refusal(late) == nil)
+        let late = await refusal {
+            try await registry.ports.move(of: number, .reject(.notAuthorised), remarks: "Call us", reject)
+        }
+        #expect(late == nil)
     }
 
     @Test("Routing waits for the fourth level, and keeps older members out while its port is pending")
     func routing() async throws {
         peers.connect(.third)
-        _ = await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
+        _ = try await registry.numbers.allocate(number, to: RegistryFixture.verizon, changes: .none, request("a"))
         let routing = try PortRouting.Changes(routingNumber: "+12127390000")
         let ask = RegistryFixture.request("ask", core.telnyxCaller)
         var draft = PortOrderDraft(numbers: [number], dueAt: core.clock.now.adding(days: 14))
         draft.routing.common = routing
-        #expect(refusal(await registry.portOrders.check(draft, ask)) == refused)
-        #expect(refusal(await registry.ports.request(of: number, to: nil, pin: nil, routing: routing, ask)) == refused)
+        #expect(await refusal { try await registry.portOrders.check(draft, ask) } == refused)
+        #expect(
+            await refusal { try await registry.ports.request(of: number, to: nil, pin: nil, routing: routing, ask) }
+                == refused
+        )
         peers.connect(.fourth)
-        #expect(refusal(await registry.ports.request(of: number, to: nil, pin: nil, routing: routing, ask)) == nil)
+        #expect(
+            await refusal { try await registry.ports.request(of: number, to: nil, pin: nil, routing: routing, ask) }
+                == nil
+        )
         #expect(await registry.nodes.featuresInUse().names == ["ports with routing"])
-        _ = await registry.ports.move(of: number, .cancel, request("cancel"))
+        _ = try await registry.ports.move(of: number, .cancel, request("cancel"))
         #expect(await registry.nodes.featuresInUse().level == .second)
         peers.connect(.third)
         #expect(registry.records.upgradeNeeded(for: .fourth) == refused)
-        #expect(refusal(await registry.ports.move(of: number, .restore, request("restore"))) == refused)
+        #expect(await refusal { try await registry.ports.move(of: number, .restore, request("restore")) } == refused)
     }
 
     @Test("A key with default scopes gets those that every member can read, and none counts as withheld")
     func defaultScopes() async throws {
         peers.connect(.first)
-        guard case .done(let made, _) = await makeKey("plain", scopes: nil) else { throw refused }
+        let made = try await makeKey("plain", scopes: nil)
         #expect(made.key.record.scopes.contains(.allocateNumber) && !made.key.record.scopes.contains(.manageHooks))
         #expect(made.key.record.withheldScopes.isEmpty)
     }
@@ -216,10 +220,10 @@ struct FeatureLevelTests {
     @Test("After a downgrade, a key that the member can't read can still be revoked")
     func downgrade() async throws {
         peers.connect(.current)
-        guard case .done(let made, _) = await makeKey("routes", scopes: [.readRoutes]) else { throw refused }
+        let made = try await makeKey("routes", scopes: [.readRoutes])
         peers.connect(.second)
         #expect(registry.records.upgradeNeeded(for: .third) == refused)
-        #expect(refusal(await makeKey("more", scopes: [.readRoutes])) == refused)
-        #expect(refusal(await registry.apiKeys.revoke(made.key.record.id, request("revoke"))) == nil)
+        #expect(await refusal { try await makeKey("more", scopes: [.readRoutes]) } == refused)
+        #expect(await refusal { try await registry.apiKeys.revoke(made.key.record.id, request("revoke")) } == nil)
     }
 }

@@ -31,11 +31,11 @@ struct HandoverTests {
         var (draft, carrier) = (CustomerDraft(), OCNDraft())
         (draft.name, draft.reference, carrier.company) = ("SECRET name", "SECRET-1", "Guest")
         let request = RegistryFixture.request("add", cluster.fixture.verizonCaller)
-        customer = try await cluster.alpha.registry.customers.add(draft, request).done().record.id
-        _ = try await alpha.registry.ocns.put(guest, carrier, alpha.request).done()
+        customer = try await cluster.alpha.registry.customers.add(draft, request).record.id
+        _ = try await alpha.registry.ocns.put(guest, carrier, alpha.request)
         await cluster.fixture.setDefaultLRNs()
         let changes = try NumberChanges(anywhere: ["notes": "SECRET note", "customer": "\(customer)"])
-        _ = try await alpha.registry.numbers.allocate(number, to: seller, changes: changes, staff(seller)).done()
+        _ = try await alpha.registry.numbers.allocate(number, to: seller, changes: changes, staff(seller))
     }
 
     private func staff(_ ocn: OCN) -> RegistryRequest {
@@ -64,7 +64,7 @@ struct HandoverTests {
         let merger = try await company.registry.mergers.start(
             MergerScope(source: seller, target: target),
             company.request
-        ).done()
+        )
         await company.registry.mergers.workOnce()
         await work()
         return merger.record
@@ -72,7 +72,6 @@ struct HandoverTests {
 
     private func give(_ carriers: [OCN], to name: String) async throws {
         _ = try await alpha.registry.companies.update(MemberCompany(name: name, carriers: carriers), alpha.request)
-            .done()
     }
 
     @Test(
@@ -121,9 +120,9 @@ struct HandoverTests {
     private func split(to target: OCN) async throws -> CustomerID {
         let changes = try NumberChanges(anywhere: ["customer": "\(customer)"])
         let other = RegistryFixture.number("+12122202000")
-        _ = try await alpha.registry.numbers.allocate(other, to: seller, changes: changes, staff(seller)).done()
+        _ = try await alpha.registry.numbers.allocate(other, to: seller, changes: changes, staff(seller))
         let part = MergerScope(source: seller, target: target, blocks: [RegistryFixture.block("1212220-2")])
-        _ = try await alpha.registry.mergers.start(part, alpha.request).done()
+        _ = try await alpha.registry.mergers.start(part, alpha.request)
         await alpha.registry.mergers.workOnce()
         await work()
         return part.successor(of: customer)
@@ -139,14 +138,14 @@ struct HandoverTests {
         let edits = [(alpha, customer, sellers), (editor, successor, buyers)]
         for (company, id, draft) in isSellerLater ? edits.reversed() : edits {
             cluster.fixture.clock.advance(seconds: 60)
-            _ = try await company.registry.customers.change(id, draft, staff(id.ocn)).done()
+            _ = try await company.registry.customers.change(id, draft, staff(id.ocn))
         }
         return successor
     }
 
     @discardableResult
     private func expectBothEdits(of id: CustomerID, at node: Registry) async throws -> Versioned<CustomerRecord> {
-        let merged = try await node.customers.show(id, caller: staff(id.ocn).caller).done()
+        let merged = try await node.customers.show(id, caller: staff(id.ocn).caller)
         #expect(merged.record.name == "SECRET renamed" && merged.record.reference == "SECRET-2")
         return merged
     }
@@ -160,7 +159,7 @@ struct HandoverTests {
 
         var buyers = CustomerDraft()
         buyers.reference = "SECRET-1"
-        _ = try await beta.registry.customers.change(successor, buyers, staff(buyer)).done()
+        _ = try await beta.registry.customers.change(successor, buyers, staff(buyer))
         await work()
         #expect(beta.registers.local(RegisterKeys.key(successor))?.version.number == merged.version + 1)
     }
@@ -174,7 +173,7 @@ struct HandoverTests {
         try await give([guest], to: "gamma")
         await work()
         let node = gamma.registry.customers
-        #expect(try await node.show(successor, caller: staff(guest).caller).done().record.name == "SECRET renamed")
+        #expect(try await node.show(successor, caller: staff(guest).caller).record.name == "SECRET renamed")
         #expect(stored.contains { String(decoding: $0.content, as: UTF8.self).contains("SECRET-2") })
     }
 
@@ -183,15 +182,15 @@ struct HandoverTests {
         let successor = try await splitAndEdit(to: buyer, at: beta)
         try await give([guest], to: "gamma")
         let mergers = gamma.registry.mergers
-        _ = try await mergers.start(MergerScope(source: seller, target: buyer), gamma.request).done()
+        _ = try await mergers.start(MergerScope(source: seller, target: buyer), gamma.request)
         await mergers.workOnce()
         let onward = MergerScope(source: buyer, target: guest)
         for company in [alpha, beta] {
-            let answer = try await mergers.start(onward, gamma.request)
+            let answer = await Answer.of { try await mergers.start(onward, gamma.request) }
             #expect("\(answer)".contains("has been handed over"))
             await company.registry.runDueWork()
         }
-        _ = try await mergers.start(onward, gamma.request).done()
+        _ = try await mergers.start(onward, gamma.request)
         await mergers.workOnce()
         await work()
         try await expectBothEdits(of: onward.successor(of: successor), at: gamma.registry)
@@ -203,17 +202,20 @@ struct HandoverTests {
         alpha.registers.forget(RegisterKeys.key(successor), version: 1)
         try await merge(into: buyer, at: gamma)
         let onward = MergerScope(source: buyer, target: guest)
-        #expect(try await gamma.registry.mergers.start(onward, gamma.request).refusal == nil)
+        let request = try gamma.request
+        #expect(await refusal { try await gamma.registry.mergers.start(onward, request) } == nil)
     }
 
     @Test("However late a history arrives, no onward merger erases it, and the buyer gets its edits back")
     func lateHistory() async throws {
         let successor = try await splitAndEdit(to: buyer, at: beta)
-        _ = try await gamma.registry.mergers.start(MergerScope(source: seller, target: buyer), gamma.request).done()
+        _ = try await gamma.registry.mergers.start(MergerScope(source: seller, target: buyer), gamma.request)
         await gamma.registry.mergers.workOnce()
         await alpha.registry.runDueWork()
         beta.registers.interceptHistory { $0 != RegisterKeys.key(successor) }
-        let onward = try await beta.registry.mergers.start(MergerScope(source: buyer, target: guest), beta.request)
+        let onward = await Answer.of {
+            try await beta.registry.mergers.start(MergerScope(source: buyer, target: guest), beta.request)
+        }
         #expect("\(onward)".contains("has been handed over"))
         for _ in 0..<5 { await beta.registry.runDueWork() }
         beta.registers.interceptHistory { _ in true }
@@ -226,7 +228,7 @@ struct HandoverTests {
         try await give([seller, guest], to: "alpha")
         let successor = try await splitAndEdit(to: guest, at: alpha)
         alpha.registers.interceptHistory { RegisterKeys.kind(of: $0) != .customer }
-        _ = try await alpha.registry.mergers.start(MergerScope(source: seller, target: guest), alpha.request).done()
+        _ = try await alpha.registry.mergers.start(MergerScope(source: seller, target: guest), alpha.request)
         await alpha.registry.mergers.workOnce()
         alpha.registers.interceptHistory { _ in true }
         cluster.fixture.clock.advance(seconds: 600)
@@ -237,24 +239,25 @@ struct HandoverTests {
     @Test("A buyer without a key keeps its edits of a customer that the seller hasn't changed", arguments: 0..<2)
     func editedOnlyByBuyer(node: Int) async throws {
         let successor = try await split(to: guest)
-        _ = try await alpha.registry.customers.change(successor, CustomerDraft(name: "Own"), staff(guest)).done()
+        _ = try await alpha.registry.customers.change(successor, CustomerDraft(name: "Own"), staff(guest))
         try await merge(into: guest, at: cluster.companies[node])
         #expect(
-            try await gamma.registry.customers.show(successor, caller: staff(guest).caller).done().record.name == "Own"
+            try await gamma.registry.customers.show(successor, caller: staff(guest).caller).record.name == "Own"
         )
     }
 
     @Test("A buyer that declares the seller's key lost and edits the customer can be merged onward")
     func sellersKeyLost() async throws {
         let successor = try await splitAndEdit(to: buyer, at: beta)
-        _ = try await gamma.registry.mergers.start(MergerScope(source: seller, target: buyer), gamma.request).done()
+        _ = try await gamma.registry.mergers.start(MergerScope(source: seller, target: buyer), gamma.request)
         await gamma.registry.mergers.workOnce()
         let (edit, onward) = (CustomerDraft(name: "Entered again"), MergerScope(source: buyer, target: guest))
-        #expect(await beta.registry.customers.change(successor, edit, staff(buyer)).refusal != nil)
+        #expect(await refusal { try await beta.registry.customers.change(successor, edit, staff(buyer)) } != nil)
         let lost = alpha.registry.records.keyring.keys.map(\.description)
         let node = await cluster.node(2, with: beta.registry.records.keyring.keys, lost: lost)
-        _ = try await node.customers.change(successor, edit, staff(buyer)).done()
-        #expect(try await gamma.registry.mergers.start(onward, gamma.request).refusal == nil)
+        _ = try await node.customers.change(successor, edit, staff(buyer))
+        let request = try gamma.request
+        #expect(await refusal { try await gamma.registry.mergers.start(onward, request) } == nil)
     }
 
     @Test("One operator who has restored the data with both keys merges a split customer field by field")
@@ -275,7 +278,7 @@ struct HandoverTests {
         )
         await node.start()
         let request = RegistryFixture.request("merge", Caller(role: .systemAdministrator, actor: "operator"))
-        _ = try await node.mergers.start(MergerScope(source: seller, target: buyer), request).done()
+        _ = try await node.mergers.start(MergerScope(source: seller, target: buyer), request)
         await node.mergers.workOnce()
         try await expectBothEdits(of: successor, at: node)
     }
@@ -284,10 +287,10 @@ struct HandoverTests {
     func guessedReference(hasKeySince: Bool) async throws {
         var guess = CustomerDraft(name: "Guess")
         guess.reference = "SECRET-1"
-        _ = try await gamma.registry.customers.add(guess, staff(guest)).done()
+        _ = try await gamma.registry.customers.add(guess, staff(guest))
         if hasKeySince { try await give([guest], to: "gamma") }
         let scope = MergerScope(source: seller, target: guest)
-        let preview = try await alpha.registry.dryRun().mergers.start(scope, alpha.request).done().record
+        let preview = try await alpha.registry.dryRun().mergers.start(scope, alpha.request).record
         #expect(preview.conflicts.map(\.kind).contains(.duplicateReference))
         #expect(try await !merge(into: guest, at: alpha).conflicts.map(\.kind).contains(.duplicateReference))
     }
@@ -304,12 +307,12 @@ struct HandoverTests {
         let (first, second) = (cluster.companies[from], cluster.companies[to])
         first.registers.pause(key)
         let id = try await first.registry.mergers.start(MergerScope(source: seller, target: buyer), first.request)
-            .done().record.id
+            .record.id
         await first.registers.arrival(key)
         first.registers.admitNewChanges(of: key)
         cluster.fixture.clock.advance(seconds: 600)
         await second.registry.mergers.workOnce()
-        let state = try await second.registry.mergers.show(id, caller: second.caller).done().record.state
+        let state = try await second.registry.mergers.show(id, caller: second.caller).record.state
         first.registers.resume(key)
         await work()
         #expect(state == .completed)
@@ -327,23 +330,23 @@ struct HandoverTests {
     @Test("The buyer of a carrier of no member reads its values, and seals later ones", arguments: 1..<3)
     func fromGuest(node: Int) async throws {
         let (company, other) = (cluster.companies[node], RegistryFixture.number("+12122202000"))
-        let id = try await gamma.registry.customers.add(CustomerDraft(name: "Open"), staff(guest)).done().record.id
+        let id = try await gamma.registry.customers.add(CustomerDraft(name: "Open"), staff(guest)).record.id
         var changes = try NumberChanges(anywhere: ["notes": "open", "customer": "\(id)"])
-        _ = try await gamma.registry.numbers.allocate(other, to: guest, changes: changes, staff(guest)).done()
+        _ = try await gamma.registry.numbers.allocate(other, to: guest, changes: changes, staff(guest))
         let scope = MergerScope(source: guest, target: buyer)
-        _ = try await company.registry.mergers.start(scope, company.request).done()
+        _ = try await company.registry.mergers.start(scope, company.request)
         await company.registry.mergers.workOnce()
         await work()
         #expect(beta.registry.customers.known(scope.successor(of: id), caller: staff(buyer).caller)?.name == "Open")
         changes = try NumberChanges(anywhere: ["reference": "SECRET"])
-        _ = try await beta.registry.numbers.update(other, changes: changes, staff(buyer)).done()
+        _ = try await beta.registry.numbers.update(other, changes: changes, staff(buyer))
         #expect(try NumberRecord(decoding: content(RegisterKeys.key(other), at: beta)).notes == "open")
         #expect(try readers(of: RegisterKeys.key(other)) == ["beta"] && !leaks)
     }
 
     @Test("A buyer that appends the seller's key needs none of the seller's nodes")
     func appendedKey() async throws {
-        _ = try await beta.registry.mergers.start(MergerScope(source: seller, target: buyer), beta.request).done()
+        _ = try await beta.registry.mergers.start(MergerScope(source: seller, target: buyer), beta.request)
         await beta.registry.mergers.workOnce()
         try expectMoved(to: buyer, readers: ["alpha"])
         await cluster.node(2, with: [beta, alpha].flatMap(\.registry.records.keyring.keys)).runDueWork()
@@ -353,9 +356,9 @@ struct HandoverTests {
     @Test("An approved merger runs at a node with neither key")
     func approvedMerger() async throws {
         try await cluster.requireApprovals()
-        _ = try await beta.registry.mergers.start(MergerScope(source: seller, target: buyer), beta.request)
-        let open = try gamma.registry.proposals.list(for: gamma.caller).done().first { $0.record.state == .open }
-        _ = try await gamma.registry.proposals.answer(#require(open).record.id, approves: true, gamma.request).done()
+        _ = try? await beta.registry.mergers.start(MergerScope(source: seller, target: buyer), beta.request)
+        let open = try gamma.registry.proposals.list(for: gamma.caller).first { $0.record.state == .open }
+        _ = try await gamma.registry.proposals.answer(#require(open).record.id, approves: true, gamma.request)
         await gamma.registry.mergers.workOnce()
         try expectMoved(to: buyer, readers: ["alpha"])
         await work()
@@ -364,7 +367,7 @@ struct HandoverTests {
 
     @Test("A carrier's next company gets its values, by a version that changes nothing else")
     func newCompany() async throws {
-        _ = try await alpha.registry.numbers.lock(number, .carrierPort, staff(seller)).done()
+        _ = try await alpha.registry.numbers.lock(number, .carrierPort, staff(seller))
         await work()
         #expect(await alpha.registers.scanIndex(prefix: IndexPrefix.handedOver.bytes, after: nil, limit: 1).isEmpty)
         let before = try NumberRecord(decoding: content(key, at: alpha))
@@ -381,14 +384,14 @@ struct HandoverTests {
         #expect(after == before && versions.count == 3 && !leaks)
         var request = staff(seller)
         request.expectedVersion = 2
-        _ = try await gamma.registry.numbers.unlock(number, .carrierPort, request).done()
+        _ = try await gamma.registry.numbers.unlock(number, .carrierPort, request)
     }
 
     @Test("What a reversal brings back stays sealed, and its handover is no second reversal")
     func reversal() async throws {
-        _ = try await alpha.registry.ports.handOver(number, to: buyer, alpha.request).done()
+        _ = try await alpha.registry.ports.handOver(number, to: buyer, alpha.request)
         try await give([], to: "alpha")
-        _ = try await alpha.registry.portReversals.request(.number(number), cause: .other, alpha.request).done()
+        _ = try await alpha.registry.portReversals.request(.number(number), cause: .other, alpha.request)
         try await give([seller], to: "gamma")
         await work()
         #expect(try readers(of: key) == ["alpha", "gamma"] && !leaks)
@@ -400,9 +403,9 @@ struct HandoverTests {
     @Test("What a reclaim brings back after a merger follows the number", arguments: [true, false])
     func reclaim(hasKey: Bool) async throws {
         let target = hasKey ? buyer : guest
-        _ = try await alpha.registry.numbers.release(number, staff(seller)).done()
+        _ = try await alpha.registry.numbers.release(number, staff(seller))
         try await merge(into: target, at: gamma)
-        _ = try await (hasKey ? beta : alpha).registry.numbers.reclaim(number, for: target, staff(target)).done()
+        _ = try await (hasKey ? beta : alpha).registry.numbers.reclaim(number, for: target, staff(target))
         await work()
         #expect(try readers(of: key) == (hasKey ? ["alpha", "beta"] : ["alpha"]) && !leaks)
     }
@@ -422,7 +425,7 @@ struct HandoverTests {
             ),
             remarks: text(500)
         )
-        let order = try #require(try await beta.registry.portOrders.place(draft, staff(buyer)).done().order)
+        let order = try #require(try await beta.registry.portOrders.place(draft, staff(buyer)).order)
         let key = RegisterKeys.key(portOrder: order.record.id)
         #expect(try content(key, at: gamma).count - content(key, at: beta).count < 4_096)
         try await give([guest], to: "gamma")
@@ -434,7 +437,7 @@ struct HandoverTests {
     func preview() async throws {
         let (preview, request) = (ChangePreview(for: try alpha.caller), try alpha.request)
         let company = MemberCompany(name: "alpha", carriers: [guest])
-        _ = try await preview.observing { await alpha.registry.dryRun().companies.update(company, request) }.done()
+        _ = try await preview.observing { try await alpha.registry.dryRun().companies.update(company, request) }
         let warnings = await alpha.registry.routes.warnings(beyondLossesOf: preview).joined()
         #expect(warnings.contains("9104 stays readable only") && warnings.contains("777B is sealed for alpha"))
     }
@@ -443,15 +446,15 @@ struct HandoverTests {
     func fork(node: Int) async throws {
         let (first, company) = (versions, cluster.companies[node])
         let changes = try NumberChanges(anywhere: ["notes": "SECRET later"])
-        _ = try await alpha.registry.numbers.update(number, changes: changes, staff(seller)).done()
+        _ = try await alpha.registry.numbers.update(number, changes: changes, staff(seller))
         alpha.registers.fork(key, to: first)
         await work()
         let lost = try #require(try company.registry.forks.fork(key, caller: alpha.caller).values.last)
         let shown = lost.fields.compactMap(\.value)
         #expect(shown.contains("SECRET later") == (node == 0) && !shown.contains { $0.isSealed } && !leaks)
-        _ = try await company.registry.forks.resolve(keeping: lost.id, company.request).done()
+        _ = try await company.registry.forks.resolve(keeping: lost.id, company.request)
         #expect(String(decoding: try content(key, at: alpha), as: UTF8.self).contains("SECRET later") && !leaks)
-        #expect(try await alpha.registry.numbers.history(of: number, caller: alpha.caller).done().flaw == nil)
+        #expect(try await alpha.registry.numbers.history(of: number, caller: alpha.caller).flaw == nil)
     }
 
     @Test("A client secret is never stored in a proposal")
@@ -459,15 +462,15 @@ struct HandoverTests {
         try await cluster.requireApprovals()
         var draft = IdentityProviderDraft()
         (draft.issuer, draft.clientID, draft.clientSecret) = ("https://id.example", "client", "SECRET")
-        let answer = try await alpha.registry.identityProviders.put(buyer, draft, alpha.request)
+        let answer = await Answer.of { try await alpha.registry.identityProviders.put(buyer, draft, alpha.request) }
         #expect("\(answer)".contains("clientSecret"), "\(answer)")
     }
 
     @Test("Retention erases the same with and without the key", arguments: 0..<2)
     func retention(node: Int) async throws {
         let registry = cluster.companies[node].registry
-        _ = try await registry.numbers.release(number, staff(seller)).done()
-        _ = try await alpha.registry.customers.remove(customer, staff(seller)).done()
+        _ = try await registry.numbers.release(number, staff(seller))
+        _ = try await alpha.registry.customers.remove(customer, staff(seller))
         cluster.fixture.clock.advance(days: 400)
         #expect(await registry.erasures.applyRetention(days: 30))
         let left = await alpha.registers.keys(withContent: { PrivateValue.mayBeSealed(in: $0) })

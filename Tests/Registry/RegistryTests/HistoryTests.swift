@@ -13,10 +13,10 @@ struct HistoryTests {
         let fixture = try await RegistryFixture()
         let caller = fixture.verizonCaller
         let registry = fixture.registry
-        _ = await registry.numbers.allocate(number, to: nil, changes: .none, RegistryFixture.request("1", caller))
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, RegistryFixture.request("1", caller))
         for (id, name) in [("2", "ANNA"), ("3", "BERTA")] {
             let changes = try NumberChanges(["cnam": name, "notes": "n\(id)"])
-            _ = await registry.numbers.update(number, changes: changes, RegistryFixture.request(id, caller))
+            _ = try await registry.numbers.update(number, changes: changes, RegistryFixture.request(id, caller))
         }
         return fixture
     }
@@ -24,14 +24,7 @@ struct HistoryTests {
     @Test("P10: every version is kept with its author and changes, and the hash chain verifies")
     func complete() async throws {
         let fixture = try await fixtureWithThreeVersions()
-        guard
-            case .done(let history, _) = await fixture.registry.numbers.history(
-                of: number,
-                caller: fixture.verizonCaller
-            )
-        else {
-            throw Unexpected()
-        }
+        let history = try await fixture.registry.numbers.history(of: number, caller: fixture.verizonCaller)
         #expect(history.flaw == nil)
         #expect(history.entries.map(\.version) == [1, 2, 3])
         #expect(history.entries.map(\.provenance.operation) == [.allocateNumber, .updateNumber, .updateNumber])
@@ -45,10 +38,7 @@ struct HistoryTests {
         let key = RegisterKey("n" + number.digits)
         let gap = try await fixtureWithThreeVersions()
         gap.registers.forget(key, version: 2)
-        guard case .done(let holed, _) = await gap.registry.numbers.history(of: number, caller: gap.verizonCaller)
-        else {
-            throw Unexpected()
-        }
+        let holed = try await gap.registry.numbers.history(of: number, caller: gap.verizonCaller)
         #expect(holed.flaw == .missing(version: 2))
         let forged = try await fixtureWithThreeVersions()
         let last = try #require(forged.registers.local(key)?.version)
@@ -58,34 +48,29 @@ struct HistoryTests {
             key,
             .init(number: 3, base: last.base, content: last.content + content, hash: last.hash)
         )
-        guard
-            case .done(let broken, _) = await forged.registry.numbers.history(of: number, caller: forged.administrator)
-        else {
-            throw Unexpected()
-        }
+        let broken = try await forged.registry.numbers.history(of: number, caller: forged.administrator)
         #expect(broken.flaw == .wrongHash(version: 3))
     }
 
     @Test("Another carrier cannot read the history")
     func closed() async throws {
         let fixture = try await fixtureWithThreeVersions()
-        guard case .rejected(.denied) = await fixture.registry.numbers.history(of: number, caller: fixture.telnyxCaller)
-        else {
-            throw Unexpected()
-        }
+        guard
+            case .denied = await refusal(of: {
+                try await fixture.registry.numbers.history(of: number, caller: fixture.telnyxCaller)
+            })
+        else { throw Unexpected() }
     }
 
     @Test("The next holder does not see the last one's notes")
     func lastHolder() async throws {
         let fixture = try await fixtureWithThreeVersions()
         let registry = fixture.registry
-        _ = await registry.numbers.release(number, RegistryFixture.request("r", fixture.verizonCaller))
+        _ = try await registry.numbers.release(number, RegistryFixture.request("r", fixture.verizonCaller))
         fixture.clock.advance(days: 100)
         let next = fixture.telnyxCaller
-        _ = await registry.numbers.allocate(number, to: nil, changes: .none, RegistryFixture.request("n", next))
-        guard case .done(let history, _) = await registry.numbers.history(of: number, caller: next) else {
-            throw Unexpected()
-        }
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, RegistryFixture.request("n", next))
+        let history = try await registry.numbers.history(of: number, caller: next)
         let notes = history.entries.flatMap(\.changes).filter { $0.field == "notes" }
         #expect(notes.allSatisfy { $0.old == nil && $0.new == nil })
     }
@@ -98,15 +83,19 @@ struct HistoryTests {
         let registry = fixture.registry
         let fields = ["location_zip": "10025", "otc": "012345", "business_class": "residential"]
         let changes = try NumberChanges(fields)
-        _ = await registry.numbers.update(number, changes: changes, RegistryFixture.request("4", fixture.verizonCaller))
+        _ = try await registry.numbers.update(
+            number,
+            changes: changes,
+            RegistryFixture.request("4", fixture.verizonCaller)
+        )
         let first = fixture.clock.now
-        _ = await registry.numbers.release(number, RegistryFixture.request("r", fixture.verizonCaller))
+        _ = try await registry.numbers.release(number, RegistryFixture.request("r", fixture.verizonCaller))
         fixture.clock.advance(days: 100)
         let next = fixture.telnyxCaller
         let own = try NumberChanges(["location_zip": "99501"])
-        _ = await registry.numbers.allocate(number, to: nil, changes: own, RegistryFixture.request("n", next))
+        _ = try await registry.numbers.allocate(number, to: nil, changes: own, RegistryFixture.request("n", next))
         let named = try NumberChanges(["cnam": "NORA"])
-        _ = await registry.numbers.update(number, changes: named, RegistryFixture.request("m", next))
+        _ = try await registry.numbers.update(number, changes: named, RegistryFixture.request("m", next))
         let subscriber = Caller(
             role: .subscriber,
             ocn: RegistryFixture.telnyx,
@@ -119,9 +108,7 @@ struct HistoryTests {
     @Test("A subscriber's history starts when they got the number, and shows nothing about earlier holders")
     func subscriber() async throws {
         let (fixture, subscriber, _) = try await twoSubscribers()
-        guard case .done(let history, _) = await fixture.registry.numbers.history(of: number, caller: subscriber) else {
-            throw Unexpected()
-        }
+        let history = try await fixture.registry.numbers.history(of: number, caller: subscriber)
         #expect(history.entries.map(\.version) == [6, 7])
         #expect(history.entries.map(\.provenance.actor) == ["OCN 073H", "OCN 073H"], "the carrier, not its key")
         let values = history.entries.flatMap(\.changes).flatMap { [$0.old, $0.new] }.compactMap(\.self)
@@ -134,15 +121,12 @@ struct HistoryTests {
     func subscriberAsOf() async throws {
         let (fixture, subscriber, first) = try await twoSubscribers()
         for past in [PastVersion.number(1), .number(4), .number(5), .asOf(first)] {
-            guard case .rejected(.notAssigned) = await fixture.registry.numbers.show(number, past, caller: subscriber)
-            else {
-                throw Unexpected()
-            }
+            #expect(
+                await refusal { try await fixture.registry.numbers.show(number, past, caller: subscriber) }
+                    == .notAssigned
+            )
         }
-        guard case .done(let own, _) = await fixture.registry.numbers.show(number, .number(6), caller: subscriber)
-        else {
-            throw Unexpected()
-        }
+        let own = try await fixture.registry.numbers.show(number, .number(6), caller: subscriber)
         #expect(own.record.locationZIP == "99501")
     }
 
@@ -155,7 +139,7 @@ struct HistoryTests {
             let changes = try NumberChanges(["cnam": "NAME \(index)"])
             // The changes are so far apart that the record forgets their requests.
             fixture.clock.advance(seconds: 20)
-            _ = await fixture.registry.numbers.update(
+            _ = try await fixture.registry.numbers.update(
                 number,
                 changes: changes,
                 RegistryFixture.request("\(index)", fixture.verizonCaller)
@@ -165,13 +149,7 @@ struct HistoryTests {
         var last: String?
         var window: HistoryWindow? = .first
         while let present = window {
-            guard
-                case .done(let part, _) = await fixture.registry.numbers.history(
-                    of: number,
-                    present,
-                    caller: fixture.verizonCaller
-                )
-            else { throw Unexpected() }
+            let part = try await fixture.registry.numbers.history(of: number, present, caller: fixture.verizonCaller)
             #expect(part.flaw == nil)
             let change = part.entries.first?.changes.first { $0.field == "cnam" }
             if present.after > 0 { #expect(change?.old == last) }
@@ -182,13 +160,11 @@ struct HistoryTests {
         #expect(versions == Array(1...2_500))
         // A forged version at a page boundary is also detected.
         fixture.registers.forget(RegisterKey("n" + number.digits), version: 1_700)
-        guard
-            case .done(let holed, _) = await fixture.registry.numbers.history(
-                of: number,
-                HistoryWindow(after: 1_700, limit: 10),
-                caller: fixture.verizonCaller
-            )
-        else { throw Unexpected() }
+        let holed = try await fixture.registry.numbers.history(
+            of: number,
+            HistoryWindow(after: 1_700, limit: 10),
+            caller: fixture.verizonCaller
+        )
         #expect(holed.flaw == .missing(version: 1_700))
         #expect(holed.entries.map(\.version) == Array(1_701...1_710))
     }
@@ -198,13 +174,7 @@ struct HistoryTests {
         let fixture = try await fixtureWithThreeVersions()
         fixture.registers.forget(RegisterKey("n" + number.digits), version: 2)
         let window = HistoryWindow(after: 0, limit: 2)
-        guard
-            case .done(let part, _) = await fixture.registry.numbers.history(
-                of: number,
-                window,
-                caller: fixture.verizonCaller
-            )
-        else { throw Unexpected() }
+        let part = try await fixture.registry.numbers.history(of: number, window, caller: fixture.verizonCaller)
         #expect(part.flaw == .missing(version: 2))
         #expect(part.next == 2)
     }

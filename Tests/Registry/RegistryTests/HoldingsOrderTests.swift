@@ -30,8 +30,7 @@ struct HoldingsOrderTests {
         query.state = state
         var count = 0
         repeat {
-            let answer = await fixture.registry.numbers.list(query, caller: fixture.verizonCaller)
-            guard case .done(let page, _) = answer else { throw Unexpected() }
+            let page = try await fixture.registry.numbers.list(query, caller: fixture.verizonCaller)
             count += page.items.count
             query.after = page.next
         } while query.after != nil
@@ -43,7 +42,7 @@ struct HoldingsOrderTests {
         let fixture = try await fixture(3)
         let registry = fixture.registry
         let theirs = try #require(first.advanced(by: 10))
-        _ = await registry.numbers.allocate(
+        _ = try await registry.numbers.allocate(
             theirs,
             to: nil,
             changes: .none,
@@ -62,8 +61,9 @@ struct HoldingsOrderTests {
                 guard case .done = report.results[0].outcome, case .rejected(.notHolder) = report.results[1].outcome
                 else { throw Unexpected() }
             }
-            guard case .done(.held(let entry), _) = await registry.numbers.show(first, caller: fixture.verizonCaller)
-            else { throw Unexpected() }
+            guard case .held(let entry) = try await registry.numbers.show(first, caller: fixture.verizonCaller) else {
+                throw Unexpected()
+            }
             #expect(isAsExpected(entry.record), "\(operation)")
         }
     }
@@ -142,22 +142,21 @@ struct HoldingsOrderTests {
         for (order, field) in orders {
             for isJob in [false, true] {
                 let request = RegistryFixture.request("x", fixture.verizonCaller)
-                let error = await #expect(throws: OrderError.self) {
+                let error = await #expect(throws: RequestFailure.self) {
                     if isJob {
                         _ = try await fixture.registry.orders.submit(order, request)
                     } else {
                         _ = try await fixture.registry.orders.place(order, request)
                     }
                 }
-                guard case .refused(.field(let reason)) = error else { throw Unexpected() }
+                guard case .rejected(.field(let reason)) = error else { throw Unexpected() }
                 #expect(reason.field == field)
             }
         }
         var others = held
         others.ocn = RegistryFixture.telnyx
-        await #expect(throws: OrderError.self) {
-            let order = Order(operation: .release, selection: .holdings(others))
-            _ = try await fixture.registry.orders.submit(order, RegistryFixture.request("o", fixture.verizonCaller))
-        }
+        let order = Order(operation: .release, selection: .holdings(others))
+        let request = RegistryFixture.request("o", fixture.verizonCaller)
+        #expect(await refusal { try await fixture.registry.orders.submit(order, request) } != nil)
     }
 }

@@ -24,11 +24,9 @@ struct HoldingsTests {
             values["tags"] = index % 7 == 0 ? "vip,pizzeria" : ""
             let changes = try NumberChanges(values)
             let request = RegistryFixture.request("a\(index)", caller)
-            guard case .done = await registry.numbers.allocate(number, to: nil, changes: changes, request) else {
-                throw Unexpected()
-            }
+            _ = try await registry.numbers.allocate(number, to: nil, changes: changes, request)
             if index % 5 == 0 {
-                _ = await registry.numbers.release(number, RegistryFixture.request("r\(index)", caller))
+                _ = try await registry.numbers.release(number, RegistryFixture.request("r\(index)", caller))
             }
         }
         return fixture
@@ -42,9 +40,7 @@ struct HoldingsTests {
         var query = query
         var found: [NumberRecord] = []
         repeat {
-            guard case .done(let page, _) = await fixture.registry.numbers.list(query, caller: caller) else {
-                throw Unexpected()
-            }
+            let page = try await fixture.registry.numbers.list(query, caller: caller)
             #expect(page.items.count <= query.limit)
             found += page.items.map(\.record)
             query.after = page.next
@@ -108,11 +104,11 @@ struct HoldingsTests {
                 "cnam": try #require(["ANNA", "USA BANK", "USAGE", "NYLA"].randomElement(using: &random)),
             ])
             let request = RegistryFixture.request("r\(step)", caller)
-            let answer =
-                step < 60
-                ? await numbers.allocate(number, to: nil, changes: changes, request)
-                : await numbers.update(number, changes: changes, request)
-            guard case .done = answer else { throw Unexpected() }
+            if step < 60 {
+                _ = try await numbers.allocate(number, to: nil, changes: changes, request)
+            } else {
+                _ = try await numbers.update(number, changes: changes, request)
+            }
             guard step % 30 == 29 else { continue }
             let everything = try await all(fixture, HoldingsQuery(limit: 1_000), caller: caller)
             for text in [
@@ -149,17 +145,14 @@ struct HoldingsTests {
         )
         _ = try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         let last = RegistryFixture.number("+12122200299")
-        _ = await fixture.registry.numbers.update(
+        _ = try await fixture.registry.numbers.update(
             last,
             changes: try NumberChanges(["type": "voip"]),
             RegistryFixture.request("u", fixture.verizonCaller)
         )
         var query = HoldingsQuery(limit: 100)
         query.type = .voip
-        guard case .done(let first, _) = await fixture.registry.numbers.list(query, caller: fixture.verizonCaller)
-        else {
-            throw Unexpected()
-        }
+        let first = try await fixture.registry.numbers.list(query, caller: fixture.verizonCaller)
         #expect(first.items.isEmpty)
         #expect(first.next != nil)
         let found = try await all(fixture, query, caller: fixture.verizonCaller)
@@ -167,10 +160,7 @@ struct HoldingsTests {
         // Digits lead straight to the numbers that have them.
         query.type = nil
         query.text = SearchText("0299")
-        guard case .done(let page, _) = await fixture.registry.numbers.list(query, caller: fixture.verizonCaller)
-        else {
-            throw Unexpected()
-        }
+        let page = try await fixture.registry.numbers.list(query, caller: fixture.verizonCaller)
         #expect(page.items.map(\.record.number) == [last] && page.next == nil)
     }
 
@@ -197,11 +187,7 @@ struct HoldingsTests {
         let fixture = try await RegistryFixture()
         let number = RegistryFixture.number("+12122200001")
         let request = RegistryFixture.request("1", fixture.verizonCaller)
-        guard
-            case .done(let entry, _) = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
-        else {
-            throw Unexpected()
-        }
+        let entry = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
         var record = entry.record
         record.state = state
         for until in [nil, fixture.registry.records.now, fixture.registry.records.now.adding(days: 1)] {

@@ -50,29 +50,26 @@ struct IdentityProviderTests {
             }
         }
 
-        func put(_ ocn: OCN = RegistryFixture.verizon, _ change: (inout IdentityProviderDraft) -> Void) async throws {
-            guard case .done = await answer(ocn, change: change) else { throw Unexpected() }
-        }
-
-        func answer(
+        @discardableResult
+        func put(
             _ ocn: OCN = RegistryFixture.verizon,
             by caller: Caller? = nil,
             change: (inout IdentityProviderDraft) -> Void
-        ) async -> Answer<Versioned<IdentityProviderRecord>> {
+        ) async throws -> Versioned<IdentityProviderRecord> {
             var draft = IdentityProviderDraft()
             change(&draft)
             let request = RegistryRequest(
                 id: fixture.registry.records.identifiers.requestID(),
                 caller: caller ?? fixture.administrator
             )
-            return await fixture.registry.identityProviders.put(ocn, draft, request)
+            return try await fixture.registry.identityProviders.put(ocn, draft, request)
         }
 
         /// The state with which Jane's browser comes back.
         func state() async throws -> String {
             let sessions = fixture.registry.sessions
-            let answer = await sessions.providerAddress(for: LogInTests.jane, trip, from: origin)
-            guard case .done(.success(let address)?, _) = answer else { throw Unexpected() }
+            let address = try #require(try await sessions.providerAddress(for: LogInTests.jane, trip, from: origin))
+                .get()
             return String(address.drop { $0 != "?" }.dropFirst())
         }
 
@@ -83,9 +80,7 @@ struct IdentityProviderTests {
             issuer: String? = nil
         ) async throws -> Result<NewSession, ProviderRefusal> {
             let answer = ProviderReturn(code: code, state: state, error: nil, issuer: issuer)
-            let opened = await fixture.registry.sessions.logIn(by: answer, trip, from: origin)
-            guard case .done(let result, _) = opened else { throw Unexpected() }
-            return result
+            return try await fixture.registry.sessions.logIn(by: answer, trip, from: origin)
         }
     }
 
@@ -117,9 +112,9 @@ struct IdentityProviderTests {
         let setting = try await Setting()
         let cluster = try await SharedCluster(setting.fixture)
         let sponsors = try #require(Sponsors(setting.fixture.registry.records))
-        _ = try await setting.answer(by: cluster.beta.caller) {
+        try await setting.put(by: cluster.beta.caller) {
             if isRivals { $0.issuer = Self.issuer } else { $0.mailDomains = ["verizon.example", "vz.example"] }
-        }.done()
+        }
         #expect(sponsors.unconfirmed(of: "alpha").providers.isEmpty != isRivals)
         _ = try await setting.logIn(setting.state()).get()
         try await setting.put { $0.issuer = Self.issuer }
@@ -155,9 +150,7 @@ struct IdentityProviderTests {
         #expect(try await refusal(setting) { $0.verification = .unverified } == nil)
         #expect(try await refusal(setting, subject: "2") { $0.verification = .unverified } != nil)
         try await setting.put { $0.acceptsUnverifiedEmail = true }
-        guard case .done(let entry, _) = await setting.answer(change: { $0.issuer = "https://new.example" }) else {
-            throw Unexpected()
-        }
+        let entry = try await setting.put(change: { $0.issuer = "https://new.example" })
         #expect(!entry.record.acceptsUnverifiedEmail, "the choice does not carry over to another provider")
     }
 
@@ -220,7 +213,7 @@ struct IdentityProviderTests {
         #expect(try await outcome(LogInTests.jane.text, "4") == .otherPerson(LogInTests.jane))
         let forget = RegistryFixture.request("forget", setting.fixture.administrator)
         let accounts = setting.fixture.registry.accounts
-        guard case .done = await accounts.forgetIdentity(of: LogInTests.jane, forget) else { throw Unexpected() }
+        _ = try await accounts.forgetIdentity(of: LogInTests.jane, forget)
         #expect(try await outcome(LogInTests.jane.text, "4") == nil)
     }
 
@@ -232,21 +225,19 @@ struct IdentityProviderTests {
         let opened = try await setting.logIn(try await setting.state()).get()
         // RFC 7636, appendix B.
         let request = RegistryFixture.request("allow", opened.caller)
-        let allowed = await sessions.allowProgram(
+        let code = try await sessions.allowProgram(
             challenge: "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM",
             request,
             in: opened.session.record.id,
             from: Self.origin
         )
-        guard case .done(let code, _) = allowed else { throw Unexpected() }
         let verifier = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk"
-        let answer = await sessions.logIn(code: code.text, verifier: verifier, from: Self.origin)
-        guard case .done(let program, _) = answer else { throw Unexpected() }
+        let program = try await sessions.logIn(code: code.text, verifier: verifier, from: Self.origin)
         let tokens = [opened.token.text[...], program.token.text[...]]
         for token in tokens { #expect(try await sessions.authentication(by: token).caller.account == LogInTests.jane) }
         let remove = RegistryFixture.request("remove", setting.fixture.administrator)
         let providers = setting.fixture.registry.identityProviders
-        guard case .done = await providers.remove(RegistryFixture.verizon, remove) else { throw Unexpected() }
+        _ = try await providers.remove(RegistryFixture.verizon, remove)
         for token in tokens {
             await #expect(throws: AuthenticationError.revoked) { try await sessions.authentication(by: token) }
         }
@@ -259,27 +250,18 @@ struct IdentityProviderTests {
         let mary = LogInTests.mail("mary@verizon.example")
         try await LogInTests.account(setting.fixture, mary, role: .ocnManager)
         let manager = Caller(role: .ocnManager, ocn: RegistryFixture.verizon, actor: mary.text, account: mary)
-        guard case .rejected(.field(let error)) = await setting.answer(by: manager, change: { $0.isRequired = true })
-        else {
-            throw Unexpected()
-        }
+        let early = await failure { try await setting.put(by: manager) { $0.isRequired = true } }
+        guard case .rejected(.field(let error)) = early else { throw Unexpected() }
         #expect(error.field == "required")
         let name = ProviderName(issuer: Self.issuer, subject: "5")
         setting.provider.identity.withLock { $0 = ProvidedIdentity(name: name, mail: mary, verification: .verified) }
         _ = try await setting.logIn(try await setting.state()).get()
-        guard case .done = await setting.answer(by: manager, change: { $0.isRequired = true }) else {
-            throw Unexpected()
-        }
-        guard case .rejected(.identityProviderNeeded) = await LogInTests.logIn(setting.fixture) else {
-            throw Unexpected()
-        }
-        guard
-            case .rejected(.wrongCredentials) = await LogInTests.logIn(
-                setting.fixture,
-                .account(LogInTests.jane),
-                "wrong"
-            )
-        else { throw Unexpected() }
+        try await setting.put(by: manager) { $0.isRequired = true }
+        #expect(await failure { try await LogInTests.logIn(setting.fixture) } == .rejected(.identityProviderNeeded))
+        #expect(
+            await failure { try await LogInTests.logIn(setting.fixture, .account(LogInTests.jane), "wrong") }
+                == .rejected(.wrongCredentials)
+        )
         try await setting.put { $0.isRequired = false }
         _ = try await LogInTests.token(setting.fixture)
     }
@@ -287,8 +269,10 @@ struct IdentityProviderTests {
     @Test("An email domain belongs to only one carrier")
     func oneOwner() async throws {
         let setting = try await Setting()
-        let answer = await setting.answer(RegistryFixture.telnyx) { $0.mailDomains = ["Verizon.example"] }
-        guard case .rejected(.field(let error)) = answer else { throw Unexpected() }
+        let failure = await failure {
+            try await setting.put(RegistryFixture.telnyx) { $0.mailDomains = ["Verizon.example"] }
+        }
+        guard case .rejected(.field(let error)) = failure else { throw Unexpected() }
         #expect(error.field == "mailDomains" && error.rule.contains("Verizon New York, Inc. (9104)"))
     }
 
@@ -299,10 +283,8 @@ struct IdentityProviderTests {
         let sessions = setting.fixture.registry.sessions
         let request = RegistryFixture.request("allow", opened.caller)
         let challenge = String(repeating: "x", count: 43)
-        let allowed = await sessions.allowProgram(challenge: challenge, request, in: nil, from: Self.origin)
-        guard case .done = allowed, case .done(let list, _) = sessions.list(of: opened.caller) else {
-            throw Unexpected()
-        }
+        _ = try await sessions.allowProgram(challenge: challenge, request, in: nil, from: Self.origin)
+        let list = try sessions.list(of: opened.caller)
         #expect(list.map(\.record.id) == [opened.session.record.id])
     }
 }

@@ -24,18 +24,15 @@ struct ImportTests {
             row(5, "1212221", "MULT"),
         ]
         let request = RegistryFixture.request("i", fixture.administrator)
-        guard case .done(let first, _) = await fixture.registry.blocks.importRows(rows, addsOCNs: true, request),
-            case .done(let second, _) = await fixture.registry.blocks.importRows(
-                rows,
-                addsOCNs: true,
-                RegistryFixture.request("j", fixture.administrator)
-            )
-        else { throw Unexpected() }
+        let first = try await fixture.registry.blocks.importRows(rows, addsOCNs: true, request)
+        let second = try await fixture.registry.blocks.importRows(
+            rows,
+            addsOCNs: true,
+            RegistryFixture.request("j", fixture.administrator)
+        )
         #expect(first.changed == 2)
         #expect(first.problems.map(\.line) == [3, 4, 5])
-        guard case .done(let again, _) = await fixture.registry.blocks.importRows(rows, addsOCNs: true, request) else {
-            throw Unexpected()
-        }
+        let again = try await fixture.registry.blocks.importRows(rows, addsOCNs: true, request)
         #expect(again.changed == 2 && again.unchanged == 0)
         #expect(second.changed == 0)
         #expect(second.unchanged == 2)
@@ -53,9 +50,7 @@ struct ImportTests {
         rows[1].companyType = .wireless
         rows.swapAt(2, 4)
         let request = RegistryFixture.request("i", fixture.administrator)
-        guard case .done(let report, _) = await fixture.registry.blocks.importRows(rows, addsOCNs: true, request) else {
-            throw Unexpected()
-        }
+        let report = try await fixture.registry.blocks.importRows(rows, addsOCNs: true, request)
         #expect(report.changed == 6)
         let found = (0..<6).map { fixture.registry.blocks.show(RegistryFixture.block("121222\($0)-\($0)"))?.record }
         #expect(found.map { $0?.holder?.description } == holders)
@@ -69,12 +64,12 @@ struct ImportTests {
         let request = RegistryFixture.request("i", fixture.administrator)
         for mishap in [MemoryRegisters.Mishap.refused(.noQuorum), .unknown(isWritten: false)] {
             fixture.registers.prepare(mishap)
-            let answer = await fixture.registry.blocks.importRows(rows, addsOCNs: true, request)
-            guard case .unavailable(.noQuorum) = answer else { throw Unexpected() }
+            #expect(
+                await failure { try await fixture.registry.blocks.importRows(rows, addsOCNs: true, request) }
+                    == .unavailable(.noQuorum)
+            )
         }
-        guard case .done(let report, _) = await fixture.registry.blocks.importRows(rows, addsOCNs: true, request) else {
-            throw Unexpected()
-        }
+        let report = try await fixture.registry.blocks.importRows(rows, addsOCNs: true, request)
         #expect(report.changed == 2)
     }
 
@@ -88,9 +83,7 @@ struct ImportTests {
             var row = row(1, "1212220-1", "9104")
             row.routingNumber = number
             let request = RegistryFixture.request("import\(line)", fixture.administrator)
-            guard case .done = await fixture.registry.blocks.importRows([row], addsOCNs: false, request) else {
-                throw Unexpected()
-            }
+            _ = try await fixture.registry.blocks.importRows([row], addsOCNs: false, request)
             found.append(fixture.registry.blocks.show(block)?.record.routingNumber?.description)
         }
         #expect(found == [nil, "+12125550000", "+12125550000", "+12125550001"])
@@ -114,23 +107,16 @@ struct ImportTests {
         var counts: [[Int]] = []
         for (id, name) in [("a", "ONE"), ("b", "ONE"), ("c", "TWO")] {
             let request = RegistryFixture.request(id, caller)
-            guard case .done(let report, _) = await fixture.registry.orders.importNumbers(try rows(name), request)
-            else {
-                throw Unexpected()
-            }
+            let report = try await fixture.registry.orders.importNumbers(try rows(name), request)
             counts.append([report.changed, report.unchanged, report.problems.count])
         }
         #expect(counts == [[2, 0, 0], [0, 2, 0], [2, 0, 0]])
         // A chunk that is retried after a lost response returns the original results.
         let repeated = RegistryFixture.request("c", caller)
-        guard case .done(let again, _) = await fixture.registry.orders.importNumbers(try rows("TWO"), repeated) else {
-            throw Unexpected()
-        }
+        let again = try await fixture.registry.orders.importNumbers(try rows("TWO"), repeated)
         #expect([again.changed, again.unchanged] == [2, 0])
         let request = RegistryFixture.request("d", fixture.telnyxCaller)
-        guard case .done(let report, _) = await fixture.registry.orders.importNumbers(try rows("X"), request) else {
-            throw Unexpected()
-        }
+        let report = try await fixture.registry.orders.importNumbers(try rows("X"), request)
         #expect(report.problems.count == 2)
     }
 
@@ -147,18 +133,16 @@ struct ImportTests {
         }
         let own = try row(2, "+12122200001")
         let request = RegistryFixture.request("a", fixture.verizonCaller)
-        guard case .done = await fixture.registry.orders.importNumbers([own], request) else { throw Unexpected() }
+        _ = try await fixture.registry.orders.importNumbers([own], request)
         var draft = AreaCodeDraft()
         draft.status = .closed
         let areaCode = try #require(AreaCode("212"))
         let close = RegistryFixture.request("close", fixture.administrator)
-        guard case .done = await fixture.registry.areaCodes.put(areaCode, draft, close) else { throw Unexpected() }
+        _ = try await fixture.registry.areaCodes.put(areaCode, draft, close)
         let before = fixture.registers.proposalCount
         let rows = [own] + (try ["+12122200002", "+19112200001"].enumerated().map { try row($0 + 3, $1) })
         let again = RegistryFixture.request("b", fixture.verizonCaller)
-        guard case .done(let report, _) = await fixture.registry.orders.importNumbers(rows, again) else {
-            throw Unexpected()
-        }
+        let report = try await fixture.registry.orders.importNumbers(rows, again)
         #expect(report.unchanged == 1 && report.problems.map(\.line) == [3, 4])
         #expect(fixture.registers.proposalCount == before + 1)
     }
@@ -172,7 +156,7 @@ struct ImportTests {
             selection: .range(first: RegistryFixture.number("+12122200000"), count: 30)
         )
         _ = try await fixture.registry.orders.place(order, RegistryFixture.request("o", caller))
-        _ = await fixture.registry.numbers.release(
+        _ = try await fixture.registry.numbers.release(
             RegistryFixture.number("+12122200005"),
             RegistryFixture.request("r", caller)
         )
@@ -180,26 +164,17 @@ struct ImportTests {
         query.state = .assigned
         var found: [TelephoneNumber] = []
         repeat {
-            guard case .done(let page, _) = await fixture.registry.numbers.list(query, caller: caller) else {
-                throw Unexpected()
-            }
+            let page = try await fixture.registry.numbers.list(query, caller: caller)
             found += page.items.map(\.record.number)
             query.after = page.next
         } while query.after != nil
         #expect(found.count == 29)
         #expect(found == found.sorted())
-        guard
-            case .rejected(.denied(.otherOCN)) = await fixture.registry.numbers.list(
-                {
-                    var query = HoldingsQuery(limit: 1); query.ocn = RegistryFixture.telnyx; return query
-                }(),
-                caller: caller
-            )
-        else { throw Unexpected() }
+        query = HoldingsQuery(limit: 1)
+        query.ocn = RegistryFixture.telnyx
+        #expect(await refusal { try await fixture.registry.numbers.list(query, caller: caller) } == .denied(.otherOCN))
         query = HoldingsQuery(limit: 1_000)
-        guard case .done(let all, _) = await fixture.registry.numbers.list(query, caller: fixture.administrator) else {
-            throw Unexpected()
-        }
+        let all = try await fixture.registry.numbers.list(query, caller: fixture.administrator)
         #expect(all.items.count == 30)
     }
 }

@@ -30,26 +30,25 @@ struct IndexBackfillTests {
     @Test("Its legal holds are found once, and then come from the index")
     func holds() async throws {
         let administrator = fixture.administrator
-        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a")).done()
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a"))
         _ = try await fixture.registry.numbers.lock(number, .legalHold, RegistryFixture.request("h", administrator))
-            .done()
         let (registry, registers) = await upgraded { $0.hasPrefix(IndexPrefix.legalHold.rawValue) }
-        #expect(try await registry.erasures.holds.list(caller: administrator).done().map(\.number) == [number])
+        #expect(try await registry.erasures.holds.list(caller: administrator).map(\.number) == [number])
         let restarted = fixture.registry(on: registers)
         await restarted.start()
         let before = registers.rowCount
-        #expect(try await restarted.erasures.holds.list(caller: administrator).done().map(\.number) == [number])
+        #expect(try await restarted.erasures.holds.list(caller: administrator).map(\.number) == [number])
         #expect(registers.rowCount - before < 10)
     }
 
     @Test("A full disk keeps holds from being listed only if their rows are missing", arguments: [true, false])
     func fullDisk(lacksRows: Bool) async throws {
-        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a")).done()
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a"))
         _ = try await fixture.registry.numbers.lock(
             number,
             .legalHold,
             RegistryFixture.request("h", fixture.administrator)
-        ).done()
+        )
         _ = await fixture.registry.administration.backfill.catchUp {}
         let missing = [IndexPrefix.backfilledThrough] + (lacksRows ? [.pastHold] : [])
         let (registry, registers) = await upgraded { row in missing.contains { row.hasPrefix($0.rawValue) } }
@@ -66,18 +65,18 @@ struct IndexBackfillTests {
     func customers() async throws {
         var draft = CustomerDraft()
         (draft.name, draft.reference) = ("Acme", "A-1")
-        let id = try await fixture.registry.customers.add(draft, request("add")).done().record.id
-        _ = try await fixture.registry.customers.remove(id, request("remove")).done()
+        let id = try await fixture.registry.customers.add(draft, request("add")).record.id
+        _ = try await fixture.registry.customers.remove(id, request("remove"))
         let (registry, _) = await upgraded { $0.hasPrefix(IndexPrefix.erasableCustomer.rawValue) }
         let erasure = RegistryFixture.request("erase", Caller(role: .ocnManager, ocn: id.ocn, actor: "manager"))
-        #expect(try await registry.erasures.erase(.reference("A-1"), erasure).done().subjects == [.customer])
+        #expect(try await registry.erasures.erase(.reference("A-1"), erasure).subjects == [.customer])
     }
 
     @Test("A tag for which the word index had no room is found before and after the upgrade")
     func manyWords() async throws {
         let tags = (0..<13).map { "a\($0)-b\($0)" } + ["last"]
         let changes = try NumberChanges(["tags": tags.joined(separator: ",")])
-        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: changes, request("a")).done()
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: changes, request("a"))
         var query = HoldingsQuery(limit: 9)
         query.tag = "last"
         let (upgraded, _) = await upgraded { $0.hasPrefix("w9104*") }
@@ -85,7 +84,7 @@ struct IndexBackfillTests {
             if catchesUp { _ = await registry.administration.backfill.catchUp {} }
             for caller in [fixture.verizonCaller, fixture.administrator] {
                 #expect(
-                    try await registry.numbers.list(query, caller: caller).done().items.map(\.record.number) == [number]
+                    try await registry.numbers.list(query, caller: caller).items.map(\.record.number) == [number]
                 )
             }
         }

@@ -35,9 +35,7 @@ struct InventoryMigrationTests {
         caller: Caller? = nil
     ) async throws -> InventoryMigrationReport {
         let request = RegistryFixture.request(id, caller ?? fixture.administrator)
-        let answer = await fixture.registry.orders.migrate(Self.rows, from: "old.csv", isDryRun: isDryRun, request)
-        guard case .done(let report, _) = answer else { throw Unexpected() }
-        return report
+        return try await fixture.registry.orders.migrate(Self.rows, from: "old.csv", isDryRun: isDryRun, request)
     }
 
     @Test("Rows are decided independently; a dry run gives the same results without writing; a rerun changes nothing")
@@ -45,7 +43,7 @@ struct InventoryMigrationTests {
         let fixture = try await RegistryFixture()
         let grant = RegistryFixture.request("grant", fixture.administrator)
         let row = BlockImportRow(line: 1, prefix: RegistryFixture.block("1212220"), ocn: Self.verizon, companyType: nil)
-        _ = await fixture.registry.blocks.importRows([row], addsOCNs: false, grant)
+        _ = try await fixture.registry.blocks.importRows([row], addsOCNs: false, grant)
         let standing = ["073H assigned 1", "9104 assigned 1", "9104 suspended 1", "9104 aging 1"]
         for (id, isDryRun, changed) in [("dry", true, 4), ("real", false, 4), ("real", false, 4), ("again", false, 0)] {
             let report = try await migrate(fixture, id, isDryRun: isDryRun)
@@ -53,8 +51,7 @@ struct InventoryMigrationTests {
             #expect(report.rows.problems.map(\.line) == [6, 7, 8])
             #expect(Self.text(report.standing) == standing)
             let number = RegistryFixture.number("+12122200002")
-            let answer = await fixture.registry.numbers.show(number, caller: nil)
-            guard case .done(let status, _) = answer else { throw Unexpected() }
+            let status = try await fixture.registry.numbers.show(number, caller: nil)
             if case .held = status { #expect(!isDryRun) } else { #expect(isDryRun) }
         }
     }
@@ -73,8 +70,7 @@ struct InventoryMigrationTests {
         let fixture = try await RegistryFixture()
         _ = try await migrate(fixture, "real")
         let number = RegistryFixture.number("+12122200001")
-        let answer = await fixture.registry.numbers.history(of: number, caller: fixture.verizonCaller)
-        guard case .done(let history, _) = answer else { throw Unexpected() }
+        let history = try await fixture.registry.numbers.history(of: number, caller: fixture.verizonCaller)
         #expect(history.entries.map(\.provenance.operation) == [.takeOverNumber])
         #expect(history.entries.map(\.provenance.source) == ["old.csv"])
     }
@@ -82,7 +78,7 @@ struct InventoryMigrationTests {
     @Test("A carrier cannot migrate an inventory")
     func rights() async throws {
         let fixture = try await RegistryFixture()
-        await #expect(throws: Unexpected.self) {
+        await #expect(throws: RequestFailure.self) {
             try await migrate(fixture, "carrier", caller: fixture.verizonCaller)
         }
     }

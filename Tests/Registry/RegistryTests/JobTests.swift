@@ -39,9 +39,7 @@ struct JobTests {
         query.state = .assigned
         var count = 0
         repeat {
-            guard case .done(let page, _) = await fixture.registry.numbers.list(query, caller: caller) else {
-                throw Unexpected()
-            }
+            let page = try await fixture.registry.numbers.list(query, caller: caller)
             count += page.items.count
             query.after = page.next
         } while query.after != nil
@@ -53,7 +51,7 @@ struct JobTests {
         let fixture = try await RegistryFixture()
         let taken = try #require(first.advanced(by: 1_500))
         let theirs = RegistryFixture.request("t", fixture.telnyxCaller)
-        _ = await fixture.registry.numbers.allocate(taken, to: nil, changes: .none, theirs)
+        _ = try await fixture.registry.numbers.allocate(taken, to: nil, changes: .none, theirs)
         let caller = fixture.verizonCaller
         let request = RegistryFixture.request("job", caller)
         var order = range(2_500)
@@ -70,7 +68,7 @@ struct JobTests {
         else { throw Unexpected() }
         let again = try await fixture.registry.orders.submit(order, request)
         #expect(again == end)
-        await #expect(throws: OrderError.refused(.requestIDReused(.allocateNumber))) {
+        await #expect(throws: RequestFailure.rejected(.requestIDReused(.allocateNumber))) {
             try await fixture.registry.orders.submit(range(2_400), request)
         }
     }
@@ -81,7 +79,7 @@ struct JobTests {
         let caller = fixture.verizonCaller
         let taken = try #require(first.advanced(by: 1_500))
         let theirs = RegistryFixture.request("t", fixture.telnyxCaller)
-        _ = await fixture.registry.numbers.allocate(taken, to: nil, changes: .none, theirs)
+        _ = try await fixture.registry.numbers.allocate(taken, to: nil, changes: .none, theirs)
         for (id, order) in [("dry", range(2_000, dry: true)), ("all", range(2_000, all: true))] {
             _ = try await fixture.registry.orders.submit(order, RegistryFixture.request(id, caller))
             let job = try await fixture.registry.endedJob(id, caller)
@@ -100,7 +98,7 @@ struct JobTests {
         let (registers, caller, last) = (fixture.registers, fixture.verizonCaller, try #require(first.advanced(by: 2)))
         try await submitPaused(count: 3, all: true, fixture)
         let theirs = RegistryFixture.request("t", fixture.telnyxCaller)
-        _ = await fixture.registry.numbers.allocate(last, to: nil, changes: .none, theirs)
+        _ = try await fixture.registry.numbers.allocate(last, to: nil, changes: .none, theirs)
         registers.fallBehind()
         registers.resume(RegisterKeys.key(first))
 
@@ -175,7 +173,7 @@ struct JobTests {
         try await submitPaused(count: 3, all: true, fixture)
         fixture.registers.admitNewChanges(of: key)
         let peer = await fixture.peer(NodeID(2)).registry
-        _ = await peer.orders.cancel(RegistryFixture.request("job", caller).id, caller: caller)
+        _ = try await peer.orders.cancel(RegistryFixture.request("job", caller).id, caller: caller)
         fixture.clock.advance(seconds: 60)
         await peer.orders.resumeJobs()
         #expect(try await peer.endedJob("job", caller).step == .cancelled)
@@ -214,9 +212,7 @@ struct JobTests {
         let (registers, caller) = (fixture.registers, fixture.verizonCaller)
         let request = RegistryFixture.request("job", caller)
         try await submitPaused(count: 1_001, all: isAllOrNothing, fixture)
-        guard case .done(let asked, _) = await fixture.registry.orders.cancel(request.id, caller: caller) else {
-            throw Unexpected()
-        }
+        let asked = try await fixture.registry.orders.cancel(request.id, caller: caller)
         #expect(asked.isCancelled)
         registers.resume(RegisterKeys.key(first))
         // The job completes the part that it has begun.
@@ -228,8 +224,10 @@ struct JobTests {
             #expect(job.step == .cancelled && job.counts.done == 1_000)
         }
         #expect(try await holdings(fixture, caller) == job.counts.done)
-        guard case .rejected(.notFound) = await fixture.registry.orders.cancel(request.id, caller: fixture.telnyxCaller)
-        else { throw Unexpected() }
+        #expect(
+            await refusal { try await fixture.registry.orders.cancel(request.id, caller: fixture.telnyxCaller) }
+                == .notFound
+        )
     }
 
     @Test("Other carriers cannot access a carrier's job")
@@ -237,14 +235,13 @@ struct JobTests {
         let fixture = try await RegistryFixture()
         let request = RegistryFixture.request("job", fixture.verizonCaller)
         _ = try await fixture.registry.orders.submit(range(10), request)
-        guard case .rejected(.notFound) = await fixture.registry.orders.job(request.id, caller: fixture.telnyxCaller)
-        else {
-            throw Unexpected()
-        }
+        #expect(
+            await refusal { try await fixture.registry.orders.job(request.id, caller: fixture.telnyxCaller) }
+                == .notFound
+        )
         var other = range(10)
         other.ocn = RegistryFixture.telnyx
-        await #expect(throws: OrderError.self) {
-            try await fixture.registry.orders.submit(other, RegistryFixture.request("theirs", fixture.verizonCaller))
-        }
+        let theirs = RegistryFixture.request("theirs", fixture.verizonCaller)
+        #expect(await refusal { try await fixture.registry.orders.submit(other, theirs) } != nil)
     }
 }

@@ -20,8 +20,7 @@ struct LateHoldTests {
 
     private func hold(_ numbers: [TelephoneNumber]) async {
         for number in numbers {
-            let answer = await registry.numbers.lock(number, .legalHold, administrator)
-            #expect((try? world.value(answer)) != nil)
+            #expect(await failure { try await registry.numbers.lock(number, .legalHold, administrator) } == nil)
         }
     }
 
@@ -31,7 +30,7 @@ struct LateHoldTests {
 
     private func canceledOrder(of numbers: [TelephoneNumber]) async throws -> Identifier {
         let id = try await world.order(numbers)
-        _ = try world.value(await registry.portOrders.change(id, .cancel, world.request(fixture.telnyxCaller)))
+        _ = try await registry.portOrders.change(id, .cancel, world.request(fixture.telnyxCaller))
         await registry.portOrders.workOnce()
         return id
     }
@@ -46,7 +45,7 @@ struct LateHoldTests {
     @Test("It keeps the numbers themselves, even if their writes have started")
     func numbers() async throws {
         let numbers = try await world.allocate(3, to: world.acme)
-        for number in numbers { _ = try world.value(await registry.numbers.release(number, verizon)) }
+        for number in numbers { _ = try await registry.numbers.release(number, verizon) }
         await applyRetention(holding: Array(numbers.prefix(2)), atWriteOf: RegisterKeys.prefix(.number))
         #expect(numbers.map { erasedCount([RegisterKeys.key($0)]) } == [0, 0, 1])
     }
@@ -66,10 +65,10 @@ struct LateHoldTests {
         for index in 0..<unqueued + 2 {
             var draft = CustomerDraft()
             draft.name = "Customer \(index)"
-            let id = try world.value(await registry.customers.add(draft, verizon)).record.id
+            let id = try await registry.customers.add(draft, verizon).record.id
             numbers += try await world.allocate(1, to: id)
-            _ = try world.value(await registry.numbers.release(numbers[index], verizon))
-            _ = try world.value(await registry.customers.remove(id, verizon))
+            _ = try await registry.numbers.release(numbers[index], verizon)
+            _ = try await registry.customers.remove(id, verizon)
             keys.append(RegisterKeys.key(id))
         }
         // Retention must not get to the numbers first, or their histories would no longer name the customers.
@@ -86,7 +85,7 @@ struct LateHoldTests {
         let (id, last) = (try await canceledOrder(of: numbers), RegisterKeys.key(numbers[unqueued]))
         fixture.clock.advance(days: 400)
         // Now retention reads this number only for its order.
-        _ = try world.value(await registry.erasures.erase(numbers[unqueued], administrator))
+        _ = try await registry.erasures.erase(numbers[unqueued], administrator)
         fixture.registers.pause(last)
         async let isComplete = registry.erasures.applyRetention(days: 30)
         await fixture.registers.arrival(last)
@@ -99,14 +98,16 @@ struct LateHoldTests {
     @Test("It keeps a customer from a node that has not heard of it")
     func laggingNode() async throws {
         let numbers = try await world.allocate(1, to: world.acme)
-        _ = try world.value(await registry.numbers.release(numbers[0], verizon))
-        _ = try world.value(await registry.customers.remove(world.acme, verizon))
+        _ = try await registry.numbers.release(numbers[0], verizon)
+        _ = try await registry.customers.remove(world.acme, verizon)
         let peer = await fixture.peer(NodeID(2))
         peer.registers.fallBehind()
         await hold(numbers)
-        guard case .unavailable = await peer.registry.erasures.erase(.id(world.acme), administrator) else {
-            throw Unexpected()
-        }
+        guard
+            case .unavailable = await failure(of: {
+                try await peer.registry.erasures.erase(.id(world.acme), administrator)
+            })
+        else { throw Unexpected() }
         #expect(erasedCount([RegisterKeys.key(world.acme)]) == 0)
     }
 
@@ -115,13 +116,11 @@ struct LateHoldTests {
         let (mail, numbers) = (try #require(MailAddress("ann@example.com")), world.numbers(unqueued + 2))
         var draft = AccountDraft()
         (draft.name, draft.role, draft.ocn, draft.isDisabled) = ("Ann", .carrier, RegistryFixture.verizon, true)
-        _ = try world.value(await registry.accounts.make(mail, draft, administrator))
+        _ = try await registry.accounts.make(mail, draft, administrator)
         let ann = world.request(Caller(role: .carrier, ocn: RegistryFixture.verizon, actor: mail.text))
         _ = try await registry.orders.place(Order(operation: .allocate, selection: .numbers(numbers)), ann)
         fixture.registers.beforeNextWrite(prefix: RegisterKeys.prefix(.number)) { await hold(numbers) }
-        guard case .rejected(.locked(.holds)) = await registry.erasures.erase(account: mail, administrator) else {
-            throw Unexpected()
-        }
+        #expect(await refusal { try await registry.erasures.erase(account: mail, administrator) } == .locked(.holds))
         #expect(erasedCount(numbers.map { RegisterKeys.key($0) } + [RegisterKeys.key(mail)]) == 0)
     }
 }

@@ -36,23 +36,23 @@ struct LifeCycleTests {
         _ fixture: RegistryFixture,
         id: String,
         version: UInt64? = nil
-    ) async throws -> Answer<Versioned<NumberRecord>> {
+    ) async throws -> Versioned<NumberRecord> {
         let registry = fixture.registry
         let caller = name == "quarantine" ? fixture.administrator : fixture.verizonCaller
         let request = RegistryFixture.request(id, caller, version: version)
         switch name {
-        case "reserve": return await registry.numbers.reserve(number, for: nil, request)
-        case "allocate": return await registry.numbers.allocate(number, to: nil, changes: .none, request)
-        case "administrative": return await registry.numbers.setAdministrative(number, for: nil, request)
-        case "suspend": return await registry.numbers.suspend(number, request)
-        case "resume": return await registry.numbers.resume(number, request)
+        case "reserve": return try await registry.numbers.reserve(number, for: nil, request)
+        case "allocate": return try await registry.numbers.allocate(number, to: nil, changes: .none, request)
+        case "administrative": return try await registry.numbers.setAdministrative(number, for: nil, request)
+        case "suspend": return try await registry.numbers.suspend(number, request)
+        case "resume": return try await registry.numbers.resume(number, request)
         case "intermediate":
-            return await registry.numbers.setIntermediate(number, delegate: RegistryFixture.telnyx, request)
-        case "lock": return await registry.numbers.lock(number, nil, request)
-        case "unlock": return await registry.numbers.unlock(number, nil, request)
-        case "release": return await registry.numbers.release(number, request)
-        case "reclaim": return await registry.numbers.reclaim(number, for: nil, request)
-        case "quarantine": return await registry.numbers.quarantine(number, request)
+            return try await registry.numbers.setIntermediate(number, delegate: RegistryFixture.telnyx, request)
+        case "lock": return try await registry.numbers.lock(number, nil, request)
+        case "unlock": return try await registry.numbers.unlock(number, nil, request)
+        case "release": return try await registry.numbers.release(number, request)
+        case "reclaim": return try await registry.numbers.reclaim(number, for: nil, request)
+        case "quarantine": return try await registry.numbers.quarantine(number, request)
         default: throw Unexpected()
         }
     }
@@ -60,7 +60,7 @@ struct LifeCycleTests {
     private func prepared(_ move: Move) async throws -> RegistryFixture {
         let fixture = try await RegistryFixture()
         for step in move.before {
-            guard case .done = try await Self.make(step, fixture, id: "before-" + step) else { throw Unexpected() }
+            _ = try await Self.make(step, fixture, id: "before-" + step)
         }
         return fixture
     }
@@ -69,15 +69,13 @@ struct LifeCycleTests {
     func replay(move: Move, isWritten: Bool) async throws {
         let fixture = try await prepared(move)
         fixture.registers.prepare(.unknown(isWritten: isWritten))
-        guard case .unknown = try await Self.make(move.name, fixture, id: "same") else { throw Unexpected() }
-        guard case .done(let entry, isWritten) = try await Self.make(move.name, fixture, id: "same") else {
-            throw Unexpected()
-        }
+        #expect(await failure { try await Self.make(move.name, fixture, id: "same") } == .unknown)
+        let entry = try await Self.make(move.name, fixture, id: "same")
+        #expect(entry.isReplay == isWritten)
         #expect(entry.version == UInt64(move.before.count + 1))
         #expect(entry.record.state == move.after)
-        guard case .done(let again, true) = try await Self.make(move.name, fixture, id: "same") else {
-            throw Unexpected()
-        }
+        let again = try await Self.make(move.name, fixture, id: "same")
+        #expect(again.isReplay)
         #expect(again == entry)
     }
 
@@ -85,12 +83,9 @@ struct LifeCycleTests {
     func refused(move: Move) async throws {
         let fixture = try await prepared(move)
         fixture.registers.prepare(.refused(.noQuorum))
-        guard case .unavailable(.noQuorum) = try await Self.make(move.name, fixture, id: "try") else {
-            throw Unexpected()
-        }
-        guard case .done(let entry, false) = try await Self.make(move.name, fixture, id: "try") else {
-            throw Unexpected()
-        }
+        #expect(await failure { try await Self.make(move.name, fixture, id: "try") } == .unavailable(.noQuorum))
+        let entry = try await Self.make(move.name, fixture, id: "try")
+        #expect(!entry.isReplay)
         #expect(entry.version == UInt64(move.before.count + 1))
     }
 
@@ -98,17 +93,11 @@ struct LifeCycleTests {
     func ifMatch(move: Move) async throws {
         let fixture = try await prepared(move)
         let seen = UInt64(move.before.count)
-        guard
-            case .rejected(.versionMismatch(current: seen)) = try await Self.make(
-                move.name,
-                fixture,
-                id: "stale",
-                version: seen + 7
-            )
-        else { throw Unexpected() }
-        guard case .done = try await Self.make(move.name, fixture, id: "fresh", version: seen) else {
-            throw Unexpected()
-        }
+        #expect(
+            await refusal { try await Self.make(move.name, fixture, id: "stale", version: seen + 7) }
+                == .versionMismatch(current: seen)
+        )
+        _ = try await Self.make(move.name, fixture, id: "fresh", version: seen)
     }
 
     @Test("After a reservation expires, the next caller can get the number")
@@ -116,27 +105,29 @@ struct LifeCycleTests {
         let fixture = try await RegistryFixture()
         _ = try await Self.make("reserve", fixture, id: "r")
         let telnyx = fixture.telnyxCaller
-        let early = await fixture.registry.numbers.allocate(
-            Self.number,
-            to: nil,
-            changes: .none,
-            RegistryFixture.request("early", telnyx)
-        )
-        guard case .rejected(.reserved(let until)) = early else { throw Unexpected() }
+        guard
+            case .reserved(let until) = await refusal(of: {
+                try await fixture.registry.numbers.allocate(
+                    Self.number,
+                    to: nil,
+                    changes: .none,
+                    RegistryFixture.request("early", telnyx)
+                )
+            })
+        else { throw Unexpected() }
         #expect(until == fixture.clock.now.adding(days: 30))
         fixture.clock.advance(days: 30)
-        guard case .done(.available(let available), _) = await fixture.registry.numbers.show(Self.number, caller: nil)
-        else {
+        guard case .available(let available) = try await fixture.registry.numbers.show(Self.number, caller: nil) else {
             throw Unexpected()
         }
         #expect(available.version == 2, "the end of the reservation is a version of its own")
-        let late = await fixture.registry.numbers.allocate(
+        let entry = try await fixture.registry.numbers.allocate(
             Self.number,
             to: nil,
             changes: .none,
             RegistryFixture.request("late", telnyx)
         )
-        guard case .done(let entry, false) = late else { throw Unexpected() }
+        #expect(!entry.isReplay)
         #expect(entry.record.ocn == RegistryFixture.telnyx)
     }
 
@@ -146,8 +137,12 @@ struct LifeCycleTests {
         let before = fixture.registers.proposalCount
         let request = RegistryFixture.request("r", fixture.verizonCaller)
         let special = RegistryFixture.number("+12129580123")
-        guard case .rejected(.rule) = await fixture.registry.numbers.reserve(special, for: nil, request),
-            case .rejected(.rule) = await fixture.registry.numbers.setAdministrative(special, for: nil, request)
+        guard case .rule = await refusal(of: { try await fixture.registry.numbers.reserve(special, for: nil, request) })
+        else { throw Unexpected() }
+        guard
+            case .rule = await refusal(of: {
+                try await fixture.registry.numbers.setAdministrative(special, for: nil, request)
+            })
         else { throw Unexpected() }
         #expect(fixture.registers.proposalCount == before)
     }
@@ -159,31 +154,29 @@ struct LifeCycleTests {
         let caller = fixture.verizonCaller
         let registry = fixture.registry
         let ocn = RegistryFixture.ocn("ZZZZ")
-        guard
-            case .rejected(.ocnUnknown(ocn)) = await registry.numbers.allocate(
-                Self.number,
-                to: nil,
-                changes: unknown,
-                RegistryFixture.request("a", caller)
-            )
-        else { throw Unexpected() }
+        #expect(
+            await refusal {
+                try await registry.numbers.allocate(
+                    Self.number,
+                    to: nil,
+                    changes: unknown,
+                    RegistryFixture.request("a", caller)
+                )
+            } == .ocnUnknown(ocn)
+        )
         _ = try await Self.make("allocate", fixture, id: "b")
-        guard
-            case .rejected(.ocnUnknown(ocn)) = await registry.numbers.update(
-                Self.number,
-                changes: unknown,
-                RegistryFixture.request("c", caller)
-            ),
-            case .done = await registry.numbers.update(
-                Self.number,
-                changes: try NumberChanges(["alt_spid": "073H"]),
-                RegistryFixture.request("d", caller)
-            )
-        else { throw Unexpected() }
+        #expect(
+            await refusal {
+                try await registry.numbers.update(Self.number, changes: unknown, RegistryFixture.request("c", caller))
+            } == .ocnUnknown(ocn)
+        )
+        _ = try await registry.numbers.update(
+            Self.number,
+            changes: try NumberChanges(["alt_spid": "073H"]),
+            RegistryFixture.request("d", caller)
+        )
         let row = NumberImportRow(line: 2, number: Self.number, ocn: nil, changes: unknown)
-        guard
-            case .done(let report, _) = await registry.orders.importNumbers([row], RegistryFixture.request("e", caller))
-        else { throw Unexpected() }
+        let report = try await registry.orders.importNumbers([row], RegistryFixture.request("e", caller))
         #expect(report.problems.map(\.line) == [2])
     }
 }

@@ -12,13 +12,12 @@ struct LocationTests {
         id: String = "take"
     ) async throws -> (RegistryFixture, NumberRecord) {
         let fixture = try await RegistryFixture()
-        let answer = await fixture.registry.numbers.allocate(
+        let entry = try await fixture.registry.numbers.allocate(
             number,
             to: nil,
             changes: try NumberChanges(values),
             RegistryFixture.request(id, fixture.verizonCaller)
         )
-        guard case .done(let entry, _) = answer else { throw Unexpected() }
         return (fixture, entry.record)
     }
 
@@ -26,15 +25,13 @@ struct LocationTests {
         _ fixture: RegistryFixture,
         _ values: [String: String],
         id: String
-    ) async throws -> Answer<Versioned<NumberRecord>> {
-        await fixture.registry.numbers.update(
+    ) async throws -> Versioned<NumberRecord> {
+        try await fixture.registry.numbers.update(
             number,
             changes: try NumberChanges(values),
             RegistryFixture.request(id, fixture.verizonCaller)
         )
     }
-
-    private struct Unexpected: Error {}
 
     @Test(
         "A known postal code sets the place, with or without a remote lookup; an unknown one leaves it empty",
@@ -47,14 +44,10 @@ struct LocationTests {
         let (fixture, taken) = try await allocate(["location_zip": code])
         #expect(taken.locationZIP == code)
         #expect(taken.location == place)
-        guard case .done(let entry, _) = try await update(fixture, ["location_zip": "10025"], id: "a") else {
-            throw Unexpected()
-        }
+        let entry = try await update(fixture, ["location_zip": "10025"], id: "a")
         #expect(entry.record.location == "New York, NY 10025, USA")
         // An unknown code must not keep the place of the one before.
-        guard case .done(let moved, _) = try await update(fixture, ["location_zip": code], id: "b") else {
-            throw Unexpected()
-        }
+        let moved = try await update(fixture, ["location_zip": code], id: "b")
         #expect(moved.record.location == place)
     }
 
@@ -62,11 +55,9 @@ struct LocationTests {
     func explicit() async throws {
         let (fixture, taken) = try await allocate(["location_zip": "10025", "location": "Harlem"])
         #expect(taken.location == "Harlem")
-        guard case .done(let kept, _) = try await update(fixture, ["cnam": "X"], id: "a") else { throw Unexpected() }
+        let kept = try await update(fixture, ["cnam": "X"], id: "a")
         #expect(kept.record.location == "Harlem")
-        guard case .done(let cleared, _) = try await update(fixture, ["location_zip": ""], id: "b") else {
-            throw Unexpected()
-        }
+        let cleared = try await update(fixture, ["location_zip": ""], id: "b")
         #expect(cleared.record.location == nil)
     }
 
@@ -75,15 +66,12 @@ struct LocationTests {
         let (fixture, _) = try await allocate([:])
         let changes = try NumberChanges(["location_zip": "00000"])
         let request = RegistryFixture.request("same", fixture.verizonCaller)
-        _ = await fixture.registry.numbers.update(number, changes: changes, request)
+        _ = try await fixture.registry.numbers.update(number, changes: changes, request)
         let found = changes.locating(
             Place(postalCode: "00000", city: "Nowhere", region: "NY", country: "USA", position: nil)
         )
         #expect(found.edits.count == 2)
-        guard case .done(_, isReplay: true) = await fixture.registry.numbers.update(number, changes: found, request)
-        else {
-            throw Unexpected()
-        }
+        #expect(try await fixture.registry.numbers.update(number, changes: found, request).isReplay)
     }
 
     @Test("A place that breaks the field's rule counts as unknown")

@@ -26,32 +26,29 @@ struct LogInTests {
         draft.role = role
         draft.ocn = .some(role == .systemAdministrator ? nil : RegistryFixture.verizon)
         let make = RegistryFixture.request("make-\(mail)", fixture.administrator)
-        guard case .done = await fixture.registry.accounts.make(mail, draft, make) else { throw Unexpected() }
+        _ = try await fixture.registry.accounts.make(mail, draft, make)
         let invite = RegistryFixture.request("invite-\(mail)", fixture.administrator)
-        guard case .done(let issued, false) = await fixture.registry.accounts.invite(mail, invite),
-            let code = issued.code
-        else { throw Unexpected() }
-        guard
-            case .done = await fixture.registry.accounts.setPassword(
-                of: .account(mail),
-                code: code.text,
-                to: password,
-                from: RequestOrigin()
-            )
-        else { throw Unexpected() }
+        let issued = try await fixture.registry.accounts.invite(mail, invite)
+        #expect(!issued.isReplay)
+        let code = try #require(issued.code)
+        try await fixture.registry.accounts.setPassword(
+            of: .account(mail),
+            code: code.text,
+            to: password,
+            from: RequestOrigin()
+        )
     }
 
     static func logIn(
         _ fixture: RegistryFixture,
         _ name: LogInName = .account(jane),
         _ password: String = password
-    ) async -> Answer<NewSession> {
-        await fixture.registry.sessions.logIn(name, password: password, from: RequestOrigin(client: "test"))
+    ) async throws -> NewSession {
+        try await fixture.registry.sessions.logIn(name, password: password, from: RequestOrigin(client: "test"))
     }
 
     static func token(_ fixture: RegistryFixture, _ name: LogInName = .account(jane)) async throws -> Substring {
-        guard case .done(let opened, _) = await logIn(fixture, name) else { throw Unexpected() }
-        return opened.token.text[...]
+        try await logIn(fixture, name).token.text[...]
     }
 
     @Test("A correct password gives the account's role until logout")
@@ -64,7 +61,7 @@ struct LogInTests {
         #expect(shown.caller.actor == "jane@verizon.example" && shown.caller.scopes == nil)
         let id = try #require(shown.session)
         let request = RegistryFixture.request("out", shown.caller)
-        guard case .done = await fixture.registry.sessions.end(id, request) else { throw Unexpected() }
+        _ = try await fixture.registry.sessions.end(id, request)
         await #expect(throws: AuthenticationError.revoked) {
             try await fixture.registry.sessions.authentication(by: token)
         }
@@ -92,7 +89,7 @@ struct LogInTests {
         try await Self.account(fixture, disabled)
         var draft = AccountDraft()
         draft.isDisabled = true
-        _ = await fixture.registry.accounts.change(
+        _ = try await fixture.registry.accounts.change(
             disabled,
             draft,
             RegistryFixture.request("disable", fixture.administrator)
@@ -101,7 +98,7 @@ struct LogInTests {
         draft = AccountDraft()
         draft.name = "X"
         draft.ocn = RegistryFixture.verizon
-        _ = await fixture.registry.accounts.make(
+        _ = try await fixture.registry.accounts.make(
             invited,
             draft,
             RegistryFixture.request("invited", fixture.administrator)
@@ -115,10 +112,10 @@ struct LogInTests {
         for (name, password) in names {
             let computations = fixture.hasher.computationCount
             let proposals = fixture.registers.proposalCount
-            guard case .rejected(.wrongCredentials) = await Self.logIn(fixture, name, password) else {
-                Issue.record("\(name) \(password)")
-                continue
-            }
+            #expect(
+                await refusal { try await Self.logIn(fixture, name, password) } == .wrongCredentials,
+                "\(name) \(password)"
+            )
             #expect(fixture.hasher.computationCount == computations + 1, "\(name) \(password)")
             #expect(fixture.registers.proposalCount == proposals + 1, "\(name) \(password)")
         }
@@ -129,22 +126,22 @@ struct LogInTests {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
         for _ in 0..<5 {
-            guard case .rejected(.wrongCredentials) = await Self.logIn(fixture, .account(Self.jane), "wrong") else {
-                throw Unexpected()
-            }
+            #expect(await refusal { try await Self.logIn(fixture, .account(Self.jane), "wrong") } == .wrongCredentials)
         }
         let others = [fixture.registry, fixture.anotherNode()]
         for node in others {
-            let answer = await node.sessions.logIn(.account(Self.jane), password: Self.password, from: RequestOrigin())
-            guard case .rejected(.wrongCredentials) = answer else { throw Unexpected() }
+            #expect(
+                await refusal {
+                    try await node.sessions.logIn(.account(Self.jane), password: Self.password, from: RequestOrigin())
+                } == .wrongCredentials
+            )
         }
         // The account holder is notified.
         guard case .wrongPasswords(let until)? = fixture.outbox.entries.first?.event else { throw Unexpected() }
         #expect(until == fixture.clock.now.adding(milliseconds: 60_000))
         fixture.clock.advance(seconds: 60)
         for node in others {
-            let answer = await node.sessions.logIn(.account(Self.jane), password: Self.password, from: RequestOrigin())
-            guard case .done = answer else { throw Unexpected() }
+            _ = try await node.sessions.logIn(.account(Self.jane), password: Self.password, from: RequestOrigin())
         }
     }
 
@@ -159,14 +156,8 @@ struct LogInTests {
                 let password = index == 59 ? Self.password : "wrong \(index)"
                 if index == 59 { _ = await group.next() }
                 group.addTask {
-                    if case .done = await node.sessions.logIn(
-                        .account(Self.jane),
-                        password: password,
-                        from: RequestOrigin()
-                    ) {
-                        return true
-                    }
-                    return false
+                    (try? await node.sessions.logIn(.account(Self.jane), password: password, from: RequestOrigin()))
+                        != nil
                 }
             }
             return await group.reduce(into: 0) { if $1 { $0 += 1 } }
@@ -181,13 +172,14 @@ struct LogInTests {
     func rates() async throws {
         let fixture = try await RegistryFixture()
         func attempt(_ address: String?, _ name: String) async -> String {
-            let answer = await fixture.registry.sessions.logIn(
-                .account(Self.mail(name)),
-                password: "wrong",
-                from: RequestOrigin(address: address)
-            )
-            guard case .rejected(let refusal) = answer else { return "opened" }
-            return refusal.code
+            let reason = await refusal {
+                try await fixture.registry.sessions.logIn(
+                    .account(Self.mail(name)),
+                    password: "wrong",
+                    from: RequestOrigin(address: address)
+                )
+            }
+            return reason?.code ?? "opened"
         }
         var codes: [String] = []
         for index in 0..<31 { codes.append(await attempt("192.0.2.1", "user\(index)@a.example")) }
@@ -206,7 +198,7 @@ struct LogInTests {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
         fixture.registers.setQuorumReachable(false)
-        guard case .unavailable(.noQuorum) = await Self.logIn(fixture) else { throw Unexpected() }
+        #expect(await failure { try await Self.logIn(fixture) } == .unavailable(.noQuorum))
     }
 
     @Test(
@@ -227,30 +219,25 @@ struct LogInTests {
 
         token = try await Self.token(fixture)
         let caller = try await registry.sessions.authentication(by: token).caller
-        let change = await registry.accounts.changePassword(
+        try await registry.accounts.changePassword(
             from: Self.password,
             to: "another good password",
             by: caller,
             from: RequestOrigin()
         )
-        guard case .done = change else { throw Unexpected() }
         #expect(await !isOpen(token))
 
-        guard
-            case .done(let opened, _) = await Self.logIn(fixture, .account(Self.jane), "another good password")
-        else { throw Unexpected() }
-        _ = await registry.sessions.endAll(RegistryFixture.request("everywhere", opened.caller))
+        let opened = try await Self.logIn(fixture, .account(Self.jane), "another good password")
+        try await registry.sessions.endAll(RegistryFixture.request("everywhere", opened.caller))
         #expect(await !isOpen(opened.token.text[...]))
 
-        guard
-            case .done(let last, _) = await Self.logIn(fixture, .account(Self.jane), "another good password")
-        else { throw Unexpected() }
+        let last = try await Self.logIn(fixture, .account(Self.jane), "another good password")
         var draft = AccountDraft()
         draft.isDisabled = true
-        _ = await registry.accounts.change(Self.jane, draft, RegistryFixture.request("stop", fixture.administrator))
+        _ = try await registry.accounts.change(Self.jane, draft, RegistryFixture.request("stop", fixture.administrator))
         #expect(await !isOpen(last.token.text[...]))
         draft.isDisabled = false
-        _ = await registry.accounts.change(Self.jane, draft, RegistryFixture.request("go", fixture.administrator))
+        _ = try await registry.accounts.change(Self.jane, draft, RegistryFixture.request("go", fixture.administrator))
         #expect(await !isOpen(last.token.text[...]))
     }
 
@@ -263,8 +250,7 @@ struct LogInTests {
         let token = try await Self.token(fixture)
         let caller = try await fixture.registry.sessions.authentication(by: token).caller
         func lastUse() -> Timestamp? {
-            guard case .done(let sessions, _) = fixture.registry.sessions.list(of: caller) else { return nil }
-            return sessions.first?.record.lastUsedAt
+            try? fixture.registry.sessions.list(of: caller).first?.record.lastUsedAt
         }
         let born = fixture.clock.now
         for minutes in stride(from: 50, to: 720, by: 50) {
@@ -297,7 +283,7 @@ struct LogInTests {
     func noSecrets() async throws {
         let fixture = try await RegistryFixture()
         try await Self.account(fixture)
-        guard case .done(let opened, _) = await Self.logIn(fixture) else { throw Unexpected() }
+        let opened = try await Self.logIn(fixture)
         guard case .invitation(_, _, let code, _)? = fixture.outbox.entries.last?.event else { throw Unexpected() }
         let secrets = [Self.password, opened.token.text, String(opened.token.text.suffix(52)), code]
         let everything = await fixture.registers.scan(prefix: "", after: nil, limit: 10_000)
@@ -319,10 +305,8 @@ struct LogInTests {
         try await Self.account(fixture)
         let caller = try await fixture.registry.sessions.authentication(by: try await Self.token(fixture)).caller
         let draft = APIKeyDraft(name: "mine", role: .carrier, ocn: RegistryFixture.verizon)
-        guard
-            case .done(let made, _) = await fixture.registry.apiKeys.make(draft, RegistryFixture.request("key", caller)),
-            let token = made.token
-        else { throw Unexpected() }
+        let made = try await fixture.registry.apiKeys.make(draft, RegistryFixture.request("key", caller))
+        let token = try #require(made.token)
         #expect(made.key.record.owner == Self.jane)
         #expect(try fixture.registry.apiKeys.authenticate(token.text).account == Self.jane)
         func lastUse() -> Timestamp? { fixture.registry.records.tables.apiKey(token.id)?.record.lastUsedAt }
@@ -341,7 +325,7 @@ struct LogInTests {
         #expect(fixture.registers.proposalCount == before + 1)
         var stop = AccountDraft()
         stop.isDisabled = true
-        _ = await fixture.registry.accounts.change(
+        _ = try await fixture.registry.accounts.change(
             Self.jane,
             stop,
             RegistryFixture.request("stop", fixture.administrator)

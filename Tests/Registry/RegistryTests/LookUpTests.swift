@@ -13,18 +13,16 @@ struct LookUpTests {
         let numbers = fixture.registry.numbers
         for (line, caller) in [(1, fixture.verizonCaller), (2, fixture.verizonCaller), (3, fixture.telnyxCaller)] {
             let changes = try NumberChanges(["type": "mobile"])
-            _ = await numbers.allocate(
+            _ = try await numbers.allocate(
                 number(line),
                 to: nil,
                 changes: changes,
                 RegistryFixture.request("a\(line)", caller)
             )
         }
-        _ = await numbers.lock(number(2), nil, RegistryFixture.request("l", fixture.verizonCaller))
+        _ = try await numbers.lock(number(2), nil, RegistryFixture.request("l", fixture.verizonCaller))
         let asked = [number(3), number(2), number(1), number(0), RegistryFixture.number("+12129110000"), number(2)]
-        guard case .done(let findings, _) = await numbers.lookUp(asked, caller: fixture.telnyxCaller) else {
-            throw Unexpected()
-        }
+        let findings = try await numbers.lookUp(asked, caller: fixture.telnyxCaller)
         #expect(findings.map(\.number) == asked)
         #expect(findings.map(\.state) == [.assigned, .assigned, .assigned, .available, nil, .assigned])
         #expect(findings[0].ocn == RegistryFixture.telnyx && findings[0].type == .mobile)
@@ -39,26 +37,26 @@ struct LookUpTests {
     func disconnected() async throws {
         let fixture = try await RegistryFixture()
         let numbers = fixture.registry.numbers
-        func step(_ id: String, _ line: Int, _ verb: String, _ caller: Caller) async {
+        func step(_ id: String, _ line: Int, _ verb: String, _ caller: Caller) async throws {
             let request = RegistryFixture.request(id, caller)
             switch verb {
-            case "take": _ = await numbers.allocate(number(line), to: nil, changes: .none, request)
-            case "reclaim": _ = await numbers.reclaim(number(line), for: nil, request)
-            default: _ = await numbers.release(number(line), request)
+            case "take": _ = try await numbers.allocate(number(line), to: nil, changes: .none, request)
+            case "reclaim": _ = try await numbers.reclaim(number(line), for: nil, request)
+            default: _ = try await numbers.release(number(line), request)
             }
         }
         let (verizon, telnyx) = (fixture.verizonCaller, fixture.telnyxCaller)
-        for line in 1...4 { await step("take\(line)", line, "take", verizon) }
+        for line in 1...4 { try await step("take\(line)", line, "take", verizon) }
         // Number 1 stays assigned, 2 is aging, 3 is reclaimed while aging, and 4 is reassigned after aging.
         fixture.clock.advance(days: 10)
         let before = fixture.clock.now
         fixture.clock.advance(days: 1)
-        for line in 2...4 { await step("give\(line)", line, "release", verizon) }
-        await step("back", 3, "reclaim", verizon)
+        for line in 2...4 { try await step("give\(line)", line, "release", verizon) }
+        try await step("back", 3, "reclaim", verizon)
         fixture.clock.advance(days: 1)
         let after = fixture.clock.now
         fixture.clock.advance(days: 200)
-        await step("again", 4, "take", telnyx)
+        try await step("again", 4, "take", telnyx)
         // Number 5 has no record, and the records of the others begin ten days before `before`.
         let cases: [(Timestamp, [DisconnectionAnswer])] = [
             (before, [.no, .yes, .no, .yes, .noData]), (before.adding(days: 1), [.no, .yes, .no, .yes, .noData]),
@@ -66,8 +64,7 @@ struct LookUpTests {
             (before.adding(days: -11), [.noData, .yes, .noData, .yes, .noData]),
         ]
         for (since, expected) in cases {
-            let answer = await numbers.lookUp((1...5).map(number), since: since, caller: telnyx)
-            guard case .done(let findings, _) = answer else { throw Unexpected() }
+            let findings = try await numbers.lookUp((1...5).map(number), since: since, caller: telnyx)
             #expect(findings.map(\.disconnected) == expected)
         }
     }

@@ -19,8 +19,8 @@ struct MajorityTests {
         to ocn: OCN,
         at registry: Registry,
         _ fixture: RegistryFixture
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await registry.numbers.allocate(
+    ) async throws -> Versioned<NumberRecord> {
+        try await registry.numbers.allocate(
             RegistryFixture.number(number),
             to: ocn,
             changes: .none,
@@ -34,23 +34,24 @@ struct MajorityTests {
         let second = await fixture.peer(NodeID(2))
         let third = await fixture.peer(NodeID(3))
         let administrator = fixture.administrator
-        func grant(_ block: String, _ ocn: OCN) async {
+        func grant(_ block: String, _ ocn: OCN) async throws {
             let request = RegistryFixture.request("\(block)-\(ocn)", administrator)
-            _ = await fixture.registry.blocks.importRows([Self.row(block, ocn)], addsOCNs: true, request)
+            _ = try await fixture.registry.blocks.importRows([Self.row(block, ocn)], addsOCNs: true, request)
         }
-        await grant("1212221", RegistryFixture.verizon)
+        try await grant("1212221", RegistryFixture.verizon)
         for peer in [second, third] { peer.registers.fallBehind() }
-        await grant("1212221", RegistryFixture.telnyx)
+        try await grant("1212221", RegistryFixture.telnyx)
         let area = try #require(AreaCode("646"))
-        _ = await fixture.registry.areaCodes.put(area, AreaCodeDraft(), RegistryFixture.request("646", administrator))
-        await grant("1646220", Self.newcomer)
+        _ = try await fixture.registry.areaCodes.put(
+            area,
+            AreaCodeDraft(),
+            RegistryFixture.request("646", administrator)
+        )
+        try await grant("1646220", Self.newcomer)
 
         for (number, ocn) in [("+12122210001", RegistryFixture.telnyx), ("+16462200001", Self.newcomer)] {
-            let answer = await Self.allocate(number, to: ocn, at: second.registry, fixture)
-            guard case .done(let entry, false) = answer else {
-                Issue.record("\(number): \(answer)")
-                continue
-            }
+            let entry = try await Self.allocate(number, to: ocn, at: second.registry, fixture)
+            #expect(!entry.isReplay)
             #expect(entry.record.ocn == ocn && entry.record.originalOCN == ocn)
         }
         let order = Order(
@@ -72,7 +73,7 @@ struct MajorityTests {
         second.registers.fallBehind()
         let request = RegistryFixture.request("key", fixture.administrator)
         let draft = APIKeyDraft(name: "new", role: .systemAdministrator, ocn: nil)
-        guard case .done(let made, _) = await fixture.registry.apiKeys.make(draft, request) else { throw Unexpected() }
+        let made = try await fixture.registry.apiKeys.make(draft, request)
         let token = try #require(made.token?.text)
         let found = try await second.registry.sessions.authentication(by: token[...])
         #expect(found.caller.role == .systemAdministrator && found.session == nil)
@@ -88,15 +89,20 @@ struct MajorityTests {
         let fixture = try await RegistryFixture(limits: limits)
         let before = fixture.registers.readCount
         for index in 1...5 {
-            let answer = await Self.allocate("+1212220000\(index)", to: Self.newcomer, at: fixture.registry, fixture)
-            guard case .rejected(.ocnUnknown(Self.newcomer)) = answer else { throw Unexpected() }
+            #expect(
+                await refusal {
+                    try await Self.allocate("+1212220000\(index)", to: Self.newcomer, at: fixture.registry, fixture)
+                } == .ocnUnknown(Self.newcomer)
+            )
         }
         #expect(fixture.registers.readCount - before == 1)
         fixture.registers.setQuorumReachable(false)
         let other = RegistryFixture.ocn("666K")
-        guard case .unavailable = await Self.allocate("+12122200009", to: other, at: fixture.registry, fixture) else {
-            throw Unexpected()
-        }
+        guard
+            case .unavailable = await failure(of: {
+                try await Self.allocate("+12122200009", to: other, at: fixture.registry, fixture)
+            })
+        else { throw Unexpected() }
     }
 
     @Test("No recent read stands in for an administrator's boundary")

@@ -13,7 +13,7 @@ struct NoticeTests {
         let fixture = try await RegistryFixture()
         let number = RegistryFixture.number("+12127360001")
         func request(_ id: String, _ caller: Caller) -> RegistryRequest { RegistryFixture.request(id, caller) }
-        _ = await fixture.registry.numbers.allocate(
+        _ = try await fixture.registry.numbers.allocate(
             number,
             to: nil,
             changes: .none,
@@ -22,17 +22,16 @@ struct NoticeTests {
         let start = fixture.clock.now
         #expect(await fixture.registry.messages.noticeCauses(since: start, seen: []).isEmpty)
         fixture.clock.advance(seconds: 1)
-        guard
-            case .done(let issued, _) = await fixture.registry.ports.setPIN(
-                of: number,
-                chosen: nil,
-                request("b", fixture.verizonCaller)
-            ), let pin = issued.pin
-        else { throw Unexpected() }
+        let issued = try await fixture.registry.ports.setPIN(
+            of: number,
+            chosen: nil,
+            request("b", fixture.verizonCaller)
+        )
+        let pin = try #require(issued.pin)
         fixture.clock.advance(seconds: 1)
-        _ = await fixture.registry.ports.request(of: number, to: nil, pin: pin, request("c", fixture.telnyxCaller))
+        _ = try await fixture.registry.ports.request(of: number, to: nil, pin: pin, request("c", fixture.telnyxCaller))
         fixture.clock.advance(seconds: 1)
-        _ = await fixture.registry.numbers.release(number, request("d", fixture.telnyxCaller))
+        _ = try await fixture.registry.numbers.release(number, request("d", fixture.telnyxCaller))
         fixture.clock.advance(seconds: 1)
         let causes = await fixture.registry.messages.noticeCauses(since: start, seen: [])
         #expect(causes.map(\.record.provenance.operation) == [.setPIN, .requestPort, .releaseNumber])
@@ -47,8 +46,8 @@ struct NoticeTests {
         let number = RegistryFixture.number("+12127360001")
         func request(_ id: String) -> RegistryRequest { RegistryFixture.request(id, fixture.verizonCaller) }
         let start = fixture.clock.now
-        _ = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a"))
-        _ = await fixture.registry.numbers.release(number, request("b"))
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a"))
+        _ = try await fixture.registry.numbers.release(number, request("b"))
         let causes = await fixture.registry.messages.noticeCauses(since: start, seen: [])
         #expect(causes.map(\.record.provenance.operation) == [.releaseNumber])
         #expect(causes.map(\.former?.state) == [.assigned])
@@ -60,9 +59,9 @@ struct NoticeTests {
         let number = RegistryFixture.number("+12127360001")
         func request(_ id: String) -> RegistryRequest { RegistryFixture.request(id, fixture.verizonCaller) }
         let start = fixture.clock.now
-        _ = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a"))
-        _ = await fixture.registry.numbers.lock(number, [.carrierPort], request("b"))
-        _ = await fixture.registry.numbers.unlock(number, [.carrierPort], request("c"))
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a"))
+        _ = try await fixture.registry.numbers.lock(number, [.carrierPort], request("b"))
+        _ = try await fixture.registry.numbers.unlock(number, [.carrierPort], request("c"))
         let causes = await fixture.registry.messages.noticeCauses(since: start, seen: [])
         #expect(causes.map(\.record.provenance.operation) == [.lockNumber, .unlockNumber])
     }
@@ -73,15 +72,15 @@ struct NoticeTests {
         let number = RegistryFixture.number("+12127360001")
         func request(_ id: String) -> RegistryRequest { RegistryFixture.request(id, fixture.verizonCaller) }
         let start = fixture.clock.now
-        _ = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a"))
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request("a"))
         for index in 0..<150 {
-            _ = await fixture.registry.numbers.lock(number, [.carrierPort], request("lock-\(index)"))
-            _ = await fixture.registry.numbers.unlock(number, [.carrierPort], request("unlock-\(index)"))
+            _ = try await fixture.registry.numbers.lock(number, [.carrierPort], request("lock-\(index)"))
+            _ = try await fixture.registry.numbers.unlock(number, [.carrierPort], request("unlock-\(index)"))
             fixture.clock.advance(seconds: 60)
         }
         fixture.clock.advance(days: 4)
         let late = fixture.clock.now
-        _ = await fixture.registry.numbers.lock(number, [.carrierPort], request("last"))
+        _ = try await fixture.registry.numbers.lock(number, [.carrierPort], request("last"))
         #expect(await fixture.registry.messages.noticeCauses(since: start, seen: []).count == 301)
         #expect(await fixture.registry.messages.forgetNotices(before: late) == 300)
         #expect(await fixture.registry.messages.noticeCauses(since: start, seen: []).count == 1)

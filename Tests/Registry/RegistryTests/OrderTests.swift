@@ -15,7 +15,7 @@ struct OrderTests {
     func range() async throws {
         let fixture = try await RegistryFixture()
         let first = RegistryFixture.number("+12122200100")
-        _ = await fixture.registry.numbers.allocate(
+        _ = try await fixture.registry.numbers.allocate(
             RegistryFixture.number("+12122200103"),
             to: nil,
             changes: .none,
@@ -39,7 +39,7 @@ struct OrderTests {
         #expect(report.results.count == 1_000)
         #expect(report.results.allSatisfy(isDone))
         guard
-            case .done(.available, _) = await fixture.registry.numbers.show(
+            case .available = try await fixture.registry.numbers.show(
                 RegistryFixture.number("+12122200000"),
                 caller: nil
             )
@@ -50,7 +50,7 @@ struct OrderTests {
     func allOrNothing() async throws {
         let fixture = try await RegistryFixture()
         let first = RegistryFixture.number("+12122200100")
-        _ = await fixture.registry.numbers.allocate(
+        _ = try await fixture.registry.numbers.allocate(
             first,
             to: nil,
             changes: .none,
@@ -61,7 +61,7 @@ struct OrderTests {
         #expect(report.state == .notDone)
         #expect(!report.results.contains(where: isDone))
         guard
-            case .done(.available, _) = await fixture.registry.numbers.show(
+            case .available = try await fixture.registry.numbers.show(
                 RegistryFixture.number("+12122200101"),
                 caller: nil
             )
@@ -84,7 +84,7 @@ struct OrderTests {
         await registers.arrival(keys[0])
         registers.prepare(.refused(.noQuorum))
         registers.resume(keys[0])
-        await #expect(throws: OrderError.unknown) { try await first.value }
+        await #expect(throws: RequestFailure.unknown) { try await first.value }
         #expect(try await fixture.registry.orders.place(order, request).results.map(\.isDone) == [true, true])
     }
 
@@ -102,7 +102,7 @@ struct OrderTests {
         let other = try await fixture.registry.orders.place(order, RegistryFixture.request("p", fixture.verizonCaller))
         #expect(Set(other.results.map(\.number)).isDisjoint(with: first.results.map(\.number)))
         let smaller = Order(operation: .allocate, selection: .matching(query, count: 5))
-        await #expect(throws: OrderError.refused(.requestIDReused(.allocateNumber))) {
+        await #expect(throws: RequestFailure.rejected(.requestIDReused(.allocateNumber))) {
             try await fixture.registry.orders.place(smaller, request)
         }
     }
@@ -114,7 +114,7 @@ struct OrderTests {
             operation: .allocate,
             selection: .range(first: RegistryFixture.number("+12122200000"), count: 10_001)
         )
-        await #expect(throws: OrderError.tooLarge(count: 10_001, limit: 10_000)) {
+        await #expect(throws: RequestFailure.tooLarge(count: 10_001, limit: 10_000)) {
             try await fixture.registry.orders.place(order, RegistryFixture.request("o", fixture.verizonCaller))
         }
     }

@@ -34,13 +34,13 @@ struct OutdatedChangeTests {
     @Test("A stop or a lock ends a port only until the port is due", arguments: [false, true], [false, true])
     func duePort(isLock: Bool, isDue: Bool) async throws {
         let ports = fixture.registry.ports
-        _ = try world.value(await ports.request(of: number, to: nil, pin: nil, world.request(fixture.telnyxCaller)))
+        _ = try await ports.request(of: number, to: nil, pin: nil, world.request(fixture.telnyxCaller))
         let dueAt = fixture.clock.now.adding(milliseconds: 60_000)
-        _ = try world.value(await ports.move(of: number, .approve(dueAt: dueAt), world.request(fixture.verizonCaller)))
+        _ = try await ports.move(of: number, .approve(dueAt: dueAt), world.request(fixture.verizonCaller))
         let request = world.request(world.user(of: world.acme))
         let outcome = try await delaying {
-            if isLock { return try world.value(await ports.setLocks(of: world.acme, isLocked: true, request)) }
-            return try world.value(await ports.stopPorts(of: world.acme, portID: nil, request))
+            if isLock { return try await ports.setLocks(of: world.acme, isLocked: true, request) }
+            return try await ports.stopPorts(of: world.acme, portID: nil, request)
         } meanwhile: {
             fixture.clock.advance(seconds: isDue ? 60 : 59)
         }
@@ -62,12 +62,10 @@ struct OutdatedChangeTests {
             fixture.clock.advance(seconds: 60)
             for count in 1...RequestRing.capacity {
                 let changes = try NumberChanges(["cnam": "LATER \(count)"])
-                _ = try world.value(
-                    await fixture.registry.numbers.update(
-                        number,
-                        changes: changes,
-                        world.request(fixture.verizonCaller)
-                    )
+                _ = try await fixture.registry.numbers.update(
+                    number,
+                    changes: changes,
+                    world.request(fixture.verizonCaller)
                 )
             }
         }

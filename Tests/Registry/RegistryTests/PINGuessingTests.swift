@@ -29,20 +29,20 @@ struct PINGuessingTests {
     private func allocate(_ count: Int, _ changes: NumberChanges = .none) async throws -> [TelephoneNumber] {
         let numbers = (0..<count).map { RegistryFixture.number("+1212736\(1000 + $0)") }
         for number in numbers {
-            _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: changes, losing("new")).done()
+            _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: changes, losing("new"))
         }
         return numbers
     }
 
     private func pin(of number: TelephoneNumber, chosen: PINText? = nil) async throws -> PINText {
-        let issued = try await fixture.registry.ports.setPIN(of: number, chosen: chosen, losing("pin")).done()
+        let issued = try await fixture.registry.ports.setPIN(of: number, chosen: chosen, losing("pin"))
         return try #require(issued.pin ?? chosen)
     }
 
     private func code<Value>(_ answer: Answer<Value>) -> String {
         switch answer {
-        case .done: "done"
-        case .rejected(let refusal): refusal.code
+        case .success: "done"
+        case .failure(.rejected(let refusal)): refusal.code
         default: "failed"
         }
     }
@@ -55,9 +55,11 @@ struct PINGuessingTests {
         asOrder: Bool = false
     ) async -> String {
         let node = node ?? fixture.registry
-        guard asOrder else { return code(await node.ports.request(of: number, to: nil, pin: pin, gaining(id))) }
+        guard asOrder else {
+            return code(await Answer.of { try await node.ports.request(of: number, to: nil, pin: pin, gaining(id)) })
+        }
         let draft = PortOrderDraft(numbers: [number], pin: pin, dueAt: fixture.clock.now.adding(days: 2))
-        return code(await node.portOrders.place(draft, gaining(id)))
+        return code(await Answer.of { try await node.portOrders.place(draft, gaining(id)) })
     }
 
     /// A node that shares only the records with the others, like one that has restarted.
@@ -171,12 +173,12 @@ struct PINGuessingTests {
         let number = try await allocate(1)[0]
         let pin = try await pin(of: number, chosen: PINText("480215937146"))
         let code = await order(number, pin) {
-            _ = await fixture.registry.ports.request(of: number, to: nil, pin: nil, gaining("ask"))
+            _ = try? await fixture.registry.ports.request(of: number, to: nil, pin: nil, gaining("ask"))
         }
         #expect(code == "wrong-pin")
         for guess in [pin, try PINText("480215937146-C"), try PINText("480216")] {
             let draft = PortOrderDraft(numbers: [number], pin: guess, dueAt: nil)
-            let report = try await fixture.registry.portOrders.place(draft, gaining("later")).done()
+            let report = try await fixture.registry.portOrders.place(draft, gaining("later"))
             #expect(report.order == nil && report.obstacles[number]?.count == 1)
         }
         #expect(fixture.hasher.pinWork == 0)
@@ -197,7 +199,7 @@ struct PINGuessingTests {
     private func checkOrders(_ numbers: [TelephoneNumber], _ pins: [PINText]) async throws -> PortInPlan {
         var portIn = PortIn(PortOrderDraft(numbers: numbers, dueAt: fixture.clock.now.adding(days: 2)))
         portIn.pins = Dictionary(uniqueKeysWithValues: zip(numbers, pins))
-        return try await fixture.registry.portOrders.portIns.check(portIn, gaining("list")).done()
+        return try await fixture.registry.portOrders.portIns.check(portIn, gaining("list"))
     }
 
     @Test("A list's orders stop at five wrong PINs")
@@ -213,9 +215,9 @@ struct PINGuessingTests {
     func replacedAfterCheck() async throws {
         let numbers = try await allocate(2)
         let plan = try await checkOrders(numbers, [pin(of: numbers[0]), pin(of: numbers[1])])
-        _ = try await fixture.registry.ports.setPIN(of: numbers[1], chosen: nil, losing("other")).done()
+        _ = try await fixture.registry.ports.setPIN(of: numbers[1], chosen: nil, losing("other"))
         let before = fixture.hasher.computationCount
-        let groups = try await fixture.registry.portOrders.portIns.place(plan, gaining("list")).done().groups
+        let groups = try await fixture.registry.portOrders.portIns.place(plan, gaining("list")).groups
         #expect(groups.map { code($0.outcome) } == ["done", "wrong-pin"] && fixture.hasher.computationCount == before)
     }
 
@@ -311,9 +313,9 @@ struct PINGuessingTests {
     func work(asOrder: Bool) async throws {
         var draft = CustomerDraft()
         draft.name = "Acme Inc."
-        let customer = try await fixture.registry.customers.add(draft, losing("customer")).done().record.id
+        let customer = try await fixture.registry.customers.add(draft, losing("customer")).record.id
         let numbers = try await allocate(4, NumberChanges(["customer": "\(customer)"]))
-        let shared = try await fixture.registry.ports.setPIN(ofCustomer: customer, [numbers[2]], losing("pin")).done()
+        let shared = try await fixture.registry.ports.setPIN(ofCustomer: customer, [numbers[2]], losing("pin"))
         let pins = [
             try await pin(of: numbers[0]), try await pin(of: numbers[1], chosen: PINText("480215")),
             try #require(shared.pin),

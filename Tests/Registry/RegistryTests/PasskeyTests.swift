@@ -19,8 +19,7 @@ struct PasskeyTests {
         let caller = try await fixture.registry.sessions.authentication(by: token).caller
         let request = RegistryFixture.request("add", caller)
         let made = key.made(challenge: challenge(fixture))
-        let answer = await fixture.registry.sessions.add(made, challengedBy: secret, request)
-        guard case .done = answer else { throw Unexpected() }
+        _ = try await fixture.registry.sessions.add(made, challengedBy: secret, request)
         return caller
     }
 
@@ -29,14 +28,7 @@ struct PasskeyTests {
         _ answer: PasskeyAnswer,
         _ secret: String = secret
     ) async -> Caller? {
-        guard
-            case .done(let opened, _) = await fixture.registry.sessions.logIn(
-                with: answer,
-                challengedBy: secret,
-                from: origin
-            )
-        else { return nil }
-        return opened.caller
+        try? await fixture.registry.sessions.logIn(with: answer, challengedBy: secret, from: origin).caller
     }
 
     @Test("A passkey alone logs in; an assertion that is invalid, stale, or lacks user verification does not")
@@ -65,7 +57,7 @@ struct PasskeyTests {
         #expect(await Self.logIn(fixture, good) == nil)
 
         let remove = RegistryFixture.request("remove", jane)
-        guard case .done = await fixture.registry.sessions.removePasskey(key.id, remove) else { throw Unexpected() }
+        _ = try await fixture.registry.sessions.removePasskey(key.id, remove)
         #expect(await Self.logIn(fixture, try key.signed(challenge: Self.challenge(fixture))) == nil)
     }
 
@@ -76,34 +68,26 @@ struct PasskeyTests {
         let fixture = try await RegistryFixture(sessions: policy)
         try await LogInTests.account(fixture)
         let sessions = fixture.registry.sessions
-        guard case .rejected(.passkeyNeeded) = await LogInTests.logIn(fixture) else { throw Unexpected() }
+        #expect(await refusal { try await LogInTests.logIn(fixture) } == .passkeyNeeded)
         func step() async throws -> String {
             let name = LogInName.account(LogInTests.jane)
-            let answer = await sessions.beginLogIn(name, password: LogInTests.password, from: Self.origin)
-            guard case .done(.passkeyNeeded(let step), _) = answer else { throw Unexpected() }
+            let begun = try await sessions.beginLogIn(name, password: LogInTests.password, from: Self.origin)
+            guard case .passkeyNeeded(let step) = begun else { throw Unexpected() }
             return step.text
         }
         let first = try await step()
         await #expect(throws: AuthenticationError.unknownToken) { try await sessions.authentication(by: first[...]) }
         var key = SoftwareKey()
         let made = key.made(challenge: Self.challenge(fixture, first))
-        guard case .done = await sessions.finishLogIn(first, adding: made, from: Self.origin) else {
-            throw Unexpected()
-        }
+        _ = try await sessions.finishLogIn(first, adding: made, from: Self.origin)
         // From now on, the password cannot enroll another passkey. After the password, user verification is not needed.
         let second = try await step()
         let other = SoftwareKey().made(challenge: Self.challenge(fixture, second))
-        guard case .rejected = await sessions.finishLogIn(second, adding: other, from: Self.origin) else {
-            throw Unexpected()
-        }
+        #expect(await refusal { try await sessions.finishLogIn(second, adding: other, from: Self.origin) } != nil)
         key.isVerifying = false
         let answer = try key.signed(challenge: Self.challenge(fixture, second))
-        guard case .done = await sessions.finishLogIn(second, with: answer, from: Self.origin) else {
-            throw Unexpected()
-        }
-        guard case .rejected = await sessions.finishLogIn(second, with: answer, from: Self.origin) else {
-            throw Unexpected()
-        }
+        _ = try await sessions.finishLogIn(second, with: answer, from: Self.origin)
+        #expect(await refusal { try await sessions.finishLogIn(second, with: answer, from: Self.origin) } != nil)
     }
 
     @Test("The password and the recovery code add a passkey for another domain, once")
@@ -115,20 +99,19 @@ struct PasskeyTests {
         let sessions = fixture.registry.sessions
         func enroll(on domain: String, code: String?) async throws -> Caller? {
             let name = LogInName.account(LogInTests.jane)
-            let begun = await sessions.beginLogIn(name, password: LogInTests.password, from: Self.origin)
-            guard case .done(.passkeyNeeded(let step), _) = begun else { throw Unexpected() }
+            let begun = try await sessions.beginLogIn(name, password: LogInTests.password, from: Self.origin)
+            guard case .passkeyNeeded(let step) = begun else { throw Unexpected() }
             var key = SoftwareKey()
             (key.id, key.domain, key.origin) = (Array(domain.utf8), domain, "https://" + domain)
             let made = key.made(challenge: Self.challenge(fixture, step.text))
-            let answer = await sessions.finishLogIn(step.text, adding: made, recoveryCode: code, from: Self.origin)
-            guard case .done(let opened, _) = answer else { return nil }
-            return opened.caller
+            return try? await sessions.finishLogIn(step.text, adding: made, recoveryCode: code, from: Self.origin)
+                .caller
         }
         #expect(try await enroll(on: "a.example", code: "AAAA") == nil, "there is no code yet")
         let jane = try #require(try await enroll(on: "a.example", code: nil))
         let request = RegistryFixture.request("code", jane)
-        guard case .done(let code?, _) = await sessions.newRecoveryCode(request) else { throw Unexpected() }
-        guard case .done(nil, _) = await sessions.newRecoveryCode(request) else { throw Unexpected() }
+        let code = try #require(try await sessions.newRecoveryCode(request))
+        #expect(try await sessions.newRecoveryCode(request) == nil)
         for wrong in [nil, "", "AAAA"] { #expect(try await enroll(on: "b.example", code: wrong) == nil) }
         #expect(try await enroll(on: "b.example", code: code.lowercased().replacing("-", with: " ")) != nil)
         #expect(try await enroll(on: "c.example", code: code) == nil)
@@ -142,11 +125,9 @@ struct PasskeyTests {
         let token = try await LogInTests.token(fixture)
         let accounts = fixture.registry.accounts
         let own = RegistryFixture.request("own", jane)
-        guard case .rejected(.notFound) = await accounts.removePasskeys(of: LogInTests.jane, own) else {
-            throw Unexpected()
-        }
+        #expect(await refusal { try await accounts.removePasskeys(of: LogInTests.jane, own) } == .notFound)
         let request = RegistryFixture.request("all", fixture.administrator)
-        guard case .done = await accounts.removePasskeys(of: LogInTests.jane, request) else { throw Unexpected() }
+        _ = try await accounts.removePasskeys(of: LogInTests.jane, request)
         #expect(await Self.logIn(fixture, try key.signed(challenge: Self.challenge(fixture))) == nil)
         await #expect(throws: AuthenticationError.revoked) {
             try await fixture.registry.sessions.authentication(by: token)
@@ -162,22 +143,18 @@ struct PasskeyTests {
         let verifier = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk"
         let challenge = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"
         let request = RegistryFixture.request("allow", jane)
-        let allowed = await sessions.allowProgram(
+        let code = try await sessions.allowProgram(
             challenge: challenge,
             request,
             in: nil,
             from: RequestOrigin(client: "test")
         )
-        guard case .done(let code, _) = allowed else { throw Unexpected() }
         let wrong = String(verifier.reversed())
-        guard case .rejected = await sessions.logIn(code: code.text, verifier: wrong, from: Self.origin) else {
-            throw Unexpected()
-        }
-        let answer = await sessions.logIn(code: code.text, verifier: verifier, from: Self.origin)
-        guard case .done(let opened, _) = answer else { throw Unexpected() }
+        #expect(await refusal { try await sessions.logIn(code: code.text, verifier: wrong, from: Self.origin) } != nil)
+        let opened = try await sessions.logIn(code: code.text, verifier: verifier, from: Self.origin)
         #expect(opened.caller.account == LogInTests.jane)
-        guard case .rejected = await sessions.logIn(code: code.text, verifier: verifier, from: Self.origin) else {
-            throw Unexpected()
-        }
+        #expect(
+            await refusal { try await sessions.logIn(code: code.text, verifier: verifier, from: Self.origin) } != nil
+        )
     }
 }

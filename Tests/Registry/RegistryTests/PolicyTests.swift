@@ -30,12 +30,10 @@ struct PolicyTests {
     @discardableResult
     private func set(_ changes: [String: String], as caller: Caller? = nil) async throws -> PolicyReport {
         let id = core.registry.records.identifiers.requestID()
-        switch await core.registry.policies.set(changes, RegistryRequest(id: id, caller: caller ?? core.administrator))
-        {
-        case .done(let report, _): return report
-        case .rejected(let refusal): throw refusal
-        default: throw Refusal.notFound
-        }
+        return try await core.registry.policies.set(
+            changes,
+            RegistryRequest(id: id, caller: caller ?? core.administrator)
+        )
     }
 
     @Test("Files apply until the first change, which must settle every disagreement")
@@ -43,8 +41,8 @@ struct PolicyTests {
         let other = try await node(2, file: ["porting.pinDays": "3", "porting.silence": "refuses"])
         #expect(other.ports.policy.pinDays == 3 && core.registry.ports.policy.pinDays == 7)
         #expect(core.registry.policies.report.differences.map(\.valuesByNode).first == "7 on node 1; 3 on node 2")
-        let refusal = await #expect(throws: Refusal.self) { try await set(["pinDays": "3"]) }
-        guard case .field(let error)? = refusal else { throw Refusal.notFound }
+        let refused = await refusal { try await set(["pinDays": "3"]) }
+        guard case .field(let error)? = refused else { throw Unexpected() }
         #expect(error.field == "porting.silence" && error.rule.contains("approves on node 1; refuses on node 2"))
         let report = try await set(["pinDays": "3", "silence": "approves"])
         #expect(core.registry.ports.policy.pinDays == 3 && other.ports.policy.silence == .approves)
@@ -57,9 +55,8 @@ struct PolicyTests {
     func inherited() async throws {
         let file = ["porting.holidays": "2026-12-24", "erasure.afterDays": "400"]
         await core.registry.nodes.announce(NodeFile(policy: file))
-        let answer = try await node(2, file: file).policies
+        let report = try await node(2, file: file).policies
             .set(["pinDays": "2"], RegistryFixture.request("first", core.administrator))
-        guard case .done(let report, _) = answer else { throw Refusal.notFound }
         #expect(report.policy.porting.holidays == ["2026-12-24"] && report.policy.retentionDays == 400)
     }
 
@@ -69,8 +66,7 @@ struct PolicyTests {
         func allocate(_ line: Int) async -> Bool {
             let request = RegistryFixture.request("take-\(line)", core.verizonCaller)
             let number = RegistryFixture.number("+1212220\(line)")
-            if case .done = await other.numbers.allocate(number, to: nil, changes: .none, request) { return true }
-            return false
+            return await failure { try await other.numbers.allocate(number, to: nil, changes: .none, request) } == nil
         }
         try await set(["monthlyFromPool": "5000"])
         #expect(await allocate(1_001))
@@ -80,7 +76,7 @@ struct PolicyTests {
         #expect(await allocate(1_002))
 
         let grant = RegistryFixture.request("grant", core.administrator)
-        _ = await other.blocks.change(RegistryFixture.block("1212736-1"), .grant(RegistryFixture.telnyx), grant)
+        _ = try await other.blocks.change(RegistryFixture.block("1212736-1"), .grant(RegistryFixture.telnyx), grant)
         for isOn in [true, false] {
             try await set(["routeByBlock": "\(isOn)"])
             #expect((other.routes.route(of: RegistryFixture.number("+12127361000")).routedBy != nil) == isOn)
@@ -88,7 +84,7 @@ struct PolicyTests {
 
         try await set(["aging.businessDays": "200"])
         let code = try #require(AreaCode("646"))
-        _ = await other.areaCodes.put(code, AreaCodeDraft(), RegistryFixture.request("area", core.administrator))
+        _ = try await other.areaCodes.put(code, AreaCodeDraft(), RegistryFixture.request("area", core.administrator))
         #expect(other.records.tables.areaCode(code)?.record.agingPolicy.businessDays == 200)
     }
 
@@ -96,24 +92,23 @@ struct PolicyTests {
     func routeFeed() async throws {
         for isOn in [false, true] {
             try await set(["routeByBlock": "\(isOn)"])
-            let page = await core.registry.routes.page(
+            let page = try await core.registry.routes.page(
                 after: RouteCursor(),
                 timeout: .zero,
                 caller: core.administrator
             )
-            guard case .done(let page?, _) = page else { throw Refusal.notFound }
-            #expect(page.routesByBlock == isOn)
+            #expect(page?.routesByBlock == isOn)
         }
     }
 
     @Test("Only an unrestricted administrator or the scope can change it, and retention also needs the erasure scope")
     func rights() async throws {
-        await #expect(throws: Refusal.self) { try await set(["pinDays": "2"], as: core.verizonCaller) }
+        #expect(await refusal { try await set(["pinDays": "2"], as: core.verizonCaller) } != nil)
         var key = Caller(role: .systemAdministrator, actor: "key:abcd", scopes: [.changeMembership])
-        await #expect(throws: Refusal.denied(.outsideScopes(.managePolicy))) { try await set([:], as: key) }
+        #expect(await refusal { try await set([:], as: key) } == .denied(.outsideScopes(.managePolicy)))
         key.scopes = [.managePolicy]
         try await set(["pinDays": "2"], as: key)
-        await #expect(throws: Refusal.denied(.outsideScopes(.eraseData))) { try await set(["afterDays": "1"], as: key) }
+        #expect(await refusal { try await set(["afterDays": "1"], as: key) } == .denied(.outsideScopes(.eraseData)))
     }
 
     @Test("Every setting reads back its own text", arguments: PolicySetting.all.map(\.name))

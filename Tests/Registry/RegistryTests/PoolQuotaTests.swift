@@ -20,9 +20,7 @@ struct PoolQuotaTests {
     ) async -> Numbering.Refusal? {
         let number = RegistryFixture.number("+1212220\(1_000 + index)")
         let request = RegistryFixture.request("take-\(index)-\(caller.actor.suffix(4))", caller)
-        let answer = await registry.numbers.allocate(number, to: nil, changes: .none, request)
-        guard case .rejected(let refusal) = answer else { return nil }
-        return refusal
+        return await refusal { try await registry.numbers.allocate(number, to: nil, changes: .none, request) }
     }
 
     @Test("The quota is exact across nodes and concurrent requests")
@@ -55,7 +53,7 @@ struct PoolQuotaTests {
         #expect(await take(registry, 0, caller) == nil, "the same request")
         #expect(await take(registry, 1, caller) != nil)
         let grant = RegistryFixture.request("grant", fixture.administrator)
-        _ = await registry.blocks.change(RegistryFixture.block("1212220-1"), .grant(RegistryFixture.verizon), grant)
+        _ = try await registry.blocks.change(RegistryFixture.block("1212220-1"), .grant(RegistryFixture.verizon), grant)
         #expect(await take(registry, 1, caller) == nil)
     }
 

@@ -18,58 +18,45 @@ struct PortOrderPINTests {
         draft.name = "Acme Inc."
         draft.contact = .some(OCNRecord.Contact(name: "IT", mail: "it@acme.example"))
         let request = { [fixture] (id: String) in RegistryFixture.request(id, fixture.verizonCaller) }
-        guard case .done(let entry, _) = await fixture.registry.customers.add(draft, request("customer")) else {
-            throw Unexpected()
-        }
+        let entry = try await fixture.registry.customers.add(draft, request("customer"))
         customer = entry.record.id
         for number in numbers {
             let changes = try NumberChanges(number == numbers[3] ? [:] : ["customer": "\(customer)"])
-            _ = await fixture.registry.numbers.allocate(number, to: nil, changes: changes, request("n\(number.digits)"))
+            _ = try await fixture.registry.numbers.allocate(
+                number,
+                to: nil,
+                changes: changes,
+                request("n\(number.digits)")
+            )
         }
-        guard
-            case .done(let issued, _) = await fixture.registry.ports.setPIN(ofCustomer: customer, nil, request("pin")),
-            let pin = issued.pin
-        else { throw Unexpected() }
-        self.pin = pin
+        let issued = try await fixture.registry.ports.setPIN(ofCustomer: customer, nil, request("pin"))
+        pin = try #require(issued.pin)
     }
 
     private func draft(_ numbers: [TelephoneNumber]?, _ pin: PINText) -> PortOrderDraft {
         PortOrderDraft(numbers: numbers, pin: pin, dueAt: fixture.clock.now.adding(days: 1))
     }
 
-    private func place(_ id: String, _ draft: PortOrderDraft) async -> Answer<PortOrderReport> {
-        await registry.portOrders.place(draft, RegistryFixture.request(id, fixture.telnyxCaller))
+    private func place(_ id: String, _ draft: PortOrderDraft) async throws -> PortOrderReport {
+        try await registry.portOrders.place(draft, RegistryFixture.request(id, fixture.telnyxCaller))
     }
 
-    private func check(_ id: String, _ draft: PortOrderDraft) async -> Answer<PortOrderReport> {
-        await registry.portOrders.check(draft, RegistryFixture.request(id, fixture.telnyxCaller))
-    }
-
-    private func done<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else {
-            Issue.record("not done: \(answer)")
-            throw Unexpected()
-        }
-        return value
-    }
-
-    private func refusal<Value>(_ answer: Answer<Value>) -> Numbering.Refusal? {
-        guard case .rejected(let refusal) = answer else { return nil }
-        return refusal
+    private func check(_ id: String, _ draft: PortOrderDraft) async throws -> PortOrderReport {
+        try await registry.portOrders.check(draft, RegistryFixture.request(id, fixture.telnyxCaller))
     }
 
     @Test("The PIN orders all the numbers it covers without approval, and is then consumed")
     func all() async throws {
         let wanted = draft(nil, pin)
-        #expect(try done(await check("check", wanted)).numbers == Array(numbers[0...2]))
-        let order = try #require(try done(await place("place", wanted)).order?.record)
+        #expect(try await check("check", wanted).numbers == Array(numbers[0...2]))
+        let order = try #require(try await place("place", wanted).order?.record)
         #expect(
             order.state == .approved && order.numbers == Array(numbers[0...2])
                 && order.losing == RegistryFixture.verizon
         )
         // The answer was lost, and the client asks again.
-        #expect(try done(await place("place", wanted)).order?.record.id == order.id)
-        #expect(refusal(await place("again", wanted))?.code == "wrong-pin")
+        #expect(try await place("place", wanted).order?.record.id == order.id)
+        #expect(await refusal { try await place("again", wanted) }?.code == "wrong-pin")
         fixture.clock.advance(seconds: 86_400)
         await registry.portOrders.workOnce()
         let carriers = numbers.map { registry.routes.route(of: $0).ocn }
@@ -80,41 +67,43 @@ struct PortOrderPINTests {
     func wrong() async throws {
         let guess = try draft(nil, PINText("7Q4M-K2XD-9F3T"))
         for count in 1...20 {
-            let answer = count.isMultiple(of: 2) ? await check("c\(count)", guess) : await place("p\(count)", guess)
-            #expect(refusal(answer) == .wrongPIN(attemptsLeft: 20 - count))
+            let refused = await refusal {
+                try await count.isMultiple(of: 2) ? check("c\(count)", guess) : place("p\(count)", guess)
+            }
+            #expect(refused == .wrongPIN(attemptsLeft: 20 - count))
         }
-        #expect(refusal(await check("right", draft(nil, pin)))?.code == "locked-out")
+        #expect(await refusal { try await check("right", draft(nil, pin)) }?.code == "locked-out")
     }
 
     @Test("Five wrong PINs lock a list, even for the correct PIN, and a request that had a wrong PIN keeps failing")
     func wrongForList() async throws {
         let guess = try draft(numbers, PINText("7Q4M-K2XD-9F3T"))
         for count in 1...5 {
-            #expect(refusal(await place("p\(count)", guess)) == .wrongPIN(attemptsLeft: 5 - count))
+            #expect(await refusal { try await place("p\(count)", guess) } == .wrongPIN(attemptsLeft: 5 - count))
         }
-        #expect(refusal(await place("right", draft(Array(numbers[0...2]), pin)))?.code == "locked-out")
+        #expect(await refusal { try await place("right", draft(Array(numbers[0...2]), pin)) }?.code == "locked-out")
         fixture.clock.advance(seconds: 3_601)
-        #expect(refusal(await place("p1", draft(Array(numbers[0...2]), pin)))?.code == "wrong-pin")
-        #expect(try done(await place("right", draft(Array(numbers[0...2]), pin))).order?.record.state == .approved)
+        #expect(await refusal { try await place("p1", draft(Array(numbers[0...2]), pin)) }?.code == "wrong-pin")
+        #expect(try await place("right", draft(Array(numbers[0...2]), pin)).order?.record.state == .approved)
     }
 
     @Test("If the PIN does not cover a whole list, the uncovered numbers are named and nothing is ordered")
     func list() async throws {
-        let report = try done(await place("place", draft(numbers, pin)))
+        let report = try await place("place", draft(numbers, pin))
         #expect(report.order == nil && report.obstacles.keys.sorted { $0.value < $1.value } == [numbers[3]])
         #expect(report.obstacles[numbers[3]]?.map(\.code) == ["wrong-pin"])
         var rest = draft(numbers, pin)
         rest.leavesOut = true
-        #expect(try done(await place("rest", rest)).order?.record.count == 3)
+        #expect(try await place("rest", rest).order?.record.count == 3)
     }
 
     @Test("A customer is notified once of each step, even after the port, and can stop a number's port")
     func people() async throws {
         let start = fixture.clock.now
-        let order = try #require(try done(await place("place", draft(nil, pin))).order?.record)
+        let order = try #require(try await place("place", draft(nil, pin)).order?.record)
         let tom = Caller(role: .customer, ocn: RegistryFixture.verizon, actor: "tom", customer: customer)
-        let stop = await registry.ports.move(of: numbers[0], .cancel, RegistryFixture.request("stop", tom))
-        #expect(try done(stop).record.portState == .cancelled)
+        let stop = try await registry.ports.move(of: numbers[0], .cancel, RegistryFixture.request("stop", tom))
+        #expect(stop.record.portState == .cancelled)
         fixture.clock.advance(seconds: 86_400)
         await registry.portOrders.workOnce()
         var told: [String] = []

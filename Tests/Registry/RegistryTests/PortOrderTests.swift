@@ -16,38 +16,28 @@ struct PortOrderTests {
         dueAt = fixture.clock.now.adding(days: 1)
         for number in numbers {
             let request = request("allocate-\(number.digits)", fixture.verizonCaller)
-            _ = try done(await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request))
+            _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
         }
     }
 
     private func request(_ id: String, _ caller: Caller) -> RegistryRequest { RegistryFixture.request(id, caller) }
 
-    private func done<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else { throw Unexpected() }
-        return value
-    }
-
-    private func refusal<Value>(_ answer: Answer<Value>) -> Numbering.Refusal? {
-        guard case .rejected(let refusal) = answer else { return nil }
-        return refusal
-    }
-
     private func place(_ id: String = "place", leavesOut: Bool = false) async throws -> PortOrderReport {
         let draft = PortOrderDraft(numbers: numbers, dueAt: dueAt, reference: "PO-7", leavesOut: leavesOut)
-        return try done(await fixture.registry.portOrders.place(draft, request(id, fixture.telnyxCaller)))
+        return try await fixture.registry.portOrders.place(draft, request(id, fixture.telnyxCaller))
     }
 
     private func agreed() async throws -> Identifier {
         let id = try #require(try await place().order?.record.id)
         let approve = request("approve", fixture.verizonCaller)
-        #expect(try done(await fixture.registry.portOrders.change(id, .approve, approve)).record.state == .approved)
+        #expect(try await fixture.registry.portOrders.change(id, .approve, approve).record.state == .approved)
         return id
     }
 
     private func carriers() async throws -> Set<OCN?> {
         var carriers: Set<OCN?> = []
         for number in numbers {
-            let status = try done(await fixture.registry.numbers.show(number, caller: nil))
+            let status = try await fixture.registry.numbers.show(number, caller: nil)
             guard case .held(let entry) = status else { throw Unexpected() }
             carriers.insert(entry.record.ocn)
         }
@@ -63,7 +53,7 @@ struct PortOrderTests {
     func moving() async throws {
         let id = try await agreed()
         #expect(try await place().order?.record.id == id)
-        guard case .held(let waiting) = try done(await fixture.registry.numbers.show(numbers[0], caller: nil)) else {
+        guard case .held(let waiting) = try await fixture.registry.numbers.show(numbers[0], caller: nil) else {
             throw Unexpected()
         }
         #expect(waiting.record.portState == .approved && waiting.record.port?.dueAt == dueAt)
@@ -76,7 +66,7 @@ struct PortOrderTests {
         #expect(fixture.registry.routes.route(of: numbers[0]).ocn == RegistryFixture.telnyx)
         #expect(try await carriers() == [RegistryFixture.telnyx])
         await fixture.registry.portOrders.workOnce()
-        let order = try done(await fixture.registry.portOrders.show(id, caller: fixture.verizonCaller)).record
+        let order = try await fixture.registry.portOrders.show(id, caller: fixture.verizonCaller).record
         #expect(order.state == .completed && order.count == 5)
         #expect(await fixture.registry.portOrders.workOnce() == 0)
     }
@@ -125,10 +115,10 @@ struct PortOrderTests {
         fixture.registers.prepare(.unharmed, .unknown(isWritten: true), .unknown(isWritten: false))
         let draft = PortOrderDraft(numbers: numbers, dueAt: dueAt)
         let placing = request("place", fixture.telnyxCaller)
-        #expect(try done(await fixture.registry.portOrders.place(draft, placing)).order?.record.state == .placing)
+        #expect(try await fixture.registry.portOrders.place(draft, placing).order?.record.state == .placing)
         wait(until: fixture.clock.now.adding(milliseconds: 60_000))
         await second.registry.portOrders.workOnce()
-        let report = try done(await second.registry.portOrders.place(draft, placing))
+        let report = try await second.registry.portOrders.place(draft, placing)
         #expect(report.order?.record.state == .requested && report.order?.record.count == 5)
     }
 
@@ -136,13 +126,13 @@ struct PortOrderTests {
     func obstacles() async throws {
         let (locked, foreign) = (numbers[0], RegistryFixture.number("+12127360009"))
         let numbers = fixture.registry.numbers
-        _ = try done(await numbers.lock(locked, nil, request("lock", fixture.verizonCaller)))
-        _ = try done(await numbers.allocate(foreign, to: nil, changes: .none, request("own", fixture.telnyxCaller)))
+        _ = try await numbers.lock(locked, nil, request("lock", fixture.verizonCaller))
+        _ = try await numbers.allocate(foreign, to: nil, changes: .none, request("own", fixture.telnyxCaller))
         var draft = PortOrderDraft(numbers: self.numbers + [foreign], dueAt: dueAt)
-        let report = try done(await fixture.registry.portOrders.place(draft, request("1", fixture.telnyxCaller)))
+        let report = try await fixture.registry.portOrders.place(draft, request("1", fixture.telnyxCaller))
         #expect(report.order == nil && Set(report.obstacles.keys) == [locked, foreign])
         draft.leavesOut = true
-        let second = try done(await fixture.registry.portOrders.place(draft, request("2", fixture.telnyxCaller)))
+        let second = try await fixture.registry.portOrders.place(draft, request("2", fixture.telnyxCaller))
         #expect(second.order?.record.numbers == Array(self.numbers[1...]))
         #expect(Set(second.order?.record.removals.compactMap(\.obstacle) ?? []) == ["port-lock", "field"])
     }
@@ -152,15 +142,15 @@ struct PortOrderTests {
         let id = try await agreed()
         let (numbers, ports) = (fixture.registry.numbers, fixture.registry.ports)
         let administrator = fixture.administrator
-        let lock = await numbers.lock(self.numbers[0], .registryPort, request("lock", administrator))
-        #expect(try done(lock).record.boundOrder == nil)
-        let cancelled = await ports.move(of: self.numbers[1], .cancel, request("cancel", fixture.telnyxCaller))
-        #expect(try done(cancelled).record.portState == .cancelled)
-        let release = await numbers.release(self.numbers[2], request("release", administrator))
-        #expect(refusal(release) == .portOrdered(id))
+        let lock = try await numbers.lock(self.numbers[0], .registryPort, request("lock", administrator))
+        #expect(lock.record.boundOrder == nil)
+        let cancelled = try await ports.move(of: self.numbers[1], .cancel, request("cancel", fixture.telnyxCaller))
+        #expect(cancelled.record.portState == .cancelled)
+        let release = await refusal { try await numbers.release(self.numbers[2], request("release", administrator)) }
+        #expect(release == .portOrdered(id))
         let changes = try NumberChanges(["notes": "moves on Saturday"])
-        let update = await numbers.update(self.numbers[2], changes: changes, request("note", fixture.verizonCaller))
-        #expect(try done(update).record.notes != nil)
+        let update = try await numbers.update(self.numbers[2], changes: changes, request("note", fixture.verizonCaller))
+        #expect(update.record.notes != nil)
         wait(until: dueAt)
         await fixture.registry.portOrders.workOnce()
         let carriers = self.numbers.map { fixture.registry.routes.route(of: $0).ocn }
@@ -177,11 +167,11 @@ struct PortOrderTests {
             (.gaining, fixture.administrator, 1),
         ]
         for (side, caller, count) in wanted {
-            let page = try done(await portOrders.list(.init(side: side, limit: 10), caller: caller))
+            let page = try await portOrders.list(.init(side: side, limit: 10), caller: caller)
             #expect(page.items.count == count)
         }
         let stranger = Caller(role: .carrier, ocn: RegistryFixture.defunct, actor: "key:x")
-        #expect(refusal(await portOrders.show(id, caller: stranger)) == .notFound)
+        #expect(await refusal { try await portOrders.show(id, caller: stranger) } == .notFound)
     }
 
     @Test("An order ends when its gaining carrier is deactivated")
@@ -190,8 +180,8 @@ struct PortOrderTests {
         var draft = OCNDraft()
         draft.isActive = false
         let close = request("close", fixture.administrator)
-        _ = try done(await fixture.registry.ocns.put(RegistryFixture.telnyx, draft, close))
-        let order = try done(await fixture.registry.portOrders.show(id, caller: fixture.administrator)).record
+        _ = try await fixture.registry.ocns.put(RegistryFixture.telnyx, draft, close)
+        let order = try await fixture.registry.portOrders.show(id, caller: fixture.administrator).record
         #expect(order.state == .cancelled && order.removals.first?.cause == .gainingCarrierInactive)
     }
 }

@@ -18,28 +18,30 @@ struct PortQueueTests {
 
     private func list(_ view: PortQueueQuery.View, _ caller: Caller, _ text: String? = nil) async throws -> [PortEntry]
     {
-        try world.value(await registry.portQueue.list(.init(view: view, text: text, limit: 1_000), caller: caller))
+        try await registry.portQueue.list(.init(view: view, text: text, limit: 1_000), caller: caller)
             .entries
     }
 
     private func request(_ number: TelephoneNumber) async throws {
         let details = try PortDetails(name: "Jane Doe", accountNumber: "4711")
-        _ = try world.value(
-            await registry.ports.request(of: number, to: nil, pin: nil, details: details, world.request(gaining))
-        )
+        _ = try await registry.ports.request(of: number, to: nil, pin: nil, details: details, world.request(gaining))
     }
 
     @discardableResult
     private func step(_ number: TelephoneNumber, _ step: MovePort.Step, _ caller: Caller) async throws -> Versioned<
         NumberRecord
     > {
-        try world.value(await registry.ports.move(of: number, step, world.request(caller)))
+        try await registry.ports.move(of: number, step, world.request(caller))
     }
 
     private func reject(_ numbers: [TelephoneNumber], in id: Identifier) async throws {
         let step = ChangePortOrder.Step.reject(.accountNumberMismatch)
-        _ = try world.value(
-            await registry.portOrders.change(id, step, numbers: numbers, remarks: "See the bill", world.request(losing))
+        _ = try await registry.portOrders.change(
+            id,
+            step,
+            numbers: numbers,
+            remarks: "See the bill",
+            world.request(losing)
         )
     }
 
@@ -85,15 +87,12 @@ struct PortQueueTests {
         #expect(try await list(.attention, gaining).map(\.task) == [.correct])
         #expect(try await list(.open, losing).isEmpty)
         let corrected = try PortDetails(accountNumber: "4712")
-        let again = try world.value(
-            await registry.ports.move(of: number, .resubmit, details: corrected, world.request(gaining))
-        )
+        let again = try await registry.ports.move(of: number, .resubmit, details: corrected, world.request(gaining))
         #expect(again.record.port?.details == (try PortDetails(name: "Jane Doe", accountNumber: "4712")))
         #expect(try await list(.attention, gaining).isEmpty)
         let rejected = try await step(number, .reject(.notAuthorised), losing)
-        let refused = await dismiss(.number(number), losing)
-        #expect(throws: CustomerWorld.NotDone.self) { try world.value(refused) }
-        let version = try world.value(await dismiss(.number(number), gaining))
+        await #expect(throws: RequestFailure.self) { try await dismiss(.number(number), losing) }
+        let version = try await dismiss(.number(number), gaining)
         #expect(try await list(.open, gaining).isEmpty)
         let dismissed = try #require(try await world.record(number))
         #expect(dismissed.events(after: rejected.record).isEmpty)
@@ -103,8 +102,8 @@ struct PortQueueTests {
         #expect(events.map(\.author) == [gaining.actor, nil, gaining.actor, nil, gaining.actor])
     }
 
-    private func dismiss(_ subject: PortEntry.Subject, _ caller: Caller) async -> Answer<UInt64> {
-        await registry.portQueue.dismiss(subject, world.request(caller))
+    private func dismiss(_ subject: PortEntry.Subject, _ caller: Caller) async throws -> UInt64 {
+        try await registry.portQueue.dismiss(subject, world.request(caller))
     }
 
     @Test("An order's failed numbers ask for attention until corrections or a dismissal cover them")
@@ -116,12 +115,12 @@ struct PortQueueTests {
         #expect(try await list(.attention, gaining).first?.failure?.count == 2)
         var draft = PortOrderDraft(numbers: [numbers[0]], dueAt: world.fixture.clock.now.adding(days: 14))
         draft.corrects = id
-        let first = try #require(try world.value(await registry.portOrders.place(draft, world.request(gaining))).order)
+        let first = try #require(try await registry.portOrders.place(draft, world.request(gaining)).order)
         #expect(first.record.corrects == id)
         #expect(try await list(.attention, gaining).first?.failure?.count == 1)
         let corrections = await registry.portOrders.corrections(of: try await world.portOrder(id), caller: gaining)
         #expect(corrections.orders.map(\.id) == [first.record.id] && corrections.uncorrected == [numbers[1]])
-        _ = try world.value(await dismiss(.order(id), gaining))
+        _ = try await dismiss(.order(id), gaining)
         #expect(try await list(.attention, gaining).isEmpty)
         try await reject([numbers[2]], in: id)
         #expect(try await list(.attention, gaining).map(\.subject) == [.order(id)])
@@ -141,14 +140,15 @@ struct PortQueueTests {
         draft.details = try PortDetails(accountNumber: "4712")
         let request = world.request(gaining)
         for _ in 0..<2 {
-            let whole = try world.value(await registry.portOrders.completing(draft, request))
-            let order = try #require(try world.value(await registry.portOrders.place(whole, request)).order?.record)
+            let whole = try await registry.portOrders.completing(draft, request)
+            let order = try #require(try await registry.portOrders.place(whole, request).order?.record)
             #expect(order.numbers == [numbers[0]] && order.reference == CustomerWorld.secret)
             #expect(order.details == (try PortDetails(name: CustomerWorld.secret, accountNumber: "4712")))
         }
         for caller in [gaining, losing] {
-            let answer = await registry.portOrders.completing(draft, world.request(caller))
-            #expect(throws: CustomerWorld.NotDone.self) { try world.value(answer) }
+            await #expect(throws: RequestFailure.self) {
+                try await registry.portOrders.completing(draft, world.request(caller))
+            }
         }
     }
 
@@ -160,11 +160,11 @@ struct PortQueueTests {
         let third = try #require(OCN("6529"))
         var carrier = OCNDraft()
         (carrier.company, carrier.isActive) = ("T-Mobile", true)
-        _ = try world.value(await registry.ocns.put(third, carrier, world.request(world.fixture.administrator)))
-        _ = try world.value(await registry.ports.handOver(numbers[0], to: third, world.request(losing)))
+        _ = try await registry.ocns.put(third, carrier, world.request(world.fixture.administrator))
+        _ = try await registry.ports.handOver(numbers[0], to: third, world.request(losing))
         var draft = PortOrderDraft(numbers: [numbers[0]], dueAt: world.fixture.clock.now.adding(days: 14))
         draft.corrects = id
-        _ = try world.value(await registry.portOrders.place(draft, world.request(gaining)))
+        _ = try await registry.portOrders.place(draft, world.request(gaining))
         let original = try await world.portOrder(id)
         #expect(await registry.portOrders.corrections(of: original, caller: gaining).orders.map(\.losing) == [third])
         #expect(await registry.portOrders.corrections(of: original, caller: losing).orders.isEmpty)
@@ -177,10 +177,10 @@ struct PortQueueTests {
         try await reject([numbers[0]], in: id)
         try await world.approve(id)
         let later = world.fixture.clock.now.adding(days: 15)
-        _ = try world.value(await registry.portOrders.change(id, .move(to: later), world.request(gaining)))
+        _ = try await registry.portOrders.change(id, .move(to: later), world.request(gaining))
         world.fixture.clock.advance(days: 16)
         for _ in 0..<2 { await registry.portOrders.workOnce() }
-        let entry = try world.value(await registry.portOrders.show(id, caller: losing))
+        let entry = try await registry.portOrders.show(id, caller: losing)
         let events = await registry.portQueue.timeline(of: entry, caller: losing).events
         let kinds: [PortEvent.Kind] = [
             .requested(hasPIN: false), .rejected, .approved, .rescheduled(to: later), .completed,
@@ -197,7 +197,7 @@ struct PortQueueTests {
         for number in numbers { try await request(number) }
         var query = PortQueueQuery(limit: 2)
         (query.sort, query.isDescending, query.offset) = (.number, true, 1)
-        let page = try world.value(await registry.portQueue.list(query, caller: losing))
+        let page = try await registry.portQueue.list(query, caller: losing)
         #expect(page.total == 250 && page.entries.map(\.subject) == [.number(numbers[248]), .number(numbers[247])])
         try await step(numbers[0], .approve(dueAt: nil), losing)
         registry.portQueue.noteChange(by: losing)

@@ -12,31 +12,21 @@ struct PortingTests {
 
     init() async throws {
         fixture = try await RegistryFixture()
-        _ = try await done(
-            fixture.registry.numbers.allocate(
-                number,
-                to: nil,
-                changes: .none,
-                request("allocate", fixture.verizonCaller)
-            )
+        _ = try await fixture.registry.numbers.allocate(
+            number,
+            to: nil,
+            changes: .none,
+            request("allocate", fixture.verizonCaller)
         )
     }
 
     private func request(_ id: String, _ caller: Caller) -> RegistryRequest { RegistryFixture.request(id, caller) }
 
-    private func done<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else { throw Unexpected() }
-        return value
-    }
-
-    private func refusal<Value>(_ answer: Answer<Value>) -> Numbering.Refusal? {
-        guard case .rejected(let refusal) = answer else { return nil }
-        return refusal
-    }
-
     private func pin(_ id: String = "pin") async throws -> PINText {
-        let issued = try done(
-            await fixture.registry.ports.setPIN(of: number, chosen: nil, request(id, fixture.verizonCaller))
+        let issued = try await fixture.registry.ports.setPIN(
+            of: number,
+            chosen: nil,
+            request(id, fixture.verizonCaller)
         )
         return try #require(issued.pin)
     }
@@ -45,30 +35,38 @@ struct PortingTests {
         _ pin: PINText?,
         _ id: String,
         _ caller: Caller? = nil
-    ) async -> Answer<Versioned<NumberRecord>> {
-        await fixture.registry.ports.request(of: number, to: nil, pin: pin, request(id, caller ?? fixture.telnyxCaller))
+    ) async throws -> Versioned<NumberRecord> {
+        try await fixture.registry.ports.request(
+            of: number,
+            to: nil,
+            pin: pin,
+            request(id, caller ?? fixture.telnyxCaller)
+        )
     }
 
     @Test("A PIN is shown once and ports the number once, and a retry reports the same port")
     func pinPort() async throws {
         let pin = try await pin()
-        let repeated = try done(
-            await fixture.registry.ports.setPIN(of: number, chosen: nil, request("pin", fixture.verizonCaller))
+        let repeated = try await fixture.registry.ports.setPIN(
+            of: number,
+            chosen: nil,
+            request("pin", fixture.verizonCaller)
         )
         #expect(repeated.pin == nil)
-        let ported = try done(await port(pin, "port"))
+        let ported = try await port(pin, "port")
         #expect(ported.record.ocn == RegistryFixture.telnyx && ported.record.portedFrom == RegistryFixture.verizon)
         #expect(ported.record.pin == nil && ported.record.portState == .completed)
-        #expect(try done(await port(pin, "port")) == ported)
-        let back = await port(pin, "back", fixture.verizonCaller)
-        #expect(refusal(back) == .wrongPIN(attemptsLeft: 4))
+        #expect(try await port(pin, "port") == ported)
+        #expect(await refusal { try await port(pin, "back", fixture.verizonCaller) } == .wrongPIN(attemptsLeft: 4))
     }
 
     @Test("A second PIN issued soon after the first reports that a port with it has a hold period")
     func secondPIN() async throws {
         for (id, hours) in [("first", 0), ("second", 24)] as [(String, Int64)] {
-            let issued = try done(
-                await fixture.registry.ports.setPIN(of: number, chosen: nil, request(id, fixture.verizonCaller))
+            let issued = try await fixture.registry.ports.setPIN(
+                of: number,
+                chosen: nil,
+                request(id, fixture.verizonCaller)
             )
             #expect(issued.cooling == hours * 3_600_000)
         }
@@ -78,23 +76,23 @@ struct PortingTests {
     func manyPINsAsOneRequest() async throws {
         let right = try await pin()
         let wrong = try PINText("7Q4M-K2XD-9F3T")
-        #expect(refusal(await port(wrong, "one")) == .wrongPIN(attemptsLeft: 4))
-        #expect(refusal(await port(right, "one")) == .wrongPIN(attemptsLeft: 4))
-        #expect(try done(await port(right, "two")).record.portState == .completed)
+        #expect(await refusal { try await port(wrong, "one") } == .wrongPIN(attemptsLeft: 4))
+        #expect(await refusal { try await port(right, "one") } == .wrongPIN(attemptsLeft: 4))
+        #expect(try await port(right, "two").record.portState == .completed)
     }
 
     @Test("At most five wrong PINs are tried, regardless of concurrency and request IDs", arguments: [true, false])
     func guessing(hasPIN: Bool) async throws {
         if hasPIN { _ = try await pin() }
         let wrong = try PINText("7Q4M-K2XD-9F3T")
-        let answers = await withTaskGroup(of: Answer<Versioned<NumberRecord>>.self) { group in
-            for index in 0..<15 { group.addTask { await port(wrong, "guess-\(index)") } }
+        let refusals: [Numbering.Refusal?] = await withTaskGroup(of: Numbering.Refusal?.self) { group in
+            for index in 0..<15 { group.addTask { await refusal { try await port(wrong, "guess-\(index)") } } }
             return await group.reduce(into: []) { $0.append($1) }
         }
-        let counted = answers.count { if case .wrongPIN = refusal($0) { true } else { false } }
+        let counted = refusals.count { if case .wrongPIN = $0 { true } else { false } }
         #expect(counted == 5)
-        #expect(answers.count { if case .lockedOut = refusal($0) { true } else { false } } == 10)
-        let status = try done(await fixture.registry.ports.pinStatus(of: number, caller: fixture.verizonCaller))
+        #expect(refusals.count { if case .lockedOut = $0 { true } else { false } } == 10)
+        let status = try await fixture.registry.ports.pinStatus(of: number, caller: fixture.verizonCaller)
         #expect(status.failedAttempts == 5 && status.lockedUntil == fixture.clock.now.adding(milliseconds: 3_600_000))
     }
 
@@ -104,27 +102,31 @@ struct PortingTests {
         var answers: [Numbering.Refusal?] = []
         for index in 0..<21 {
             let number = RegistryFixture.number("+1212736\(1000 + index / 4)")
-            _ = await fixture.registry.numbers.allocate(
+            _ = try? await fixture.registry.numbers.allocate(
                 number,
                 to: nil,
                 changes: .none,
                 request("allocate-\(index / 4)", fixture.verizonCaller)
             )
             let request = request("guess-\(index)", fixture.telnyxCaller)
-            answers.append(refusal(await fixture.registry.ports.request(of: number, to: nil, pin: wrong, request)))
+            answers.append(
+                await refusal { try await fixture.registry.ports.request(of: number, to: nil, pin: wrong, request) }
+            )
         }
         #expect(answers.prefix(20).allSatisfy { if case .wrongPIN = $0 { true } else { false } })
         let until = fixture.clock.now.adding(milliseconds: 3_600_000)
         #expect(answers.last == .lockedOut(until: until))
         // Another node has the same record.
         let other = await fixture.peer(NodeID(2))
-        let elsewhere = await other.registry.ports.request(
-            of: number,
-            to: nil,
-            pin: wrong,
-            request("elsewhere", fixture.telnyxCaller)
-        )
-        #expect(refusal(elsewhere) == .lockedOut(until: until))
+        let elsewhere = await refusal {
+            try await other.registry.ports.request(
+                of: number,
+                to: nil,
+                pin: wrong,
+                request("elsewhere", fixture.telnyxCaller)
+            )
+        }
+        #expect(elsewhere == .lockedOut(until: until))
     }
 
     @Test("Two carriers with the right PIN at the same instant: one gets the number")
@@ -137,37 +139,37 @@ struct PortingTests {
             pin: pin,
             request("b", fixture.administrator)
         )
-        let answers = await [first, second]
-        #expect(answers.count { if case .done = $0 { true } else { false } } == 1)
+        let ported = [try? await first, try? await second]
+        #expect(ported.count { $0 != nil } == 1)
     }
 
     @Test("A request without PIN is in the losing carrier's inbox with its deadline, and leaves it when it is answered")
     func inbox() async throws {
-        let asked = try done(await port(nil, "ask"))
+        let asked = try await port(nil, "ask")
         #expect(asked.record.portState == .requested && asked.record.ocn == RegistryFixture.verizon)
-        let inbox = try done(
-            await fixture.registry.ports.list(PortsQuery(side: .losing, limit: 10), caller: fixture.verizonCaller)
+        let inbox = try await fixture.registry.ports.list(
+            PortsQuery(side: .losing, limit: 10),
+            caller: fixture.verizonCaller
         )
         #expect(inbox.items == [asked] && inbox.next == nil)
-        let outbox = try done(
-            await fixture.registry.ports.list(PortsQuery(side: .gaining, limit: 10), caller: fixture.telnyxCaller)
+        let outbox = try await fixture.registry.ports.list(
+            PortsQuery(side: .gaining, limit: 10),
+            caller: fixture.telnyxCaller
         )
         #expect(outbox.items == [asked])
-        let foreign = await fixture.registry.ports.list(
+        let foreign = try await fixture.registry.ports.list(
             PortsQuery(side: .losing, limit: 10),
             caller: fixture.telnyxCaller
         )
-        #expect(try done(foreign).items.isEmpty)
+        #expect(foreign.items.isEmpty)
         let approve = MovePort.Step.approve(dueAt: fixture.clock.now)
-        let approved = try done(
-            await fixture.registry.ports.move(of: number, approve, request("yes", fixture.verizonCaller))
-        )
+        let approved = try await fixture.registry.ports.move(of: number, approve, request("yes", fixture.verizonCaller))
         #expect(approved.record.ocn == RegistryFixture.telnyx)
         let open = PortsQuery(side: .losing, limit: 10)
-        #expect(try done(await fixture.registry.ports.list(open, caller: fixture.verizonCaller)).items.isEmpty)
+        #expect(try await fixture.registry.ports.list(open, caller: fixture.verizonCaller).items.isEmpty)
         var ended = open
         ended.isEnded = true
-        #expect(try done(await fixture.registry.ports.list(ended, caller: fixture.verizonCaller)).items == [approved])
+        #expect(try await fixture.registry.ports.list(ended, caller: fixture.verizonCaller).items == [approved])
     }
 
     @Test("Ports are paged by deadline, each once")
@@ -176,7 +178,7 @@ struct PortingTests {
         for index in 0..<7 {
             let number = RegistryFixture.number("+1212736\(2000 + index)")
             expected.append(number)
-            _ = await fixture.registry.numbers.allocate(
+            _ = try await fixture.registry.numbers.allocate(
                 number,
                 to: nil,
                 changes: .none,
@@ -184,12 +186,12 @@ struct PortingTests {
             )
             fixture.clock.advance(days: 1)
             let request = request("ask-\(index)", fixture.telnyxCaller)
-            _ = try done(await fixture.registry.ports.request(of: number, to: nil, pin: nil, request))
+            _ = try await fixture.registry.ports.request(of: number, to: nil, pin: nil, request)
         }
         var query = PortsQuery(side: .losing, limit: 2)
         var found: [Versioned<NumberRecord>] = []
         for _ in 0..<10 {
-            let page = try done(await fixture.registry.ports.list(query, caller: fixture.verizonCaller))
+            let page = try await fixture.registry.ports.list(query, caller: fixture.verizonCaller)
             found += page.items
             guard let next = page.next else { break }
             query.after = PortsCursor(next.description)
@@ -204,14 +206,14 @@ struct PortingTests {
         arguments: [true, false]
     )
     func due(byRound: Bool) async throws {
-        let asked = try done(await port(nil, "ask"))
+        let asked = try await port(nil, "ask")
         let due = try #require(asked.record.port?.dueAt)
         while fixture.clock.now <= due { fixture.clock.advance(days: 1) }
         if byRound {
             #expect(await fixture.registry.ports.completeDue() == 1)
             #expect(await fixture.registry.ports.completeDue() == 0)
         }
-        let status = try done(await fixture.registry.numbers.show(number, caller: nil))
+        let status = try await fixture.registry.numbers.show(number, caller: nil)
         guard case .held(let entry) = status else { throw Unexpected() }
         #expect(entry.record.ocn == RegistryFixture.telnyx && entry.version == asked.version + 1)
         #expect(entry.record.provenance.operation == .completePort)
@@ -220,51 +222,53 @@ struct PortingTests {
     @Test("A portability check works before any request, and never reveals whether a PIN is set")
     func portability() async throws {
         func obstacles(_ ocn: OCN? = nil) async throws -> [Numbering.Refusal] {
-            try done(await fixture.registry.ports.obstacles(toMoving: number, to: ocn, caller: fixture.telnyxCaller))
+            try await fixture.registry.ports.obstacles(toMoving: number, to: ocn, caller: fixture.telnyxCaller)
         }
         #expect(try await obstacles() == [])
         _ = try await pin()
         #expect(try await obstacles() == [])
         #expect(try await obstacles(RegistryFixture.defunct) == [.ocnInactive(RegistryFixture.defunct)])
-        _ = await fixture.registry.numbers.lock(number, nil, request("lock", fixture.verizonCaller))
+        _ = try await fixture.registry.numbers.lock(number, nil, request("lock", fixture.verizonCaller))
         #expect(try await obstacles() == [.portLocked(.carrierPort)])
         let free = RegistryFixture.number("+12127369999")
-        let answer = await fixture.registry.ports.obstacles(toMoving: free, to: nil, caller: fixture.telnyxCaller)
-        #expect(try done(answer) == [.notAssigned])
-        let status = await fixture.registry.ports.pinStatus(of: number, caller: fixture.telnyxCaller)
-        #expect(refusal(status) == .notHolder)
+        let answer = try await fixture.registry.ports.obstacles(toMoving: free, to: nil, caller: fixture.telnyxCaller)
+        #expect(answer == [.notAssigned])
+        let status = await refusal {
+            try await fixture.registry.ports.pinStatus(of: number, caller: fixture.telnyxCaller)
+        }
+        #expect(status == .notHolder)
     }
 
     @Test("A portability check of a carrier's own number gives the same result as a port request")
     func ownNumber() async throws {
         let (ports, verizon) = (fixture.registry.ports, fixture.verizonCaller)
-        let obstacles = try done(await ports.obstacles(toMoving: number, to: nil, caller: verizon))
-        let answer = await port(nil, "own", verizon)
-        #expect(obstacles.count == 1 && obstacles.first == refusal(answer))
+        let obstacles = try await ports.obstacles(toMoving: number, to: nil, caller: verizon)
+        let refused = await refusal { try await port(nil, "own", verizon) }
+        #expect(obstacles.count == 1 && obstacles.first == refused)
     }
 
     @Test("Choosing a PIN must be allowed by policy, and an unauthorized caller triggers no hashing")
     func chosen() async throws {
         let chosen = try PINText("480215")
-        let answer = await fixture.registry.ports.setPIN(
-            of: number,
-            chosen: chosen,
-            request("set", fixture.verizonCaller)
-        )
-        guard case .field(let error) = refusal(answer) else { throw Unexpected() }
+        let refused = await refusal {
+            try await fixture.registry.ports.setPIN(of: number, chosen: chosen, request("set", fixture.verizonCaller))
+        }
+        guard case .field(let error) = refused else { throw Unexpected() }
         #expect(error.field == "mode")
         let before = fixture.hasher.computationCount
         let subscriber = Caller(role: .subscriber, actor: "+1", number: RegistryFixture.number("+12127369999"))
-        let foreign = await fixture.registry.ports.setPIN(of: number, chosen: nil, request("x", subscriber))
-        #expect(refusal(foreign) == .notHolder && fixture.hasher.computationCount == before)
+        let foreign = await refusal {
+            try await fixture.registry.ports.setPIN(of: number, chosen: nil, request("x", subscriber))
+        }
+        #expect(foreign == .notHolder && fixture.hasher.computationCount == before)
     }
 
     @Test("The history records PIN changes and ports, but shows neither a PIN nor its hash")
     func history() async throws {
         let pin = try await pin()
-        _ = await port(try PINText("7Q4M-K2XD-9F3T"), "wrong")
-        _ = await port(pin, "port")
-        let history = try done(await fixture.registry.numbers.history(of: number, caller: fixture.telnyxCaller))
+        _ = try? await port(PINText("7Q4M-K2XD-9F3T"), "wrong")
+        _ = try await port(pin, "port")
+        let history = try await fixture.registry.numbers.history(of: number, caller: fixture.telnyxCaller)
         #expect(history.entries.map(\.provenance.operation) == [.allocateNumber, .setPIN, .refusePIN, .requestPort])
         #expect(history.flaw == nil)
         let text = "\(history)"

@@ -25,10 +25,7 @@ struct RateCenterTests {
             row("1415231-0", RegistryFixture.verizon, RateCenter("BELLEVUEX")),
         ]
         let request = RegistryFixture.request("import", fixture.administrator)
-        guard case .done(let report, _) = await fixture.registry.blocks.importRows(rows, addsOCNs: false, request)
-        else {
-            throw Unexpected()
-        }
+        let report = try await fixture.registry.blocks.importRows(rows, addsOCNs: false, request)
         #expect(report.problems.isEmpty && report.changed == 4)
         return fixture
     }
@@ -37,9 +34,7 @@ struct RateCenterTests {
         var query = AvailableQuery(place: .rateCenter(try #require(RateCenter(center))), limit: 1_000)
         var codes: Set<String> = []
         for _ in 0..<100 {
-            guard case .done(let page, _) = await fixture.registry.freeNumbers.find(query, caller: caller) else {
-                throw Unexpected()
-            }
+            let page = try await fixture.registry.freeNumbers.find(query, caller: caller)
             for number in page.items { codes.insert(String(number.digits.prefix(8))) }
             guard let next = page.next else { return codes }
             query.cursor = next
@@ -73,7 +68,7 @@ struct RateCenterTests {
         {
             let rows = [row("1212220-1", RegistryFixture.verizon, center.flatMap { RateCenter($0) })]
             let request = RegistryFixture.request(id, fixture.administrator)
-            _ = await fixture.registry.blocks.importRows(rows, addsOCNs: false, request)
+            _ = try await fixture.registry.blocks.importRows(rows, addsOCNs: false, request)
             #expect(fixture.registry.blocks.show(block)?.record.rateCenter?.text == expected)
         }
     }

@@ -8,14 +8,6 @@ import Testing
 /// The ways to become a system administrator without a credential.
 @Suite(.timeLimit(.minutes(Hang.minutes)))
 struct RecoveryTests {
-    private struct NotDone: Error {}
-
-    @discardableResult
-    private func done<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else { throw NotDone() }
-        return value
-    }
-
     private static func account(_ address: String) throws -> BootstrapAccount {
         let cost = ScryptCost(logRounds: 4, blockSize: 8, parallelism: 1)
         return BootstrapAccount.make(mail: try #require(MailAddress(address)), cost: cost).account
@@ -31,7 +23,7 @@ struct RecoveryTests {
         let administrator = try new.apiKeys.authenticate(first.token.text)
         #expect(await !new.ignores(first.key))
         #expect(await !new.ignores(account))
-        try done(await new.apiKeys.revoke(first.key.id, RegistryFixture.request("revoke", administrator)))
+        _ = try await new.apiKeys.revoke(first.key.id, RegistryFixture.request("revoke", administrator))
 
         let (edited, other) = (BootstrapKey.make(), try Self.account("other@registry.example"))
         let restarted = fixture.registry(on: registers)
@@ -50,12 +42,12 @@ struct RecoveryTests {
         peer.apiKeys.observeRecoveries { key in reported.withLock { $0.append(key.id) } }
         await peer.start()
         let (token, request) = AccessRecovery.make(cluster: "north", at: fixture.clock.now)
-        let key = try done(try await keys.recover(request, in: "north") { $0 == request.statement }).key.record
+        let key = try await keys.recover(request, in: "north") { $0 == request.statement }.get().key.record
         #expect(key.provenance.actor == "ca-key")
         let caller = try keys.authenticate(token.text)
         #expect(caller.role == .systemAdministrator)
 
-        try done(await keys.revoke(key.id, RegistryFixture.request("revoke", caller)))
+        _ = try await keys.revoke(key.id, RegistryFixture.request("revoke", caller))
         _ = try await keys.recover(request, in: "north") { _ in true }
         #expect(throws: AuthenticationError.revoked) { try keys.authenticate(token.text) }
         #expect(reported.withLock { $0 } == [key.id])
@@ -85,14 +77,8 @@ struct RecoveryTests {
     func resetWithoutMessages() async throws {
         let silent = try await RegistryFixture().peer(NodeID(2)).registry
         let mail = try #require(MailAddress("nobody@registry.example"))
-        guard
-            case .rejected(.codeUndeliverable) = await silent.accounts.requestReset(
-                of: .account(mail),
-                from: RequestOrigin()
-            )
-        else {
-            Issue.record("a code was promised")
-            return
+        await #expect(throws: RequestFailure.rejected(.codeUndeliverable)) {
+            try await silent.accounts.requestReset(of: .account(mail), from: RequestOrigin())
         }
     }
 }

@@ -32,22 +32,23 @@ private struct Scene {
         limits.deactivationTimeout = .zero
         cluster = try await SharedCluster(RegistryFixture(limits: limits))
         if hasLRNs { await cluster.fixture.setDefaultLRNs() }
-        _ = try await registry.numbers.allocate(number, to: telnyx, changes: .none, beta).done()
-        _ = try await registry.blocks.change(code, .grant(telnyx), beta).done()
+        _ = try await registry.numbers.allocate(number, to: telnyx, changes: .none, beta)
+        _ = try await registry.blocks.change(code, .grant(telnyx), beta)
         try await cluster.requireApprovals()
     }
 
-    /// Has the other companies approve the proposal that a request has made.
+    /// Has the other companies approve the proposal that a request makes.
     @discardableResult
     func approve<Value>(
-        _ answer: Answer<Value>,
         ending state: ProposalState = .done,
-        sourceLocation: SourceLocation = #_sourceLocation
+        sourceLocation: SourceLocation = #_sourceLocation,
+        _ request: () async throws -> Value
     ) async throws -> Proposal {
-        let found: String? = if case .rejected(.approvalNeeded(let id)) = answer { id } else { nil }
+        let answer = await Answer.of(request)
+        let found: String? = if case .approvalNeeded(let id) = answer.refusal { id } else { nil }
         let id = try #require(found, "\(answer)", sourceLocation: sourceLocation)
-        _ = try await registry.proposals.answer(id, approves: true, gamma).done()
-        let proposal = try await registry.proposals.answer(id, approves: true, alpha).done().record
+        _ = try await registry.proposals.answer(id, approves: true, gamma)
+        let proposal = try await registry.proposals.answer(id, approves: true, alpha).record
         #expect(proposal.state == state, "\(proposal.failure ?? "")", sourceLocation: sourceLocation)
         return proposal
     }
@@ -56,28 +57,25 @@ private struct Scene {
 private let verizon = RegistryFixture.verizon
 private let telnyx = RegistryFixture.telnyx
 
-private func reason<Value>(_ answer: Answer<Value>) -> Refusal? {
-    if case .rejected(let refusal) = answer { refusal } else { nil }
-}
-
 @Suite("What a company's administrator does alone, by a vote, or not at all", .inEachCountry)
 struct RefereeTests {
     @Test("Another member's number, routing and contacts are refused")
     func refused() async throws {
         let scene = try await Scene()
         let (registry, before) = (scene.registry, try scene.record)
-        #expect(reason(try await registry.numbers.release(scene.number, scene.alpha)) == .notHolder)
-        #expect(reason(try await registry.numbers.suspend(scene.number, scene.alpha)) == .notHolder)
-        #expect(reason(try await registry.erasures.erase(scene.number, scene.alpha)) == .notHolder)
+        #expect(await refusal { try await registry.numbers.release(scene.number, scene.alpha) } == .notHolder)
+        #expect(await refusal { try await registry.numbers.suspend(scene.number, scene.alpha) } == .notHolder)
+        #expect(await refusal { try await registry.erasures.erase(scene.number, scene.alpha) } == .notHolder)
         #expect(
-            reason(try await registry.blocks.setRouting(of: scene.code, to: nil, scene.alpha)) == .denied(.otherOCN)
+            await refusal { try await registry.blocks.setRouting(of: scene.code, to: nil, scene.alpha) }
+                == .denied(.otherOCN)
         )
         var draft = OCNDraft()
         draft.contacts = [.init(name: "Desk", mail: "desk@alpha.example")]
-        #expect(reason(try await registry.ocns.put(telnyx, draft, scene.alpha)) == .denied(.otherOCN))
+        #expect(await refusal { try await registry.ocns.put(telnyx, draft, scene.alpha) } == .denied(.otherOCN))
         let row = InventoryRow(line: 1, number: scene.free, ocn: verizon, entry: InventoryEntry(isPorted: true))
         #expect(
-            try await registry.orders.migrate([row], from: nil, isDryRun: false, scene.alpha).done().rows.problems.count
+            try await registry.orders.migrate([row], from: nil, isDryRun: false, scene.alpha).rows.problems.count
                 == 1
         )
         #expect(try scene.record == before)
@@ -110,16 +108,16 @@ struct RefereeTests {
         let (registry, guest) = (scene.registry, RegistryFixture.defunct)
         var draft = OCNDraft()
         draft.isActive = true
-        _ = try await registry.ocns.put(guest, draft, scene.alpha).done()
+        _ = try await registry.ocns.put(guest, draft, scene.alpha)
         let number = RegistryFixture.number("\(home)4152200001")
-        _ = try await registry.numbers.allocate(number, to: guest, changes: .none, scene.alpha).done()
-        _ = try await registry.numbers.quarantine(number, scene.gamma).done()
+        _ = try await registry.numbers.allocate(number, to: guest, changes: .none, scene.alpha)
+        _ = try await registry.numbers.quarantine(number, scene.gamma)
         let grant = try await registry.blocks.change(
             RegistryFixture.block(home.block("212221")),
             .grant(telnyx),
             scene.alpha
         )
-        #expect(try grant.done().block.record.holder == telnyx)
+        #expect(grant.block.record.holder == telnyx)
     }
 
     @Test("A transfer waits for the vote, and a retry then gets its result")
@@ -127,16 +125,18 @@ struct RefereeTests {
         let scene = try await Scene()
         let (request, routing) = (try scene.alpha, try PortRouting.Changes(routingNumber: "\(home)2129990000"))
         #expect(
-            reason(await scene.registry.dryRun().ports.handOver(scene.number, to: verizon, request))
+            await refusal { try await scene.registry.dryRun().ports.handOver(scene.number, to: verizon, request) }
                 == .denied(.needsVote)
         )
-        let answer = await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request)
+        let answer = await Answer.of {
+            try await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request)
+        }
         #expect(
-            try await scene.registry.numbers.lock(scene.number, .carrierPort, scene.beta).done().record.ocn == telnyx
+            try await scene.registry.numbers.lock(scene.number, .carrierPort, scene.beta).record.ocn == telnyx
         )
-        #expect(try await scene.approve(answer).request.preview.first?.old == "Telnyx LLC (073H, beta)")
+        #expect(try await scene.approve(answer.get).request.preview.first?.old == "Telnyx LLC (073H, beta)")
         #expect(try scene.record.routingNumber == routing.routingNumber)
-        #expect(await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request).isReplay)
+        #expect(try await scene.registry.ports.handOver(scene.number, to: verizon, routing: routing, request).isReplay)
     }
 
     @Test("Voters are told that calls would fail", arguments: ["transfer", "block", "reversal"])
@@ -145,20 +145,23 @@ struct RefereeTests {
         let (registry, number) = (scene.registry, scene.number)
         let proposal: Proposal
         switch act {
-        case "transfer": proposal = try await scene.approve(registry.ports.handOver(number, to: verizon, scene.alpha))
+        case "transfer":
+            proposal = try await scene.approve { try await registry.ports.handOver(number, to: verizon, scene.alpha) }
         case "block":
-            proposal = try await scene.approve(registry.blocks.change(scene.code, .transfer(verizon), scene.alpha))
+            proposal = try await scene.approve {
+                try await registry.blocks.change(scene.code, .transfer(verizon), scene.alpha)
+            }
         default:
-            _ = try await registry.ports.handOver(number, to: verizon, scene.beta).done()
+            _ = try await registry.ports.handOver(number, to: verizon, scene.beta)
             _ = try await registry.numbers.update(
                 number,
                 changes: NumberChanges(["reachability": "sip:a@alpha.example"]),
                 scene.alpha
-            ).done()
-            _ = try await registry.blocks.change(scene.code, .transfer(verizon), scene.beta).done()
-            proposal = try await scene.approve(
-                registry.portReversals.request(.number(number), cause: .other, scene.gamma)
             )
+            _ = try await registry.blocks.change(scene.code, .transfer(verizon), scene.beta)
+            proposal = try await scene.approve {
+                try await registry.portReversals.request(.number(number), cause: .other, scene.gamma)
+            }
         }
         #expect(proposal.request.preview.last?.new == "1 number in service will have no route, so its calls will fail.")
     }
@@ -166,10 +169,10 @@ struct RefereeTests {
     @Test("A vote against one company doesn't hit the number's next one")
     func movedOn() async throws {
         let scene = try await Scene()
-        let answer = try await scene.registry.numbers.quarantine(scene.number, scene.gamma)
-        _ = try await scene.registry.ports.handOver(scene.number, to: verizon, scene.beta).done()
+        let answer = await Answer.of { try await scene.registry.numbers.quarantine(scene.number, scene.gamma) }
+        _ = try await scene.registry.ports.handOver(scene.number, to: verizon, scene.beta)
         #expect(
-            try await scene.approve(answer, ending: .failed).failure
+            try await scene.approve(ending: .failed, answer.get).failure
                 == "The number has gone to alpha since the proposal."
         )
     }
@@ -178,27 +181,29 @@ struct RefereeTests {
     func imposed() async throws {
         let scene = try await Scene()
         let (numbers, number) = (scene.registry.numbers, scene.number)
-        _ = try await numbers.lock(number, [.carrierPort, .legalHold], scene.beta).done()
-        try await scene.approve(numbers.lock(number, .registryRelease, scene.alpha))
-        #expect(reason(try await numbers.release(number, scene.beta)) == .locked(.registryRelease))
-        try await scene.approve(numbers.unlock(number, .registryRelease, scene.beta))
-        try await scene.approve(numbers.unlock(number, .legalHold, scene.beta))
+        _ = try await numbers.lock(number, [.carrierPort, .legalHold], scene.beta)
+        try await scene.approve { try await numbers.lock(number, .registryRelease, scene.alpha) }
+        #expect(await refusal { try await numbers.release(number, scene.beta) } == .locked(.registryRelease))
+        try await scene.approve { try await numbers.unlock(number, .registryRelease, scene.beta) }
+        try await scene.approve { try await numbers.unlock(number, .legalHold, scene.beta) }
         var shell = OCNDraft()
         shell.isActive = true
-        _ = try await scene.registry.ocns.put(RegistryFixture.defunct, shell, scene.beta).done()
+        _ = try await scene.registry.ocns.put(RegistryFixture.defunct, shell, scene.beta)
         for (source, target) in [(telnyx, RegistryFixture.defunct), (RegistryFixture.defunct, telnyx)] {
             let scope = MergerScope(source: source, target: target, blocks: [])
-            #expect(reason(try await scene.registry.mergers.start(scope, scene.beta))?.code == "approval-needed")
+            #expect(
+                await refusal { try await scene.registry.mergers.start(scope, scene.beta) }?.code == "approval-needed"
+            )
         }
         for end in [numbers.resume, numbers.release] {
-            try await scene.approve(numbers.quarantine(number, scene.alpha))
-            try await scene.approve(end(number, scene.beta))
+            try await scene.approve { try await numbers.quarantine(number, scene.alpha) }
+            try await scene.approve { try await end(number, scene.beta) }
         }
         #expect(try scene.record.state == .aging)
         for (isActive, request) in [(false, try scene.alpha), (true, try scene.beta)] {
             var draft = OCNDraft()
             draft.isActive = isActive
-            try await scene.approve(scene.registry.ocns.put(telnyx, draft, request))
+            try await scene.approve { try await scene.registry.ocns.put(telnyx, draft, request) }
             #expect(scene.registry.records.tables.ocn(telnyx)?.record.isActive == isActive)
         }
     }
@@ -207,15 +212,15 @@ struct RefereeTests {
     func port() async throws {
         let scene = try await Scene()
         let (ports, number) = (scene.registry.ports, scene.number)
-        _ = try await ports.request(of: number, to: verizon, pin: nil, scene.alpha).done()
-        #expect(reason(try await ports.move(of: number, .approve(dueAt: nil), scene.alpha)) == .notHolder)
-        #expect(reason(try await ports.move(of: number, .cancel, scene.gamma)) == .notHolder)
-        #expect(reason(try await scene.registry.numbers.release(number, scene.beta))?.code == "port-pending")
+        _ = try await ports.request(of: number, to: verizon, pin: nil, scene.alpha)
+        #expect(await refusal { try await ports.move(of: number, .approve(dueAt: nil), scene.alpha) } == .notHolder)
+        #expect(await refusal { try await ports.move(of: number, .cancel, scene.gamma) } == .notHolder)
+        #expect(await refusal { try await scene.registry.numbers.release(number, scene.beta) }?.code == "port-pending")
         #expect(
-            reason(try await scene.registry.numbers.lock(number, .subscriberPort, scene.beta))?.code
+            await refusal { try await scene.registry.numbers.lock(number, .subscriberPort, scene.beta) }?.code
                 == "approval-needed"
         )
-        _ = try await ports.move(of: number, .approve(dueAt: scene.cluster.fixture.clock.now), scene.beta).done()
+        _ = try await ports.move(of: number, .approve(dueAt: scene.cluster.fixture.clock.now), scene.beta)
         #expect(try scene.record.ocn == verizon)
     }
 
@@ -226,21 +231,23 @@ struct RefereeTests {
     func reversal(course: String) async throws {
         let scene = try await Scene()
         let (reversals, subject) = (scene.registry.portReversals, ReversalSubject.number(scene.number))
-        _ = try await scene.registry.ports.handOver(scene.number, to: verizon, scene.beta).done()
-        let asked = try await reversals.request(subject, cause: .other, scene.beta).done().record
+        _ = try await scene.registry.ports.handOver(scene.number, to: verizon, scene.beta)
+        let asked = try await reversals.request(subject, cause: .other, scene.beta).record
         #expect(asked.state == .requested)
         switch course {
-        case "agreed": _ = try await reversals.answer(asked.id, .approve, scene.alpha).done()
-        case "unanswered": try await scene.approve(reversals.answer(asked.id, .approve, scene.beta))
+        case "agreed": _ = try await reversals.answer(asked.id, .approve, scene.alpha)
+        case "unanswered": try await scene.approve { try await reversals.answer(asked.id, .approve, scene.beta) }
         case "declined":
-            _ = try await reversals.answer(asked.id, .decline, scene.alpha).done()
-            try await scene.approve(reversals.request(subject, cause: .other, scene.beta))
+            _ = try await reversals.answer(asked.id, .decline, scene.alpha)
+            try await scene.approve { try await reversals.request(subject, cause: .other, scene.beta) }
         default:
             #expect(
-                reason(try await scene.registry.dryRun().portReversals.request(subject, cause: .other, scene.gamma))
+                await refusal {
+                    try await scene.registry.dryRun().portReversals.request(subject, cause: .other, scene.gamma)
+                }
                     == .denied(.needsVote)
             )
-            try await scene.approve(reversals.request(subject, cause: .other, scene.gamma))
+            try await scene.approve { try await reversals.request(subject, cause: .other, scene.gamma) }
         }
         #expect(try scene.record.ocn == telnyx)
     }
@@ -262,18 +269,18 @@ struct RefereeTests {
                 movesInService: true,
                 scene.alpha
             )
-        #expect(try report.done().problems.count == 1)
-        let answer = try await blocks.change(scene.part, .transfer(verizon), scene.alpha)
+        #expect(report.problems.count == 1)
+        let answer = await Answer.of { try await blocks.change(scene.part, .transfer(verizon), scene.alpha) }
         #expect(blocks.show(scene.part) == nil)
-        try await scene.approve(answer)
+        try await scene.approve(answer.get)
         #expect(blocks.show(scene.part)?.record.holder == verizon)
-        try await scene.approve(blocks.change(scene.part, .reclaim, scene.beta))
+        try await scene.approve { try await blocks.change(scene.part, .reclaim, scene.beta) }
         #expect(blocks.show(scene.part)?.record.holder == nil)
         scene.cluster.fixture.clock.advance(seconds: 1)
-        try await scene.approve(blocks.change(scene.part, .grant(verizon), scene.alpha))
+        try await scene.approve { try await blocks.change(scene.part, .grant(verizon), scene.alpha) }
         // That vote has ended the dispute.
-        _ = try await blocks.change(scene.part, .donate, scene.alpha).done()
-        _ = try await blocks.change(scene.part, .grant(verizon), scene.alpha).done()
+        _ = try await blocks.change(scene.part, .donate, scene.alpha)
+        _ = try await blocks.change(scene.part, .grant(verizon), scene.alpha)
     }
 
     @Test("Area codes, plans and shared fields bind everyone")
@@ -283,7 +290,7 @@ struct RefereeTests {
         var draft = AreaCodeDraft()
         (draft.status, draft.place, draft.position) = (.closed, "CA", .some(nil))
         draft.agingEdit = .init(residentialDays: 60, businessDays: nil)
-        try await scene.approve(registry.areaCodes.put(code, draft, scene.alpha))
+        try await scene.approve { try await registry.areaCodes.put(code, draft, scene.alpha) }
         let area = try #require(registry.records.tables.areaCode(code)).record
         #expect(
             area.status == .closed && area.place == "CA" && area.position == nil
@@ -292,23 +299,27 @@ struct RefereeTests {
 
         var moved = AreaCodeDraft()
         moved.timeZone = "M"
-        try await scene.approve(registry.areaCodes.put(code, moved, scene.alpha))
+        try await scene.approve { try await registry.areaCodes.put(code, moved, scene.alpha) }
         moved.place = "AZ"
-        try await scene.approve(registry.areaCodes.put(code, moved, scene.alpha))
+        try await scene.approve { try await registry.areaCodes.put(code, moved, scene.alpha) }
 
         if home == .gb {
-            try await scene.approve(registry.areaCodes.put(#require(AreaCode("44-4152")), AreaCodeDraft(), scene.alpha))
+            try await scene.approve {
+                try await registry.areaCodes.put(#require(AreaCode("44-4152")), AreaCodeDraft(), scene.alpha)
+            }
             var zoned = AreaCodeDraft()
             zoned.timeZone = "Europe/London"
-            _ = try await registry.areaCodes.put(#require(AreaCode("44-161")), zoned, scene.alpha).done()
+            _ = try await registry.areaCodes.put(#require(AreaCode("44-161")), zoned, scene.alpha)
             zoned.timeZone = "Pacific/Auckland"
-            try await scene.approve(registry.areaCodes.put(#require(AreaCode("44-151")), zoned, scene.alpha))
+            try await scene.approve {
+                try await registry.areaCodes.put(#require(AreaCode("44-151")), zoned, scene.alpha)
+            }
         }
 
         let (plan, request) = (TestCountry.britishPlan.setting("timeZone", "Europe/Dublin"), try scene.alpha)
-        _ = await registry.countries.put(plan, request)
+        _ = try? await registry.countries.put(plan, request)
         scene.cluster.fixture.clock.advance(seconds: 1)
-        try await scene.approve(scene.cluster.beta.registry.countries.put(plan, request))
+        try await scene.approve { try await scene.cluster.beta.registry.countries.put(plan, request) }
         #expect(await registry.countries.named("GB")?.record.plan.document["timeZone"] == "Europe/Dublin")
 
         let fields = registry.records.customFields
@@ -319,7 +330,7 @@ struct RefereeTests {
             handling: FieldHandling(.shared, survivesPort: true)
         )
         for change in [ChangeCatalog.Change.add(field), .update("tier", choices: nil, help: "Level"), .remove("tier")] {
-            try await scene.approve(fields.change(change, scene.alpha))
+            try await scene.approve { try await fields.change(change, scene.alpha) }
         }
         (field.help, field.isRemoved) = ("Level", true)
         #expect(fields.known(to: nil) == [field])
@@ -334,11 +345,11 @@ struct RefereeTests {
             to: nil,
             changes: .none,
             RegistryFixture.request("other", other.verizonCaller)
-        ).done()
+        )
         scene.cluster.alpha.registers.fork(key, to: try #require(other.registers.store.registers[key]))
         await scene.registry.runDueWork()
         let own = try scene.registry.forks.fork(key, caller: scene.alpha.caller).values[0].id
-        try await scene.approve(scene.registry.forks.resolve(keeping: own, scene.alpha))
+        try await scene.approve { try await scene.registry.forks.resolve(keeping: own, scene.alpha) }
         #expect(scene.registry.forks.count == 0)
     }
 
@@ -347,27 +358,27 @@ struct RefereeTests {
         let scene = try await Scene()
         let (accounts, caller) = (scene.registry.accounts, try scene.alpha.caller)
         #expect(
-            try accounts.list(AccountQuery(limit: 9), caller: caller).done().items.map(\.record.mail) == [
+            try accounts.list(AccountQuery(limit: 9), caller: caller).items.map(\.record.mail) == [
                 scene.cluster.alpha.mail
             ]
         )
         #expect(
             try Set(
-                scene.registry.apiKeys.list(visibleTo: caller).done().map {
+                scene.registry.apiKeys.list(visibleTo: caller).map {
                     $0.record.company ?? $0.record.ocn?.description
                 }
             ) == [nil, "9104"]
         )
         #expect(
-            reason(
+            await refusal {
                 try await scene.registry.dryRun().accounts.change(scene.cluster.beta.mail, AccountDraft(), scene.alpha)
-            )?.code == "denied"
+            }?.code == "denied"
         )
         var draft = AccountDraft()
         draft.name = "Renamed"
         let preview = ChangePreview(for: caller)
         _ = try await preview.observing {
-            try await scene.registry.dryRun().accounts.change(scene.cluster.beta.mail, draft, scene.alpha).done()
+            try await scene.registry.dryRun().accounts.change(scene.cluster.beta.mail, draft, scene.alpha)
         }
         #expect(preview.entries.isEmpty)
     }

@@ -18,8 +18,7 @@ struct ReferenceTests {
             let number = RegistryFixture.number(text)
             let changes = try NumberChanges(["reference": reference])
             let request = RegistryFixture.request("a" + text.suffix(3), caller)
-            guard case .done = await fixture.registry.numbers.allocate(number, to: nil, changes: changes, request)
-            else { throw Unexpected() }
+            _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: changes, request)
         }
         return fixture
     }
@@ -29,9 +28,7 @@ struct ReferenceTests {
         query.reference = reference
         var found: [String] = []
         repeat {
-            guard case .done(let page, _) = await fixture.registry.numbers.list(query, caller: caller) else {
-                throw Unexpected()
-            }
+            let page = try await fixture.registry.numbers.list(query, caller: caller)
             found += page.items.map { "\($0.record.number)" }
             query.after = page.next
         } while query.after != nil
@@ -50,12 +47,10 @@ struct ReferenceTests {
         query.reference = "B-4711"
         for ocn in [nil, RegistryFixture.verizon] {
             query.ocn = ocn
-            guard
-                case .rejected(.field(let error)) = await fixture.registry.numbers.list(
-                    query,
-                    caller: fixture.administrator
-                )
-            else { throw Unexpected() }
+            let refused = await refusal {
+                try await fixture.registry.numbers.list(query, caller: fixture.administrator)
+            }
+            guard case .field(let error) = refused else { throw Unexpected() }
             #expect(error.field == "reference")
         }
     }
@@ -64,9 +59,9 @@ struct ReferenceTests {
     func release() async throws {
         let fixture = try await fixture()
         let caller = fixture.verizonCaller
-        _ = await fixture.registry.numbers.release(number, RegistryFixture.request("r", caller))
+        _ = try await fixture.registry.numbers.release(number, RegistryFixture.request("r", caller))
         #expect(try await found(fixture, "B-4711", caller) == ["+12122200101"])
-        guard case .done(.held(let entry), _) = await fixture.registry.numbers.show(number, caller: caller) else {
+        guard case .held(let entry) = try await fixture.registry.numbers.show(number, caller: caller) else {
             throw Unexpected()
         }
         #expect(entry.record.reference == nil)
@@ -76,17 +71,14 @@ struct ReferenceTests {
     func history() async throws {
         let fixture = try await fixture()
         let registry = fixture.registry
-        let handed = await registry.ports.handOver(
+        let entry = try await registry.ports.handOver(
             number,
             to: RegistryFixture.telnyx,
             RegistryFixture.request("h", fixture.verizonCaller)
         )
-        guard case .done(let entry, _) = handed else { throw Unexpected() }
         #expect(entry.record.reference == nil)
         for caller in [fixture.administrator, fixture.telnyxCaller] {
-            guard case .done(let history, _) = await registry.numbers.history(of: number, caller: caller) else {
-                throw Unexpected()
-            }
+            let history = try await registry.numbers.history(of: number, caller: caller)
             #expect(history.entries.count == 2)
             #expect(!history.entries.flatMap(\.changes).contains { $0.field == "reference" })
         }
@@ -103,15 +95,9 @@ struct ReferenceTests {
                 changes: try NumberChanges(["reference": "", "cnam": caller.role.rawValue.prefix(9).uppercased()])
             )
             let request = RegistryFixture.request("i-\(caller.role)", caller)
-            guard case .done(let report, _) = await fixture.registry.orders.importNumbers([row], request) else {
-                throw Unexpected()
-            }
+            let report = try await fixture.registry.orders.importNumbers([row], request)
             #expect(report.changed == 1)
-            guard
-                case .done(.held(let entry), _) = await fixture.registry.numbers.show(
-                    number,
-                    caller: fixture.verizonCaller
-                )
+            guard case .held(let entry) = try await fixture.registry.numbers.show(number, caller: fixture.verizonCaller)
             else { throw Unexpected() }
             #expect(entry.record.reference == expected)
         }

@@ -6,8 +6,7 @@ extension Registry {
     /// Returns a job's progress.
     func job(_ id: String, _ caller: Caller) async throws -> OrderJob {
         let request = RegistryFixture.request(id, caller)
-        guard case .done(let job, _) = await orders.job(request.id, caller: caller) else { throw Unexpected() }
-        return job
+        return try await orders.job(request.id, caller: caller)
     }
 
     /// Waits for the jobs that this node is running, and returns a job that must have ended by then.

@@ -14,7 +14,7 @@ struct ReportTests {
             ("b1", "1212220", RegistryFixture.verizon), ("b2", "1212220-3", RegistryFixture.telnyx),
         ] {
             let request = RegistryFixture.request(id, fixture.administrator)
-            _ = await registry.blocks.change(RegistryFixture.block(block), .correct(holder), request)
+            _ = try await registry.blocks.change(RegistryFixture.block(block), .correct(holder), request)
         }
         for (id, first, count, caller) in [
             ("o1", "+12122200000", 750, fixture.verizonCaller), ("o2", "+12122203000", 10, fixture.telnyxCaller),
@@ -38,10 +38,7 @@ struct ReportTests {
     private func rows(_ fixture: RegistryFixture, _ query: ReportQuery, _ caller: Caller) async throws
         -> [UtilizationRow]
     {
-        guard case .done(let page, _) = await fixture.registry.reports.utilization(query, caller: caller) else {
-            throw Unexpected()
-        }
-        return page.items
+        try await fixture.registry.reports.utilization(query, caller: caller).items
     }
 
     @Test("By carrier: the numbers it holds, and what remains in its blocks")
@@ -78,12 +75,7 @@ struct ReportTests {
         var keys: [String] = []
         var assigned = 0
         repeat {
-            guard
-                case .done(let page, _) = await fixture.registry.reports.utilization(
-                    query,
-                    caller: fixture.administrator
-                )
-            else { throw Unexpected() }
+            let page = try await fixture.registry.reports.utilization(query, caller: fixture.administrator)
             keys += page.items.map(\.key)
             assigned += page.items.reduce(0) { $0 + $1.utilization.assigned }
             query.after = page.next
@@ -99,7 +91,7 @@ struct ReportTests {
         let day = fixture.clock.now
         fixture.clock.advance(days: 100)
         let again = RegistryFixture.number("+12122200007")
-        _ = await registry.numbers.allocate(
+        _ = try await registry.numbers.allocate(
             again,
             to: nil,
             changes: .none,
@@ -108,10 +100,7 @@ struct ReportTests {
         var query = DisconnectionQuery(limit: 7)
         var found: [Disconnection] = []
         repeat {
-            guard case .done(let page, _) = await registry.reports.disconnections(query, caller: fixture.administrator)
-            else {
-                throw Unexpected()
-            }
+            let page = try await registry.reports.disconnections(query, caller: fixture.administrator)
             found += page.items
             query.after = page.next
         } while query.after != nil
@@ -121,12 +110,11 @@ struct ReportTests {
         #expect(found.filter(\.isReassigned).map(\.number) == [again])
         query = DisconnectionQuery(limit: 100)
         query.since = day.adding(days: 1)
-        guard case .done(let none, _) = await registry.reports.disconnections(query, caller: fixture.verizonCaller),
-            case .done(let others, _) = await registry.reports.disconnections(
-                DisconnectionQuery(limit: 100),
-                caller: fixture.telnyxCaller
-            )
-        else { throw Unexpected() }
+        let none = try await registry.reports.disconnections(query, caller: fixture.verizonCaller)
+        let others = try await registry.reports.disconnections(
+            DisconnectionQuery(limit: 100),
+            caller: fixture.telnyxCaller
+        )
         #expect(none.items.isEmpty && others.items.isEmpty)
     }
 
@@ -140,18 +128,15 @@ struct ReportTests {
         let caller = fixture.verizonCaller
         func disconnections() async throws -> [Disconnection] {
             let query = DisconnectionQuery(limit: 10)
-            guard case .done(let page, _) = await registry.reports.disconnections(query, caller: caller) else {
-                throw Unexpected()
-            }
-            return page.items
+            return try await registry.reports.disconnections(query, caller: caller).items
         }
-        _ = await registry.numbers.allocate(number, to: nil, changes: .none, RegistryFixture.request("1", caller))
-        _ = await registry.numbers.release(number, RegistryFixture.request("2", caller))
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, RegistryFixture.request("1", caller))
+        _ = try await registry.numbers.release(number, RegistryFixture.request("2", caller))
         #expect(try await disconnections().map(\.number) == [number])
-        _ = await registry.numbers.reclaim(number, for: nil, RegistryFixture.request("3", caller))
+        _ = try await registry.numbers.reclaim(number, for: nil, RegistryFixture.request("3", caller))
         #expect(try await disconnections().isEmpty)
         fixture.clock.advance(days: 1)
-        _ = await registry.numbers.release(number, RegistryFixture.request("4", caller))
+        _ = try await registry.numbers.release(number, RegistryFixture.request("4", caller))
         #expect(try await disconnections().map(\.time) == [fixture.clock.now])
     }
 }

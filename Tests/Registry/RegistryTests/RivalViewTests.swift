@@ -20,7 +20,7 @@ struct RivalViewTests {
         cluster = try await SharedCluster(RegistryFixture())
         try await cluster.requireApprovals()
         for number in numbers {
-            _ = try await registry.numbers.allocate(number, to: nil, changes: .none, verizon).done()
+            _ = try await registry.numbers.allocate(number, to: nil, changes: .none, verizon)
         }
     }
 
@@ -37,14 +37,14 @@ struct RivalViewTests {
 
     @Test("Lists, counts and searches of ports have only those with a side that the company oversees")
     func ports() async throws {
-        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, telnyx).done()
-        _ = try await registry.portOrders.place(PortOrderDraft(numbers: [numbers[1]], dueAt: nil), telnyx).done()
+        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, telnyx)
+        _ = try await registry.portOrders.place(PortOrderDraft(numbers: [numbers[1]], dueAt: nil), telnyx)
         for (side, expected) in [(PortsQuery.Side.gaining, [false, true, false]), (.losing, [true, false, false])] {
             let singles = try await answers {
-                try await registry.ports.list(.init(side: side, limit: 9), caller: $0).done()
+                try await registry.ports.list(.init(side: side, limit: 9), caller: $0)
             }
             let orders = try await answers {
-                try await registry.portOrders.list(.init(side: side, limit: 9), caller: $0).done()
+                try await registry.portOrders.list(.init(side: side, limit: 9), caller: $0)
             }
             #expect(singles.map { !$0.items.isEmpty } == expected)
             #expect(orders.map { !$0.items.isEmpty } == expected)
@@ -53,7 +53,7 @@ struct RivalViewTests {
         #expect(counts == [2, 2, 0])
         for number in numbers.prefix(2) {
             let query = PortQueueQuery(view: .all, text: "\(number)", limit: 9)
-            let totals = try await answers { try await registry.portQueue.list(query, caller: $0).done().total }
+            let totals = try await answers { try await registry.portQueue.list(query, caller: $0).total }
             #expect(totals == [1, 1, 0])
         }
     }
@@ -61,7 +61,7 @@ struct RivalViewTests {
     @Test("A port doesn't name the other company's administrator or its request, even to a carrier's staff")
     func authors() async throws {
         let asked = try cluster.beta.request
-        _ = try await registry.ports.request(of: numbers[0], to: RegistryFixture.telnyx, pin: nil, asked).done()
+        _ = try await registry.ports.request(of: numbers[0], to: RegistryFixture.telnyx, pin: nil, asked)
         let version = try #require(cluster.fixture.registers.local(RegisterKeys.key(numbers[0]))).version
         let entry = Versioned(try NumberRecord(decoding: version.content), version: version.number)
         #expect(
@@ -71,8 +71,8 @@ struct RivalViewTests {
         )
         for reader in [try cluster.alpha.caller, verizon.caller] {
             #expect(await registry.portQueue.timeline(of: entry, caller: reader).events.map(\.author) == [nil])
-            let history = try await registry.numbers.history(of: numbers[0], caller: reader).done().entries
-            let feed = try await registry.changes.list(from: .beginning, limit: 1_000, caller: reader).done().changes
+            let history = try await registry.numbers.history(of: numbers[0], caller: reader).entries
+            let feed = try await registry.changes.list(from: .beginning, limit: 1_000, caller: reader).changes
             let steps = (history.map(\.provenance) + feed.map(\.provenance)).filter { $0.operation == .requestPort }
             #expect(steps.map(\.requestID.text) == ["withheld", "withheld"])
         }
@@ -84,23 +84,23 @@ struct RivalViewTests {
         let earlier = try #require(cluster.fixture.registers.store.registers[key])
         var draft = AccountDraft()
         draft.isDisabled = true
-        _ = try await cluster.beta.registry.accounts.change(cluster.beta.mail, draft, cluster.beta.request).done()
+        _ = try await cluster.beta.registry.accounts.change(cluster.beta.mail, draft, cluster.beta.request)
         cluster.fixture.registers.fork(key, to: earlier)
         await registry.runDueWork()
-        let cursors = try registry.forks.keys(caller: cluster.alpha.caller).done().map(\.cursor)
+        let cursors = try registry.forks.keys(caller: cluster.alpha.caller).map(\.cursor)
         #expect(cursors.map { $0.contains("beta") } == [false])
     }
 
     @Test("A list continues past another member's rows, and no cursor names one")
     func paging() async throws {
         let other = RegistryFixture.number("\(home)2122200129")
-        _ = try await registry.numbers.allocate(other, to: nil, changes: .none, telnyx).done()
-        _ = try await registry.portOrders.place(PortOrderDraft(numbers: [other], dueAt: nil), verizon).done()
+        _ = try await registry.numbers.allocate(other, to: nil, changes: .none, telnyx)
+        _ = try await registry.portOrders.place(PortOrderDraft(numbers: [other], dueAt: nil), verizon)
         for number in numbers {
-            _ = try await registry.portOrders.place(PortOrderDraft(numbers: [number], dueAt: nil), telnyx).done()
+            _ = try await registry.portOrders.place(PortOrderDraft(numbers: [number], dueAt: nil), telnyx)
         }
         let pages = try await answers {
-            try await registry.portOrders.list(.init(side: .gaining, limit: 1), caller: $0).done()
+            try await registry.portOrders.list(.init(side: .gaining, limit: 1), caller: $0)
         }
         #expect(pages.map { $0.items.first?.record.gaining } == [RegistryFixture.verizon, RegistryFixture.telnyx, nil])
         #expect(pages.map { $0.next != nil } == [false, true, false])
@@ -108,10 +108,10 @@ struct RivalViewTests {
 
     @Test("Only the two companies of a port list its reversal")
     func reversals() async throws {
-        _ = try await registry.ports.handOver(numbers[0], to: RegistryFixture.telnyx, verizon).done()
-        _ = try await registry.portReversals.request(.number(numbers[0]), cause: .other, verizon).done()
+        _ = try await registry.ports.handOver(numbers[0], to: RegistryFixture.telnyx, verizon)
+        _ = try await registry.portReversals.request(.number(numbers[0]), cause: .other, verizon)
         let counts = try await answers {
-            try await registry.portReversals.list(limit: 1, caller: $0).done().items.count
+            try await registry.portReversals.list(limit: 1, caller: $0).items.count
         }
         #expect(counts == [1, 1, 0])
     }
@@ -120,17 +120,17 @@ struct RivalViewTests {
     func blockRequests() async throws {
         let draft = BlockRequestDraft(areaCode: try #require(AreaCode("\(home.code)-212")), purpose: "A hospital")
         let sent = cluster.alpha.outbox.entries.count
-        let id = try await registry.blockRequests.ask(draft, for: nil, telnyx).done().record.id
+        let id = try await registry.blockRequests.ask(draft, for: nil, telnyx).record.id
         let told = cluster.alpha.outbox.entries.dropLast(sent).map { entry -> MailAddress? in
             if case .mail(let mail, _) = entry.recipient { mail } else { nil }
         }
         #expect(told == [cluster.beta.mail])
-        let pages = try await answers { try await registry.blockRequests.list(of: nil, limit: 1, caller: $0).done() }
+        let pages = try await answers { try await registry.blockRequests.list(of: nil, limit: 1, caller: $0) }
         #expect(pages.map(\.items.count) == [0, 1, 0] && pages[0].next == nil)
 
         let key = RegisterKeys.key(id)
         let open = try #require(cluster.fixture.registers.store.registers[key])
-        _ = try await registry.blockRequests.withdraw(id, telnyx).done()
+        _ = try await registry.blockRequests.withdraw(id, telnyx)
         cluster.fixture.registers.fork(key, to: open)
         await registry.runDueWork()
         let fields = try await answers { registry.forks.fork(key, caller: $0).values.map(\.fields.count) }
@@ -139,9 +139,9 @@ struct RivalViewTests {
 
     @Test("A merger's preview doesn't tell a stranger about ports")
     func mergers() async throws {
-        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, telnyx).done()
+        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, telnyx)
         let scope = MergerScope(source: RegistryFixture.verizon, target: RegistryFixture.telnyx)
-        let plans = try await answers { try await registry.dryRun().mergers.start(scope, request($0)).done().record }
+        let plans = try await answers { try await registry.dryRun().mergers.start(scope, request($0)).record }
         #expect(plans.map { $0.planned[.numbers] } == [4, 4, 4])
         #expect(plans.map { $0.conflicts.contains { $0.kind == .portBetweenCarriers } } == [true, true, false])
         var merger = plans[0]
@@ -153,12 +153,12 @@ struct RivalViewTests {
     @Test("The route feed has every number, and shows the losing company no more than its carrier")
     func routes() async throws {
         let routing = try PortRouting.Changes(reachability: "sip:desk@telnyx.example")
-        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, routing: routing, telnyx).done()
+        _ = try await registry.ports.request(of: numbers[0], to: nil, pin: nil, routing: routing, telnyx)
         func profiles(_ caller: Caller) async throws -> Set<RouteProfile> {
             var (found, count, cursor, hasMore) = (Set<RouteProfile>(), 0, RouteCursor(), true)
             while hasMore {
                 let page = try #require(
-                    try await registry.routes.page(after: cursor, timeout: .zero, caller: caller).done()
+                    try await registry.routes.page(after: cursor, timeout: .zero, caller: caller)
                 )
                 found.formUnion(page.profiles)
                 (count, hasMore) = (count + page.numbers.count, page.hasMore)
@@ -174,12 +174,12 @@ struct RivalViewTests {
     @Test("A webhook for all carriers is its company's own")
     func hooks() async throws {
         let draft = HookDraft(address: try #require(WebAddress("https://beta.example/events")), ocn: nil)
-        let hook = try await registry.hooks.add(draft, cluster.beta.request).done().hook.record
+        let hook = try await registry.hooks.add(draft, cluster.beta.request).hook.record
         #expect(hook.company == "beta")
-        let counts = try await answers { try registry.hooks.list(visibleTo: $0).done().count }
+        let counts = try await answers { try registry.hooks.list(visibleTo: $0).count }
         #expect(counts == [0, 1, 0])
-        let refusals = try await answers {
-            await registry.hooks.change(hook.id, HookEdit(state: .paused), request($0)).refusal
+        let refusals = try await answers { caller in
+            await refusal { try await registry.hooks.change(hook.id, HookEdit(state: .paused), request(caller)) }
         }
         #expect(refusals == [.denied(.otherOCN), nil, .denied(.otherOCN)])
     }
@@ -189,26 +189,25 @@ struct RivalViewTests {
         let cluster = try await SharedCluster(RegistryFixture())
         let (keys, first) = (cluster.alpha.registry.apiKeys, try cluster.alpha.request)
         let draft = APIKeyDraft(name: "desk", role: .carrier, ocn: RegistryFixture.telnyx)
-        let id = try await keys.make(draft, first).done().key.record.id
+        let id = try await keys.make(draft, first).key.record.id
         try await cluster.requireApprovals()
         let retry = RegistryRequest(id: first.id, caller: try cluster.alpha.caller)
-        #expect(try await keys.make(draft, retry).done().key.record.name == "desk")
-        _ = try await keys.change(id, name: "private", scopes: nil, expiresAt: nil, cluster.beta.request).done()
-        #expect(await keys.make(draft, retry).refusal == .denied(.otherOCN))
+        #expect(try await keys.make(draft, retry).key.record.name == "desk")
+        _ = try await keys.change(id, name: "private", scopes: nil, expiresAt: nil, cluster.beta.request)
+        #expect(await refusal { try await keys.make(draft, retry) } == .denied(.otherOCN))
     }
 
     @Test("Only its own company reads a node's messages, and has it make backups and checks")
     func nodes() async throws {
-        func refusal<Value>(_ result: Result<Value, Refusal>) -> Refusal? {
-            if case .failure(let refusal) = result { refusal } else { nil }
-        }
         let node = cluster.beta.registry
         let refused = try await answers { caller -> Int in
             let refusals: [Refusal?] = [
-                refusal(node.cluster.startBackup(caller: caller)), refusal(node.cluster.backupReport(caller: caller)),
-                refusal(node.cluster.startAudit(caller: caller)),
-                refusal(node.cluster.fileCheck(starts: true, caller: caller)),
-                node.messages.outbox(for: caller).refusal, await node.messages.list(for: caller).refusal,
+                await refusal { try node.cluster.startBackup(caller: caller) },
+                await refusal { try node.cluster.backupReport(caller: caller) },
+                await refusal { try node.cluster.startAudit(caller: caller) },
+                await refusal { try node.cluster.fileCheck(starts: true, caller: caller) },
+                await refusal { try node.messages.outbox(for: caller) },
+                await refusal { try await node.messages.list(for: caller) },
             ]
             return refusals.count { $0 == .denied(.otherNode) }
         }

@@ -27,12 +27,12 @@ struct RoundTripScenes: Sendable {
     }
 
     /// Sends a request for each number, all at once.
-    private func atOnce<Value>(_ request: @escaping @Sendable (TelephoneNumber) async throws -> Answer<Value>)
+    private func atOnce<Value>(_ request: @escaping @Sendable (TelephoneNumber) async throws -> Value)
         async throws -> Int
     {
         try await fixture.roundTrips {
             try await withThrowingDiscardingTaskGroup { group in
-                for number in numbers { group.addTask { _ = try world.value(await request(number)) } }
+                for number in numbers { group.addTask { _ = try await request(number) } }
             }
         }
     }
@@ -42,7 +42,7 @@ struct RoundTripScenes: Sendable {
     func logIn() async throws -> Int {
         let user = try await SharedCluster(fixture).alpha
         return try await atOnce { _ in
-            await registry.sessions.logIn(.account(user.mail), password: user.password, from: RequestOrigin())
+            try await registry.sessions.logIn(.account(user.mail), password: user.password, from: RequestOrigin())
         }
     }
 
@@ -51,9 +51,9 @@ struct RoundTripScenes: Sendable {
         let caller = fixture.verizonCaller
         return try await fixture.roundTrips {
             #expect(numbers.allSatisfy { registry.routes.route(of: $0).ocn == caller.ocn })
-            let page = try world.value(await registry.numbers.list(HoldingsQuery(limit: size), caller: caller))
+            let page = try await registry.numbers.list(HoldingsQuery(limit: size), caller: caller)
             #expect(page.items.count == size)
-            _ = try world.value(await registry.portQueue.list(PortQueueQuery(limit: size), caller: caller))
+            _ = try await registry.portQueue.list(PortQueueQuery(limit: size), caller: caller)
             _ = try #require(await registry.portQueue.counts(for: caller))
         }
     }
@@ -80,7 +80,7 @@ struct RoundTripScenes: Sendable {
     func order() async throws -> Int { try await place(.allocate, ["customer": "acme"]) }
 
     func allocateEach() async throws -> Int {
-        try await atOnce { await registry.numbers.allocate($0, to: nil, changes: try NumberChanges([:]), verizon) }
+        try await atOnce { try await registry.numbers.allocate($0, to: nil, changes: NumberChanges([:]), verizon) }
     }
 
     func read() async throws -> Int {
@@ -91,7 +91,7 @@ struct RoundTripScenes: Sendable {
     func update() async throws -> Int {
         try await order()
         return try await atOnce {
-            await registry.numbers.update(numbers[0], changes: try NumberChanges(["notes": "\($0)"]), verizon)
+            try await registry.numbers.update(numbers[0], changes: NumberChanges(["notes": "\($0)"]), verizon)
         }
     }
 
@@ -119,21 +119,21 @@ struct RoundTripScenes: Sendable {
 
     func createPINs() async throws -> Int {
         try await order()
-        return try await atOnce { await registry.ports.setPIN(of: $0, chosen: nil, verizon) }
+        return try await atOnce { try await registry.ports.setPIN(of: $0, chosen: nil, verizon) }
     }
 
     private func pins() async throws -> [TelephoneNumber: PINText] {
         try await order()
         var pins: [TelephoneNumber: PINText] = [:]
         for number in numbers {
-            pins[number] = try world.value(await registry.ports.setPIN(of: number, chosen: nil, verizon)).pin
+            pins[number] = try await registry.ports.setPIN(of: number, chosen: nil, verizon).pin
         }
         return pins
     }
 
     func portWithPINs() async throws -> Int {
         let pins = try await pins()
-        return try await atOnce { await registry.ports.request(of: $0, to: nil, pin: pins[$0], telnyx) }
+        return try await atOnce { try await registry.ports.request(of: $0, to: nil, pin: pins[$0], telnyx) }
     }
 
     func portInWithPINs() async throws -> Int { try await portIn(dueAt: nil) }
@@ -147,7 +147,7 @@ struct RoundTripScenes: Sendable {
     }
 
     func requireRoute() async throws {
-        _ = try world.value(await registry.policies.set(["porting.requireRoute": "true"], administrator))
+        _ = try await registry.policies.set(["porting.requireRoute": "true"], administrator)
     }
 
     /// How many records have been read from a quorum.
@@ -158,8 +158,8 @@ struct RoundTripScenes: Sendable {
         portIn.pins = try await pins()
         return try await fixture.roundTrips { [portIn] in
             let (portIns, request) = (registry.portOrders.portIns, telnyx)
-            let plan = try world.value(await portIns.check(portIn, request))
-            let groups = try world.value(await portIns.place(plan, request)).groups
+            let plan = try await portIns.check(portIn, request)
+            let groups = try await portIns.place(plan, request).groups
             #expect(groups.filter(\.isPlaced).count == size)
         }
     }
@@ -167,12 +167,12 @@ struct RoundTripScenes: Sendable {
     @discardableResult
     func requestPorts() async throws -> Int {
         try await order()
-        return try await atOnce { await registry.ports.request(of: $0, to: nil, pin: nil, telnyx) }
+        return try await atOnce { try await registry.ports.request(of: $0, to: nil, pin: nil, telnyx) }
     }
 
     func approvePorts() async throws -> Int {
         try await requestPorts()
-        return try await atOnce { await registry.ports.move(of: $0, .approve(dueAt: nil), verizon) }
+        return try await atOnce { try await registry.ports.move(of: $0, .approve(dueAt: nil), verizon) }
     }
 
     func completePorts() async throws -> Int {
@@ -198,7 +198,7 @@ struct RoundTripScenes: Sendable {
         try await order()
         let (id, request) = (try await world.order(numbers), world.request(world.user(of: world.acme)))
         return try await fixture.roundTrips {
-            _ = try world.value(await registry.portOrders.change(id, .cancel, numbers: numbers, request))
+            _ = try await registry.portOrders.change(id, .cancel, numbers: numbers, request)
         }
     }
 
@@ -206,7 +206,7 @@ struct RoundTripScenes: Sendable {
         try await order()
         let (id, caller) = (try await world.order(numbers), fixture.verizonCaller)
         return try await fixture.roundTrips {
-            let entry = try world.value(await registry.portOrders.show(id, caller: caller))
+            let entry = try await registry.portOrders.show(id, caller: caller)
             _ = await registry.portQueue.timeline(of: entry, caller: caller)
             _ = await registry.portQueue.verdict(on: entry.record, for: caller)
         }
@@ -248,8 +248,8 @@ struct RoundTripScenes: Sendable {
         fixture.clock.advance(days: CustomerWorld.notice)
         await registry.portOrders.workOnce()
         return try await fixture.roundTrips {
-            let reversal = try world.value(await registry.portReversals.request(.order(id), cause: .other, verizon))
-            let answered = try world.value(await registry.portReversals.answer(reversal.record.id, .approve, telnyx))
+            let reversal = try await registry.portReversals.request(.order(id), cause: .other, verizon)
+            let answered = try await registry.portReversals.answer(reversal.record.id, .approve, telnyx)
             #expect(answered.record.state == .completed)
         }
     }
@@ -268,12 +268,12 @@ struct RoundTripScenes: Sendable {
             row.customer = ListedCustomer(name: "Customer \(line % 200)", reference: "A\(line % 200)")
             return row
         }
-        return try await importing(count ?? size) { await registry.orders.importNumbers(rows, verizon) }
+        return try await importing(count ?? size) { try await registry.orders.importNumbers(rows, verizon) }
     }
 
-    private func importing(_ count: Int, _ request: @Sendable () async -> Answer<ImportReport>) async throws -> Int {
+    private func importing(_ count: Int, _ request: @Sendable () async throws -> ImportReport) async throws -> Int {
         try await fixture.roundTrips {
-            let report = try world.value(await request())
+            let report = try await request()
             #expect(report.changed == count, "\(report.problems.prefix(1))")
         }
     }
@@ -298,7 +298,7 @@ struct RoundTripScenes: Sendable {
                 changes: try NumberChanges(["customer": "\(id)"])
             )
         }
-        return try await importing(0) { await registry.orders.importNumbers(rows, verizon) }
+        return try await importing(0) { try await registry.orders.importNumbers(rows, verizon) }
     }
 
     /// The first digits of up to 990 thousands-blocks, after the area code.
@@ -311,26 +311,32 @@ struct RoundTripScenes: Sendable {
             BlockImportRow(line: $0, prefix: $1, ocn: RegistryFixture.verizon, companyType: .clec)
         }
         return try await importing(rows.count) {
-            await registry.blocks.importRows(rows, addsOCNs: false, administrator)
+            try await registry.blocks.importRows(rows, addsOCNs: false, administrator)
         }
     }
 
     func importCountry() async throws -> Int {
-        _ = try world.value(await registry.countries.put(TestCountry.britishPlan, administrator))
+        _ = try await registry.countries.put(TestCountry.britishPlan, administrator)
         let rows = thousands.map { digits in
             var block = ListedBlock(RegistryFixture.block(TestCountry.gb.block("212\(digits)")))
             block.holderName = "Carrier \(digits)"
             return (line: digits, entry: block)
         }
         return try await importing(size) {
-            await registry.blocks.importRows(rows, country: "GB", addsOCNs: true, movesInService: false, administrator)
+            try await registry.blocks.importRows(
+                rows,
+                country: "GB",
+                addsOCNs: true,
+                movesInService: false,
+                administrator
+            )
         }
     }
 
     // MARK: - The cluster
 
     func grantAfterMissedClaims() async throws -> Int {
-        _ = try world.value(await registry.countries.put(TestCountry.britishPlan, administrator))
+        _ = try await registry.countries.put(TestCountry.britishPlan, administrator)
         // The lagging node confirms nothing, so a grant's second phase would never end.
         var limits = RegistryFixture.limits
         limits.deactivationTimeout = .zero
@@ -338,7 +344,7 @@ struct RoundTripScenes: Sendable {
         lagging.registers.fallBehind()
         @Sendable func grant(_ digits: Int, at node: Registry) async throws {
             let block = RegistryFixture.block(TestCountry.gb.block("212\(digits)"))
-            _ = try world.value(await node.blocks.change(block, .grant(RegistryFixture.verizon), administrator))
+            _ = try await node.blocks.change(block, .grant(RegistryFixture.verizon), administrator)
         }
         let other = await fixture.peer(NodeID(3), limits: limits)
         for digits in thousands { try await grant(digits, at: other.registry) }
@@ -351,9 +357,9 @@ struct RoundTripScenes: Sendable {
         let company = MemberCompany(name: gamma.name, carriers: thousands.map { RegistryFixture.ocn("\($0)") })
         var draft = OCNDraft()
         draft.company = "Gamma"
-        for ocn in company.carriers { _ = try world.value(await registry.ocns.put(ocn, draft, administrator)) }
+        for ocn in company.carriers { _ = try await registry.ocns.put(ocn, draft, administrator) }
         return try await fixture.roundTrips {
-            _ = try world.value(await gamma.registry.companies.update(company, gamma.request))
+            _ = try await gamma.registry.companies.update(company, gamma.request)
         }
     }
 
@@ -363,13 +369,13 @@ struct RoundTripScenes: Sendable {
         var person = AccountDraft()
         (person.name, person.role) = (key.name, key.role)
         for index in 0..<size {
-            _ = try world.value(await registry.apiKeys.make(key, gamma.request))
+            _ = try await registry.apiKeys.make(key, gamma.request)
             let mail = SharedCluster.mail("user\(index)@gamma.example")
-            _ = try world.value(await registry.accounts.make(mail, person, gamma.request))
+            _ = try await registry.accounts.make(mail, person, gamma.request)
         }
         _ = try await registry.cluster.changeMembership(.remove(NodeID(3)), administrator).get()
         let trips = try await fixture.roundTrips {
-            try world.value(await registry.companies.remove(gamma.name, administrator))
+            _ = try await registry.companies.remove(gamma.name, administrator)
         }
         let tables = registry.records.tables
         #expect(tables.apiKeys.filter { $0.record.revokedAt != nil }.count == size + 1)
@@ -392,11 +398,11 @@ struct RoundTripScenes: Sendable {
         var buyer = OCNDraft()
         (buyer.company, buyer.routingNumber) = ("Buyer", RegistryFixture.number("+14159990000"))
         let scope = MergerScope(source: source, target: RegistryFixture.ocn("8888"), blocks: blocks)
-        _ = try world.value(await registry.ocns.put(scope.target, buyer, administrator))
+        _ = try await registry.ocns.put(scope.target, buyer, administrator)
         return try await fixture.roundTrips {
-            _ = try world.value(await registry.mergers.start(scope, administrator))
+            _ = try await registry.mergers.start(scope, administrator)
             await registry.mergers.workOnce()
-            let merger = try world.value(await registry.mergers.list(limit: 1, caller: fixture.administrator)).items[0]
+            let merger = try await registry.mergers.list(limit: 1, caller: fixture.administrator).items[0]
                 .record
             #expect(merger.state == .completed && merger.moved[kind] == size && merger.remaining.isZero)
         }

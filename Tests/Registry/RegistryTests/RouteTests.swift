@@ -18,19 +18,13 @@ struct RouteTests {
             var draft = OCNDraft()
             draft.routingNumber = .some(number)
             let request = RegistryFixture.request("r-\(number)", caller)
-            guard let ocn = caller.ocn,
-                case .done = await registry.ocns.put(ocn, draft, mustExist: true, request)
-            else { throw Unexpected() }
+            _ = try await registry.ocns.put(#require(caller.ocn), draft, mustExist: true, request)
         }
         let request = RegistryFixture.request("take", fixture.verizonCaller)
-        guard case .done = await registry.numbers.allocate(number, to: nil, changes: .none, request) else {
-            throw Unexpected()
-        }
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, request)
         let block = RegistryFixture.block("1212220-0")
         let grant = RegistryFixture.request("grant", fixture.administrator)
-        guard case .done = await registry.blocks.change(block, .grant(RegistryFixture.verizon), grant) else {
-            throw Unexpected()
-        }
+        _ = try await registry.blocks.change(block, .grant(RegistryFixture.verizon), grant)
         return fixture
     }
 
@@ -41,18 +35,16 @@ struct RouteTests {
         let block = RegistryFixture.block("1212220-0")
         let blockSwitch = RegistryFixture.number("+12122200999")
         let refused = RegistryFixture.request("foreign", fixture.telnyxCaller)
-        guard case .rejected(.denied(.otherOCN)) = await registry.blocks.setRouting(of: block, to: nil, refused) else {
-            throw Unexpected()
-        }
+        #expect(
+            await refusal { try await registry.blocks.setRouting(of: block, to: nil, refused) } == .denied(.otherOCN)
+        )
         let set = RegistryFixture.request("set", fixture.verizonCaller)
-        guard case .done = await registry.blocks.setRouting(of: block, to: blockSwitch, set) else { throw Unexpected() }
+        _ = try await registry.blocks.setRouting(of: block, to: blockSwitch, set)
         let before = registry.routes.route(of: number)
         #expect(before.ocn == RegistryFixture.verizon && !before.isPorted && before.routingNumber == blockSwitch)
 
         let request = RegistryFixture.request("h", fixture.verizonCaller)
-        guard case .done = await registry.ports.handOver(number, to: RegistryFixture.telnyx, request) else {
-            throw Unexpected()
-        }
+        _ = try await registry.ports.handOver(number, to: RegistryFixture.telnyx, request)
         // Its tables are not loaded, so that it has heard of no carrier.
         for registry in [registry, fixture.anotherNode()] {
             let after = registry.routes.route(of: number)
@@ -67,15 +59,13 @@ struct RouteTests {
         let fixture = try await fixture()
         let registry = fixture.registry
         let changes = try NumberChanges(["reachability": "sip:jane@carrier-a.example"])
-        _ = await registry.numbers.update(
+        _ = try await registry.numbers.update(
             number,
             changes: changes,
             RegistryFixture.request("sip", fixture.verizonCaller)
         )
         let request = RegistryFixture.request("port", fixture.telnyxCaller)
-        guard case .done = await registry.ports.request(of: number, to: nil, pin: nil, request) else {
-            throw Unexpected()
-        }
+        _ = try await registry.ports.request(of: number, to: nil, pin: nil, request)
         let before = registry.routes.entry(of: number)
         #expect(before.route.ocn == RegistryFixture.verizon && before.reachability.count == 1)
         fixture.clock.advance(days: 30)

@@ -88,7 +88,7 @@ struct SchedulerTests {
 
     private func allocate(_ number: TelephoneNumber) async {
         let request = RegistryFixture.request("allocate", fixture.verizonCaller)
-        _ = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
+        _ = try? await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
     }
 
     @Test("A backlog of several pages is counted up to a limit, and worked off unless the clock is skewed")
@@ -210,7 +210,7 @@ struct SchedulerTests {
             step: { [probe] item in
                 _ = probe.step(item.key)
                 let request = RegistryFixture.request("heartbeat", fixture.verizonCaller)
-                _ = await fixture.registry.numbers.release(number, request)
+                _ = try? await fixture.registry.numbers.release(number, request)
                 return .temporary("busy")
             }
         )
@@ -297,12 +297,12 @@ struct SchedulerTests {
 
     @Test("Only an answer that can change by itself is worth retrying")
     func classification() {
-        let passing: [Answer<Int>] = [
+        let passing: [RequestFailure] = [
             .unknown, .unavailable(.noQuorum), .rejected(.clockOff), .rejected(.upgradeNeeded(nodes: [2])),
             .rejected(.portOrderUnread(Identifier(high: 1, low: 1))),
         ]
-        #expect(passing.allSatisfy { $0.setback?.isTemporary == true })
-        #expect([Answer<Int>.unreadable, .rejected(.notFound)].allSatisfy { $0.setback?.isTemporary == false })
-        #expect(Answer.done(1, isReplay: false).setback == nil)
+        #expect(passing.allSatisfy { Setback($0).isTemporary })
+        #expect([RequestFailure.unreadable, .rejected(.notFound)].allSatisfy { !Setback($0).isTemporary })
+        #expect(Answer.success(1).setback == nil)
     }
 }

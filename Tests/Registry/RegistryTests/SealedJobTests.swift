@@ -20,7 +20,7 @@ struct SealedJobTests {
         cluster = try await SharedCluster(RegistryFixture(hasCompanyKey: true))
         request = RegistryFixture.request("job", cluster.fixture.verizonCaller)
         let first = RegistryFixture.request("first", request.caller)
-        _ = try await own.numbers.allocate(number, to: nil, changes: NumberChanges(["tags": "marker"]), first).done()
+        _ = try await own.numbers.allocate(number, to: nil, changes: NumberChanges(["tags": "marker"]), first)
     }
 
     private func update(_ fields: [String: String], tag: String? = nil) throws -> Order {
@@ -55,20 +55,23 @@ struct SealedJobTests {
     @Test("Neither a filter nor a value is stored in plain text", arguments: [true, false])
     func sealed(isFilter: Bool) async throws {
         let order = try isFilter ? update(["cnam": "LOBBY"], tag: "marker") : update(["notes": "marker"])
-        await #expect(throws: OrderError.refused(.sealed(company: "alpha"))) { try await run(order, at: rival) }
+        await #expect(throws: RequestFailure.rejected(.sealed(company: "alpha"))) { try await run(order, at: rival) }
         try await run(order, at: own)
         #expect(try await own.orders.submit(order, request).counts.done == 1)
         #expect(!isStored("marker"))
-        #expect(await rival.orders.job(request.id, caller: request.caller).refusal == .sealed(company: "alpha"))
-        let listed = try await own.orders.list(after: nil, limit: 9, caller: request.caller).done().items
+        #expect(
+            await refusal { try await rival.orders.job(request.id, caller: request.caller) }
+                == .sealed(company: "alpha")
+        )
+        let listed = try await own.orders.list(after: nil, limit: 9, caller: request.caller).items
         #expect(listed.map(\.done) == [1])
-        #expect(try await rival.orders.list(after: nil, limit: 9, caller: request.caller).done().items == listed)
+        #expect(try await rival.orders.list(after: nil, limit: 9, caller: request.caller).items == listed)
     }
 
     @Test("A job without private text runs at another company's node")
     func plain() async throws {
         try await run(update(["cnam": "LOBBY"]), at: rival)
-        #expect(try await rival.orders.job(request.id, caller: request.caller).done().counts.done == 1)
+        #expect(try await rival.orders.job(request.id, caller: request.caller).counts.done == 1)
     }
 
     @Test("Only a node with the company's key takes a job over", arguments: ["notes", "cnam"])
@@ -78,7 +81,7 @@ struct SealedJobTests {
         #expect(pass.started == 0 && pass.isComplete)
         let replacement = await cluster.node(9, with: own.records.keyring.keys)
         await replacement.orders.resumeJobs()
-        let job = try await own.orders.job(request.id, caller: request.caller).done()
+        let job = try await own.orders.job(request.id, caller: request.caller)
         #expect(job.step == .done && job.node == 9 && job.counts.done == 1)
     }
 
@@ -94,7 +97,7 @@ struct SealedJobTests {
         cluster.fixture.clock.advance(seconds: 601)
         #expect(await rival.orders.scheduler.runOnce(rival.orders.jobs).started == 0)
         await own.orders.resumeJobs()
-        let job = try await own.orders.job(request.id, caller: request.caller).done()
+        let job = try await own.orders.job(request.id, caller: request.caller)
         #expect(job.step == .done && job.node == 1 && job.counts.done == 1)
     }
 
@@ -122,11 +125,11 @@ struct SealedJobTests {
         let mail = SharedCluster.mail("clerk@alpha.example")
         var draft = AccountDraft()
         (draft.name, draft.role, draft.ocn) = ("Clerk", .carrier, RegistryFixture.verizon)
-        let clerk = try await own.accounts.make(mail, draft, cluster.alpha.request).done().record.caller
+        let clerk = try await own.accounts.make(mail, draft, cluster.alpha.request).record.caller
         try await run(update(["notes": "marker"]), at: own, RegistryFixture.request("job", clerk))
         draft.isDisabled = true
-        _ = try await own.accounts.change(mail, draft, cluster.alpha.request).done()
-        _ = try await rival.erasures.erase(account: mail, cluster.alpha.request).done()
+        _ = try await own.accounts.change(mail, draft, cluster.alpha.request)
+        _ = try await rival.erasures.erase(account: mail, cluster.alpha.request)
         #expect(try isErased())
     }
 }

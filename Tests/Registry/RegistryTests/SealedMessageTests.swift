@@ -25,13 +25,13 @@ struct SealedMessageTests {
         fixture = try await RegistryFixture(hasCompanyKey: true)
         address = try #require(WebAddress("https://alpha.example/token"))
         let request = RegistryFixture.request("old", fixture.administrator)
-        oldHook = try await fixture.registry.hooks.add(HookDraft(address: address, ocn: nil), request).done().hook
+        oldHook = try await fixture.registry.hooks.add(HookDraft(address: address, ocn: nil), request).hook
             .record.id
         cluster = try await SharedCluster(fixture)
     }
 
     private func addHook() async throws -> String {
-        try await own.hooks.add(HookDraft(address: address, ocn: RegistryFixture.verizon), verizon).done().hook.record
+        try await own.hooks.add(HookDraft(address: address, ocn: RegistryFixture.verizon), verizon).hook.record
             .id
     }
 
@@ -44,15 +44,14 @@ struct SealedMessageTests {
 
     @discardableResult
     private func addCustomer() async throws -> CustomerID {
-        let id = try await own.customers.add(draft(mail: "it@acme.example"), verizon).done().record.id
+        let id = try await own.customers.add(draft(mail: "it@acme.example"), verizon).record.id
         _ = try await own.numbers.allocate(number, to: nil, changes: NumberChanges(["customer": "\(id)"]), verizon)
-            .done()
         return id
     }
 
     private func placeOrder() async throws {
         let order = PortOrderDraft(numbers: [number], dueAt: nil, reference: "PON-7")
-        _ = try await rival.portOrders.place(order, telnyx).done()
+        _ = try await rival.portOrders.place(order, telnyx)
     }
 
     private func notices(at node: Registry) async -> [AddressedNotice] {
@@ -67,21 +66,27 @@ struct SealedMessageTests {
         #expect(rival.hooks.active.isEmpty)
         for id in ids {
             #expect(own.hooks.senders(of: id) == [1])
-            let hook = try rival.hooks.show(id, visibleTo: cluster.alpha.caller).done().record
+            let hook = try rival.hooks.show(id, visibleTo: cluster.alpha.caller).record
             #expect(!rival.hooks.needsRepair(hook))
-            #expect(try await rival.hooks.test(id, cluster.alpha.request).refusal == .sealed(company: "alpha"))
+            #expect(
+                await refusal { try await rival.hooks.test(id, cluster.alpha.request) } == .sealed(company: "alpha")
+            )
         }
     }
 
     @Test("An old webhook for all carriers is sealed when its URL changes")
     func oldWebhook() async throws {
         let edit = HookEdit(address: WebAddress("https://alpha.example/new"))
-        #expect(try await rival.hooks.change(oldHook, edit, cluster.alpha.request).refusal == .sealed(company: "alpha"))
         #expect(
-            try await rival.hooks.renewSecret(of: oldHook, cluster.alpha.request).refusal == .sealed(company: "alpha")
+            await refusal { try await rival.hooks.change(oldHook, edit, cluster.alpha.request) }
+                == .sealed(company: "alpha")
         )
-        _ = try await own.hooks.change(oldHook, edit, cluster.alpha.request).done()
-        #expect(try rival.hooks.show(oldHook, visibleTo: cluster.alpha.caller).done().record.url.isSealed)
+        #expect(
+            await refusal { try await rival.hooks.renewSecret(of: oldHook, cluster.alpha.request) }
+                == .sealed(company: "alpha")
+        )
+        _ = try await own.hooks.change(oldHook, edit, cluster.alpha.request)
+        #expect(try rival.hooks.show(oldHook, visibleTo: cluster.alpha.caller).record.url.isSealed)
         #expect(own.hooks.active(oldHook)?.url == "https://alpha.example/new")
     }
 
@@ -91,9 +96,9 @@ struct SealedMessageTests {
         try await cluster.alpha.listKeys(keyring)
         let node = Registry(registers: fixture.registers, keyring: keyring, clock: { clock.now })
         await node.start()
-        let changed = try await node.hooks.change(id, HookEdit(address: address), verizon).done().record
+        let changed = try await node.hooks.change(id, HookEdit(address: address), verizon).record
         #expect(node.hooks.needsRepair(changed) && node.hooks.active(id) == nil)
-        let secret = try #require(try await node.hooks.renewSecret(of: id, verizon).done().secret)
+        let secret = try #require(try await node.hooks.renewSecret(of: id, verizon).secret)
         let repaired = try #require(node.hooks.active(id))
         #expect(await node.hooks.secrets(of: repaired) == [secret])
     }
@@ -101,7 +106,7 @@ struct SealedMessageTests {
     @Test("A third company's webhook gets no order reference from any node")
     func references() async throws {
         let gamma = cluster.gamma
-        let third = try await gamma.registry.hooks.add(HookDraft(address: address, ocn: nil), gamma.request).done().hook
+        let third = try await gamma.registry.hooks.add(HookDraft(address: address, ocn: nil), gamma.request).hook
             .record
         let party = try #require(own.hooks.active(oldHook))
         try await addCustomer()
@@ -119,18 +124,22 @@ struct SealedMessageTests {
         (draft.issuer, draft.clientID, draft.clientSecret) = ("https://login.example", "registry", "secret")
         for node in [own, rival] {
             #expect(
-                try await node.identityProviders.put(RegistryFixture.verizon, draft, cluster.beta.request).refusal
+                await refusal {
+                    try await node.identityProviders.put(RegistryFixture.verizon, draft, cluster.beta.request)
+                }
                     != nil
             )
         }
         #expect(try own.records.unansweredProposals(of: cluster.alpha.caller) == 0)
-        _ = try await own.identityProviders.put(RegistryFixture.verizon, draft, cluster.alpha.request).done()
-        let test = try await rival.identityProviders.test(
-            RegistryFixture.verizon,
-            returnAddress: "/",
-            caller: cluster.alpha.caller
-        )
-        #expect(test.refusal == .sealed(company: "alpha"))
+        _ = try await own.identityProviders.put(RegistryFixture.verizon, draft, cluster.alpha.request)
+        let refused = await refusal {
+            try await rival.identityProviders.test(
+                RegistryFixture.verizon,
+                returnAddress: "/",
+                caller: cluster.alpha.caller
+            )
+        }
+        #expect(refused == .sealed(company: "alpha"))
     }
 
     @Test("The owner tells the contact of a rival's port, and all nodes agree on the rest", arguments: [false, true])
@@ -139,7 +148,7 @@ struct SealedMessageTests {
         if isOrder {
             try await placeOrder()
         } else {
-            _ = try await rival.ports.request(of: number, to: nil, pin: nil, telnyx).done()
+            _ = try await rival.ports.request(of: number, to: nil, pin: nil, telnyx)
         }
         let (all, common) = (await notices(at: own), await notices(at: rival))
         #expect(all.filter { $0.senders == [1] }.map(\.address) == [contact])
@@ -151,7 +160,7 @@ struct SealedMessageTests {
     func knownAddress() async throws {
         var desk = OCNDraft()
         desk.contacts = [OCNRecord.Contact(name: "Desk", mail: "it@acme.example")]
-        _ = try await own.ocns.put(RegistryFixture.verizon, desk, cluster.alpha.request).done()
+        _ = try await own.ocns.put(RegistryFixture.verizon, desk, cluster.alpha.request)
         try await addCustomer()
         try await placeOrder()
         for (node, reference) in [(own, "PON-7"), (cluster.gamma.registry, nil)] {
@@ -177,17 +186,20 @@ struct SealedMessageTests {
     )
     func holdPeriod(isChanged: Bool) async throws {
         let id = try await addCustomer()
-        if isChanged { _ = try await own.customers.change(id, draft(mail: "thief@example.net"), verizon).done() }
-        #expect(await rival.ports.setPIN(ofCustomer: id, [number], verizon).refusal == .sealed(company: "alpha"))
-        let pin = try await own.ports.setPIN(ofCustomer: id, [number], verizon).done().pin
-        let port = try await rival.ports.request(of: number, to: nil, pin: pin, telnyx).done().record.port
+        if isChanged { _ = try await own.customers.change(id, draft(mail: "thief@example.net"), verizon) }
+        #expect(
+            await refusal { try await rival.ports.setPIN(ofCustomer: id, [number], verizon) }
+                == .sealed(company: "alpha")
+        )
+        let pin = try await own.ports.setPIN(ofCustomer: id, [number], verizon).pin
+        let port = try await rival.ports.request(of: number, to: nil, pin: pin, telnyx).record.port
         #expect(port?.state == (isChanged ? .cooling : .completed))
     }
 
     @Test("An event waits while its node lacks the version before, and can't ask its peers")
     func missingVersion() async throws {
         try await addCustomer()
-        _ = try await own.numbers.lock(number, nil, verizon).done()
+        _ = try await own.numbers.lock(number, nil, verizon)
         fixture.registers.forget(RegisterKeys.key(number), version: 1)
         for isReachable in [false, true] {
             fixture.registers.setQuorumReachable(isReachable)

@@ -18,7 +18,7 @@ struct SealedValueTests {
 
     init() async throws {
         cluster = try await SharedCluster(RegistryFixture(hasCompanyKey: true))
-        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, verizon).done()
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, verizon)
     }
 
     private func request(_ caller: Caller) -> RegistryRequest {
@@ -31,17 +31,16 @@ struct SealedValueTests {
 
     private func stored() throws -> NumberRecord { try NumberRecord(decoding: version(key).content) }
 
-    private func update(_ values: [String: String], fields: [CustomField] = []) async throws -> Answer<
-        Versioned<NumberRecord>
-    > {
-        await registry.numbers.update(number, changes: try NumberChanges(values, plan: nil, fields: fields), verizon)
+    private func update(_ values: [String: String], fields: [CustomField] = []) async throws -> Versioned<NumberRecord>
+    {
+        try await registry.numbers.update(number, changes: NumberChanges(values, plan: nil, fields: fields), verizon)
     }
 
     @Test("A mistyped carrier gets no API key, because nothing would seal its customers")
     func mistypedCarrier() async throws {
         let draft = APIKeyDraft(name: "billing", role: .carrier, ocn: OCN("037H"))
-        let made = try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request)
-        #expect(made.refusal?.code == "ocn-unknown")
+        let refused = await refusal { try await cluster.beta.registry.apiKeys.make(draft, cluster.beta.request) }
+        #expect(refused?.code == "ocn-unknown")
     }
 
     @Test("The mark is found at every position, also after bytes that only begin like it", arguments: 0..<40)
@@ -60,7 +59,7 @@ struct SealedValueTests {
             pin: nil,
             details: details,
             request(cluster.fixture.telnyxCaller)
-        ).done()
+        )
     }
 
     @Test("Random records open to exactly the bytes that the rules decided")
@@ -80,7 +79,7 @@ struct SealedValueTests {
             var values = ["notes": text(0...round * 3), "reference": text(0...9)]
             values["tags"] = (0..<round % 4).map { _ in text(1...20, of: "abc") }.joined(separator: ",")
             for field in fields.shuffled(using: &random).prefix(2) { values[field.key] = text(0...round) }
-            let record = try await update(values, fields: fields).done().record
+            let record = try await update(values, fields: fields).record
             #expect(record.notes ?? "" == values["notes"])
             #expect(try keyring.opened(key, version(key)).content == RecordCodec.encode(record, over: nil))
             for value in try stored().custom {
@@ -93,7 +92,7 @@ struct SealedValueTests {
             if round % 3 == 0 {
                 draft.contact = OCNRecord.Contact(name: text(1...40), mail: "a@example.net", telephone: number)
             }
-            let customer = try await registry.customers.add(draft, verizon).done().record
+            let customer = try await registry.customers.add(draft, verizon).record
             let place = RegisterKeys.key(customer.id)
             #expect(try CustomerRecord(decoding: version(place).content).name.isSealed)
             #expect(try keyring.opened(place, version(place)).content == RecordCodec.encode(customer, over: nil))
@@ -102,10 +101,10 @@ struct SealedValueTests {
 
     @Test("An unchanged value keeps its bytes, at any node")
     func unchanged() async throws {
-        _ = try await update(["notes": "Gate 4", "tags": "gold,east", "reference": "A-1"]).done()
+        _ = try await update(["notes": "Gate 4", "tags": "gold,east", "reference": "A-1"])
         let first = try stored()
-        _ = try await update(["notes": "Gate 4", "reference": "A-2"]).done()
-        _ = try await cluster.gamma.registry.numbers.lock(number, nil, verizon).done()
+        _ = try await update(["notes": "Gate 4", "reference": "A-2"])
+        _ = try await cluster.gamma.registry.numbers.lock(number, nil, verizon)
         let last = try stored()
         #expect(first.notes?.isSealed == true && first.tags.map(\.isSealed) == [true])
         #expect(last.notes == first.notes && last.tags == first.tags && last.reference != first.reference)
@@ -117,7 +116,7 @@ struct SealedValueTests {
         var contents: Set<[UInt8]> = []
         for _ in 0..<2 {
             cluster.fixture.registers.overwrite(key, base)
-            _ = try await registry.numbers.update(number, changes: NumberChanges(["notes": "Gate 4"]), request).done()
+            _ = try await registry.numbers.update(number, changes: NumberChanges(["notes": "Gate 4"]), request)
             #expect(try stored().notes?.isSealed == true)
             contents.insert(try version(key).content)
         }
@@ -128,12 +127,12 @@ struct SealedValueTests {
     func equalValues() async throws {
         let values = ["notes": "same", "reference": "same"]
         let other = RegistryFixture.number("+12122200124")
-        _ = try await registry.numbers.allocate(other, to: nil, changes: NumberChanges(values), verizon).done()
+        _ = try await registry.numbers.allocate(other, to: nil, changes: NumberChanges(values), verizon)
         var records = [try NumberRecord(decoding: version(RegisterKeys.key(other)).content)]
         for _ in 0..<2 {
-            _ = try await update(values).done()
+            _ = try await update(values)
             records.append(try stored())
-            _ = try await update(values.mapValues { _ in "" }).done()
+            _ = try await update(values.mapValues { _ in "" })
         }
         // The nonce ends in the 23rd character after the mark.
         let starts = records.flatMap { [$0.notes, $0.reference] }.compactMap { $0?.prefix(SealedText.mark.count + 22) }
@@ -160,7 +159,7 @@ struct SealedValueTests {
         for _ in 0..<2 {
             try await requestPort(PortDetails(name: "Jane Doe"))
             names.insert(try stored().port?.details.name)
-            _ = try await registry.ports.move(of: number, .reject(.notAuthorised), verizon).done()
+            _ = try await registry.ports.move(of: number, .reject(.notAuthorised), verizon)
             names.insert(try stored().port?.details.name)
             cluster.fixture.clock.advance(days: 1)
         }
@@ -170,13 +169,14 @@ struct SealedValueTests {
     @Test("A number stops growing while it still has room for the longest notes and port details")
     func sizeLimit() async throws {
         let long = { (count: Int) in String(repeating: "🎈", count: count) }
-        var refusal: Refusal?
-        for index in 0..<3 * FieldCatalog.limit where refusal == nil {
+        var refused: Refusal?
+        for index in 0..<3 * FieldCatalog.limit where refused == nil {
             let field = CustomField(name: "field_\(index)", kind: .text, handling: FieldHandling(.private))
-            refusal = try await update([field.key: long(CustomField.textLimit)], fields: [field]).refusal
+            let changes = try NumberChanges([field.key: long(CustomField.textLimit)], plan: nil, fields: [field])
+            refused = await refusal { try await registry.numbers.update(number, changes: changes, verizon) }
         }
-        #expect(String(describing: refusal).contains("too large"))
-        _ = try await update(["notes": long(1_000), "reference": long(64)]).done()
+        #expect(String(describing: refused).contains("too large"))
+        _ = try await update(["notes": long(1_000), "reference": long(64)])
         try await requestPort(
             PortDetails(
                 name: long(100),
@@ -185,7 +185,7 @@ struct SealedValueTests {
                 documentsURL: "https://" + long(492)
             )
         )
-        _ = try await registry.ports.move(of: number, .reject(.notAuthorised), remarks: long(500), verizon).done()
+        _ = try await registry.ports.move(of: number, .reject(.notAuthorised), remarks: long(500), verizon)
         #expect(try stored().port?.details.answer?.isSealed == true)
         #expect(try version(key).content.count <= RecordCodec.byteLimit)
     }
@@ -222,28 +222,30 @@ struct SealedValueTests {
 
     @Test("A value that no member can read is overwritten only once its key is given up", arguments: [false, true])
     func overwriting(isGivenUp: Bool) async throws {
-        _ = try await update(["notes": "Gate 4"]).done()
+        _ = try await update(["notes": "Gate 4"])
         let (old, new) = (registry.records.keyring.keys.map(\.description), CompanyKey.make())
         try await cluster.setKeys([new], of: cluster.alpha)
         let node = await cluster.node(4, with: [new], lost: isGivenUp ? old : [])
-        let answer = try await node.numbers.update(number, changes: NumberChanges(["notes": ""]), verizon)
-        #expect(String(describing: answer.refusal).contains(old[0]) != isGivenUp)
+        let refused = await refusal {
+            try await node.numbers.update(number, changes: NumberChanges(["notes": ""]), verizon)
+        }
+        #expect(String(describing: refused).contains(old[0]) != isGivenUp)
         #expect((try stored().notes == nil) == isGivenUp)
     }
 
     @Test("Two custom fields don't show that they have the same text")
     func equalCustomValues() async throws {
         let fields = ["one", "two"].map { CustomField(name: $0, kind: .text, handling: FieldHandling(.private)) }
-        for field in fields { _ = try await update([field.key: "same"], fields: fields).done() }
+        for field in fields { _ = try await update([field.key: "same"], fields: fields) }
         #expect(Set(try stored().custom.map(\.text)).count == 2)
     }
 
     @Test("An ordinary write hands nothing over, because its node's charter may be old")
     func oldCharter() async throws {
-        _ = try await update(["notes": "Gate 4"]).done()
+        _ = try await update(["notes": "Gate 4"])
         let notes = try stored().notes
         try await cluster.setKeys([.make()], of: cluster.alpha)
-        _ = try await update(["cnam": "ACME"]).done()
+        _ = try await update(["cnam": "ACME"])
         #expect(try stored().notes == notes)
     }
 }

@@ -12,14 +12,14 @@ struct SealedVerdictTests {
         let numbers = ["+12127360001", "+12127360002"].map { RegistryFixture.number($0) }
         for number in numbers {
             let request = RegistryFixture.request("take-" + number.digits, fixture.verizonCaller)
-            _ = try await cluster.alpha.registry.numbers.allocate(number, to: nil, changes: .none, request).done()
+            _ = try await cluster.alpha.registry.numbers.allocate(number, to: nil, changes: .none, request)
         }
         let orders = cluster.beta.registry.portOrders
         let draft = PortOrderDraft(numbers: numbers, dueAt: fixture.clock.now.adding(days: 12))
-        let report = try await orders.place(draft, RegistryFixture.request("place", fixture.telnyxCaller)).done()
+        let report = try await orders.place(draft, RegistryFixture.request("place", fixture.telnyxCaller))
         let placed = try #require(report.order).record
         let answer = RegistryFixture.request("answer", fixture.verizonCaller)
-        let answered = try await orders.change(placed.id, .approve, numbers: [numbers[0]], answer).done().record
+        let answered = try await orders.change(placed.id, .approve, numbers: [numbers[0]], answer).record
         #expect(placed.silence == .approves && answered.silence == .refuses && answered.asked == [numbers[1]])
     }
 }

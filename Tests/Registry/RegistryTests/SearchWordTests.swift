@@ -9,18 +9,14 @@ import Wire
 /// Existing stores hold rows that earlier releases derived, and a node deletes them by deriving them again.
 @Suite("Index rows for search words keep their stored form")
 struct SearchWordTests {
-    private struct Unexpected: Error {}
-
     private func allocated() async throws -> NumberRecord {
         let fixture = try await RegistryFixture()
-        let answer = await fixture.registry.numbers.allocate(
+        return try await fixture.registry.numbers.allocate(
             RegistryFixture.number("+12122200123"),
             to: nil,
-            changes: try NumberChanges(["cnam": "Jane New", "type": "mobile", "location_zip": "10025", "tags": "vip"]),
+            changes: NumberChanges(["cnam": "Jane New", "type": "mobile", "location_zip": "10025", "tags": "vip"]),
             RegistryFixture.request("take", fixture.verizonCaller)
-        )
-        guard case .done(let entry, _) = answer else { throw Unexpected() }
-        return entry.record
+        ).record
     }
 
     private func version(of record: NumberRecord) -> Version {

@@ -39,14 +39,13 @@ struct SignedJoinTests {
     /// Returns the proposal's state and approvals.
     private func admit(_ join: JoinRequest, replacing node: NodeID? = nil) async throws -> String {
         let sent = try JoinRequest(text: join.text)
-        let answer = try await alpha.registry.proposals.admit(
+        let proposal = try await alpha.registry.proposals.admit(
             sent,
             fingerprint: join.fingerprint,
             replacing: node,
             in: "production",
             alpha.request
-        )
-        let proposal = try answer.done().record
+        ).record
         return ([proposal.state.rawValue] + proposal.approvals).joined(separator: " ")
     }
 
@@ -128,12 +127,9 @@ struct SignedJoinTests {
     @Test("A company that names its administrator again is told to leave that out")
     func sameAdministrator() async throws {
         let join = cluster.applicant("gamma").request
-        let answer = try await alpha.registry.proposals.admit(
-            join,
-            fingerprint: join.fingerprint,
-            replacing: nil,
-            alpha.request
-        )
-        #expect("\(answer)".contains("join without --administrator"))
+        let refused = await refusal {
+            try await alpha.registry.proposals.admit(join, fingerprint: join.fingerprint, replacing: nil, alpha.request)
+        }
+        #expect(String(describing: refused).contains("join without --administrator"))
     }
 }

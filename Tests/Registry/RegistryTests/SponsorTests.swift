@@ -22,17 +22,17 @@ struct SponsorTests {
     }
 
     private func key(by caller: Caller) async throws -> APIKeyRecord {
-        try await registry.apiKeys.make(draft, request(caller)).done().key.record
+        try await registry.apiKeys.make(draft, request(caller)).key.record
     }
 
     private func addAccount(by caller: Caller, at ocn: OCN = RegistryFixture.telnyx) async throws {
         var draft = AccountDraft()
         (draft.name, draft.role, draft.ocn) = ("Pat", .ocnManager, ocn)
-        _ = try await registry.accounts.make(mail, draft, request(caller)).done()
+        _ = try await registry.accounts.make(mail, draft, request(caller))
     }
 
     private func account(_ mail: MailAddress) throws -> AccountRecord {
-        try registry.accounts.show(mail, visibleTo: cluster.beta.caller).done().record
+        try registry.accounts.show(mail, visibleTo: cluster.beta.caller).record
     }
 
     @Test("A key stays unconfirmed without its makers, until it is revoked")
@@ -40,18 +40,18 @@ struct SponsorTests {
         _ = try await key(by: key(by: cluster.beta.caller).caller)
         let first = try await key(by: cluster.gamma.caller)
         let second = try await key(by: first.caller)
-        _ = try await registry.apiKeys.revoke(first.id, request(second.caller)).done()
-        _ = try await registry.apiKeys.revoke(first.makers[0], keepingKeys: true, cluster.gamma.request).done()
+        _ = try await registry.apiKeys.revoke(first.id, request(second.caller))
+        _ = try await registry.apiKeys.revoke(first.makers[0], keepingKeys: true, cluster.gamma.request)
         let renamed = try await registry.apiKeys.change(
             second.id,
             name: "ours",
             scopes: nil,
             expiresAt: nil,
             cluster.beta.request
-        ).done()
+        )
         #expect(renamed.record.makers.isEmpty && renamed.record.sponsor == "gamma")
         #expect(try sponsors.unconfirmed(of: "beta").keys == [second.id])
-        _ = try await registry.apiKeys.revoke(second.id, cluster.beta.request).done()
+        _ = try await registry.apiKeys.revoke(second.id, cluster.beta.request)
         #expect(try sponsors.unconfirmed(of: "beta").keys.isEmpty)
     }
 
@@ -61,18 +61,18 @@ struct SponsorTests {
         #expect(try accounts.isEmpty)
         let mail = isAdministrator ? cluster.beta.mail : mail
         let code = try #require(
-            try await cluster.gamma.registry.accounts.invite(mail, cluster.gamma.request).done().code
+            try await cluster.gamma.registry.accounts.invite(mail, cluster.gamma.request).code
         )
         try await registry.accounts.setPassword(
             of: .account(mail),
             code: code.text,
             to: "seven purple herons",
             from: RequestOrigin()
-        ).done()
+        )
         let taken = try account(mail)
         let planted = try await key(by: taken.caller)
         #expect(try accounts == [mail.text])
-        _ = try await registry.accounts.invite(mail, cluster.beta.request).done()
+        _ = try await registry.accounts.invite(mail, cluster.beta.request)
         let confirmed = try account(mail)
         #expect(confirmed.password == nil && confirmed.sessionGeneration > taken.sessionGeneration)
         #expect(try accounts.isEmpty)
@@ -81,7 +81,7 @@ struct SponsorTests {
 
     @Test("Inviting a confirmed account leaves its password")
     func ordinaryInvitation() async throws {
-        _ = try await registry.accounts.invite(cluster.beta.mail, cluster.beta.request).done()
+        _ = try await registry.accounts.invite(cluster.beta.mail, cluster.beta.request)
         #expect(try account(cluster.beta.mail).password != nil)
     }
 
@@ -90,10 +90,10 @@ struct SponsorTests {
         try await addAccount(by: cluster.beta.caller, at: RegistryFixture.verizon)
         var draft = AccountDraft()
         draft.ocn = RegistryFixture.telnyx
-        _ = try await registry.accounts.change(mail, draft, cluster.alpha.request).done()
+        _ = try await registry.accounts.change(mail, draft, cluster.alpha.request)
         #expect(try accounts == [mail.text])
         draft.isDisabled = true
-        _ = try await registry.accounts.change(mail, draft, cluster.beta.request).done()
+        _ = try await registry.accounts.change(mail, draft, cluster.beta.request)
         #expect(try accounts.isEmpty)
     }
 
@@ -103,11 +103,11 @@ struct SponsorTests {
     )
     func reset(isAtRival: Bool) async throws {
         try await addAccount(by: cluster.beta.caller)
-        _ = try await registry.companies.update(MemberCompany(name: "beta", carriers: []), cluster.beta.request).done()
+        _ = try await registry.companies.update(MemberCompany(name: "beta", carriers: []), cluster.beta.request)
         let node = isAtRival ? cluster.gamma.registry : registry
-        try await node.accounts.requestReset(of: .account(mail), from: RequestOrigin()).done()
+        try await node.accounts.requestReset(of: .account(mail), from: RequestOrigin())
         let claim = MemberCompany(name: "beta", carriers: [RegistryFixture.telnyx])
-        _ = try await registry.companies.update(claim, cluster.beta.request).done()
+        _ = try await registry.companies.update(claim, cluster.beta.request)
         #expect(try accounts.isEmpty != isAtRival)
     }
 

@@ -14,7 +14,7 @@ struct StoredSecretTests {
         func request(_ id: String) -> RegistryRequest { RegistryFixture.request(id, fixture.verizonCaller) }
         func secret(in token: String) -> String { String(token.split(separator: "_").last ?? "") }
         try await LogInTests.account(fixture)
-        _ = await registry.numbers.allocate(number, to: nil, changes: .none, request("allocate"))
+        _ = try await registry.numbers.allocate(number, to: nil, changes: .none, request("allocate"))
 
         var pins: [String] = []
         var keys: [String] = []
@@ -22,15 +22,9 @@ struct StoredSecretTests {
         for index in 0..<5 {
             fixture.clock.advance(seconds: 61)
             let draft = APIKeyDraft(name: "Key \(index)", role: .carrier, ocn: RegistryFixture.verizon)
-            guard
-                case .done(let issued, _) = await registry.ports.setPIN(
-                    of: number,
-                    chosen: nil,
-                    request("pin-\(index)")
-                ),
-                case .done(let made, _) = await registry.apiKeys.make(draft, request("key-\(index)")),
-                let pin = issued.pin, let token = made.token
-            else { throw Unexpected() }
+            let issued = try await registry.ports.setPIN(of: number, chosen: nil, request("pin-\(index)"))
+            let made = try await registry.apiKeys.make(draft, request("key-\(index)"))
+            let (pin, token) = (try #require(issued.pin), try #require(made.token))
             let session = try await LogInTests.token(fixture)
             pins.append(pin.secret)
             keys.append(secret(in: token.text))

@@ -52,10 +52,10 @@ struct TimeZoneTests {
         var draft = AreaCodeDraft()
         draft.timeZone = text
         let request = RegistryFixture.request("zone", fixture.administrator)
-        let answer = await fixture.registry.areaCodes.put(AreaCode(nanp: 212), draft, request)
+        let answer = await Answer.of { try await fixture.registry.areaCodes.put(AreaCode(nanp: 212), draft, request) }
         switch answer {
-        case .done(let entry, _): #expect(entry.record.timeZone == stored)
-        case .rejected(.field(let error)): #expect(error.field == "timeZone" && stored == nil)
+        case .success(let entry): #expect(entry.record.timeZone == stored)
+        case .failure(.rejected(.field(let error))): #expect(error.field == "timeZone" && stored == nil)
         default: Issue.record("\(answer)")
         }
     }
@@ -70,7 +70,7 @@ struct TimeZoneTests {
             var draft = AreaCodeDraft()
             draft.timeZone = .some(zone)
             let request = RegistryFixture.request("zone-\(index)", fixture.administrator)
-            _ = await fixture.registry.areaCodes.put(AreaCode(nanp: 808), draft, request)
+            _ = try await fixture.registry.areaCodes.put(AreaCode(nanp: 808), draft, request)
             let expected: String = zone ?? "Pacific/Honolulu"
             #expect(fixture.registry.ports.calendar(of: number).zone.name == expected)
         }

@@ -14,7 +14,7 @@ struct TownSearchTests {
         draft.place = place
         draft.overlay = overlay
         let request = RegistryFixture.request("overlay-" + code, fixture.administrator)
-        _ = await fixture.registry.areaCodes.put(try #require(AreaCode(code)), draft, request)
+        _ = try await fixture.registry.areaCodes.put(#require(AreaCode(code)), draft, request)
     }
 
     /// Pages through a search.
@@ -23,9 +23,7 @@ struct TownSearchTests {
         var query = AvailableQuery(place: place, pattern: pattern, limit: limit)
         var found: [String] = []
         repeat {
-            guard
-                case .done(let page, _) = await fixture.registry.freeNumbers.find(query, caller: fixture.verizonCaller)
-            else { throw Unexpected() }
+            let page = try await fixture.registry.freeNumbers.find(query, caller: fixture.verizonCaller)
             found += page.items.map { String($0.digits.dropFirst().prefix(6)) }
             query.cursor = page.next.flatMap { AvailableCursor($0.description) }
         } while query.cursor != nil

@@ -7,29 +7,27 @@ import Testing
 struct WrongClockTests {
     let number = RegistryFixture.number("+12122200123")
 
-    private func allocate(_ fixture: RegistryFixture, _ id: String) async -> Answer<Versioned<NumberRecord>> {
+    private func allocate(_ fixture: RegistryFixture, _ id: String) async throws -> Versioned<NumberRecord> {
         let request = RegistryFixture.request(id, fixture.telnyxCaller)
-        return await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
+        return try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, request)
     }
 
     @Test("It leaves numbers with expired reservations to other nodes, and allocates any other number")
     func reservation() async throws {
         let fixture = try await RegistryFixture()
         let reserve = RegistryFixture.request("reserve", fixture.verizonCaller)
-        _ = await fixture.registry.numbers.reserve(number, for: nil, days: 2, reserve)
+        _ = try await fixture.registry.numbers.reserve(number, for: nil, days: 2, reserve)
         fixture.clock.advance(days: 3)
         fixture.registers.setTimeCertain(false)
-        guard case .rejected(.clockOff) = await allocate(fixture, "early") else { throw Unexpected() }
+        #expect(await refusal { try await allocate(fixture, "early") } == .clockOff)
         let other = RegistryFixture.number("+12122200124")
         let request = RegistryFixture.request("other", fixture.telnyxCaller)
-        guard case .done = await fixture.registry.numbers.allocate(other, to: nil, changes: .none, request) else {
-            throw Unexpected()
-        }
+        _ = try await fixture.registry.numbers.allocate(other, to: nil, changes: .none, request)
         fixture.registers.setTimeCertain(true)
-        guard case .done = await allocate(fixture, "late") else { throw Unexpected() }
+        _ = try await allocate(fixture, "late")
         // A request that took effect earlier still gets its result.
         fixture.registers.setTimeCertain(false)
-        guard case .done(_, isReplay: true) = await allocate(fixture, "late") else { throw Unexpected() }
+        #expect(try await allocate(fixture, "late").isReplay)
     }
 
     @Test("It completes no ports, either in the background or when a number is read")
@@ -37,11 +35,9 @@ struct WrongClockTests {
         let fixture = try await RegistryFixture()
         let (verizon, telnyx) = (fixture.verizonCaller, fixture.telnyxCaller)
         let allocate = RegistryFixture.request("allocate", verizon)
-        _ = await fixture.registry.numbers.allocate(number, to: nil, changes: .none, allocate)
+        _ = try await fixture.registry.numbers.allocate(number, to: nil, changes: .none, allocate)
         let request = RegistryFixture.request("port", telnyx)
-        guard case .done = await fixture.registry.ports.request(of: number, to: nil, pin: nil, request) else {
-            throw Unexpected()
-        }
+        _ = try await fixture.registry.ports.request(of: number, to: nil, pin: nil, request)
         fixture.clock.advance(days: 30)
         fixture.registers.setTimeCertain(false)
         #expect(await fixture.registry.ports.completeDue() == 0)
@@ -52,7 +48,7 @@ struct WrongClockTests {
 
     private func holder(_ fixture: RegistryFixture) async throws -> OCN? {
         let caller = fixture.administrator
-        guard case .done(.held(let entry), _) = await fixture.registry.numbers.show(number, caller: caller) else {
+        guard case .held(let entry) = try await fixture.registry.numbers.show(number, caller: caller) else {
             throw Unexpected()
         }
         return entry.record.ocn

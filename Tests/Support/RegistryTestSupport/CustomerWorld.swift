@@ -14,8 +14,8 @@ public final class CustomerWorld: Sendable {
     /// Marks every part of a port order that customers must not see.
     public static let secret = "SECRET"
 
-    public struct NotDone: Error {
-        let answer: String
+    private struct NotPlaced: Error {
+        let obstacles: String
     }
 
     public init(_ given: RegistryFixture? = nil) async throws {
@@ -27,19 +27,11 @@ public final class CustomerWorld: Sendable {
             draft.name = name
             draft.reference = name
             let request = RegistryFixture.request("add-\(name)", fixture.verizonCaller)
-            guard case .done(let entry, _) = await fixture.registry.customers.add(draft, request) else {
-                throw FixtureError()
-            }
-            ids.append(entry.record.id)
+            ids.append(try await fixture.registry.customers.add(draft, request).record.id)
         }
         self.fixture = fixture
         acme = ids[0]
         bolt = ids[1]
-    }
-
-    public func value<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else { throw NotDone(answer: "\(answer)") }
-        return value
     }
 
     /// A request with a new ID.
@@ -63,11 +55,11 @@ public final class CustomerWorld: Sendable {
         draft.name = "Ann"
         draft.role = .customer
         draft.customer = customer
-        _ = try value(await accounts.make(mail, draft, request(carrier)))
-        let code = try value(await accounts.invite(mail, request(carrier))).code?.text ?? ""
+        _ = try await accounts.make(mail, draft, request(carrier))
+        let code = try await accounts.invite(mail, request(carrier)).code?.text ?? ""
         let password = "correct horse battery"
-        _ = try value(await accounts.setPassword(of: .account(mail), code: code, to: password, from: origin))
-        return try value(await fixture.registry.sessions.logIn(.account(mail), password: password, from: origin))
+        _ = try await accounts.setPassword(of: .account(mail), code: code, to: password, from: origin)
+        return try await fixture.registry.sessions.logIn(.account(mail), password: password, from: origin)
             .token.text
     }
 
@@ -98,22 +90,22 @@ public final class CustomerWorld: Sendable {
             details: try PortDetails(name: Self.secret, accountNumber: Self.secret),
             remarks: Self.secret
         )
-        let report = try value(await fixture.registry.portOrders.place(draft, request(fixture.telnyxCaller)))
-        guard let id = report.order?.record.id else { throw NotDone(answer: "\(report.obstacles)") }
+        let report = try await fixture.registry.portOrders.place(draft, request(fixture.telnyxCaller))
+        guard let id = report.order?.record.id else { throw NotPlaced(obstacles: "\(report.obstacles)") }
         return id
     }
 
     public func approve(_ id: Identifier) async throws {
-        _ = try value(await fixture.registry.portOrders.change(id, .approve, request(fixture.verizonCaller)))
+        _ = try await fixture.registry.portOrders.change(id, .approve, request(fixture.verizonCaller))
     }
 
     public func portOrder(_ id: Identifier) async throws -> PortOrderRecord {
-        try value(await fixture.registry.portOrders.show(id, caller: fixture.telnyxCaller)).record
+        try await fixture.registry.portOrders.show(id, caller: fixture.telnyxCaller).record
     }
 
     /// `nil` for an available number.
     public func record(_ number: TelephoneNumber) async throws -> NumberRecord? {
-        let status = try value(await fixture.registry.numbers.show(number, caller: fixture.administrator))
+        let status = try await fixture.registry.numbers.show(number, caller: fixture.administrator)
         guard case .held(let entry) = status else { return nil }
         return entry.record
     }
@@ -123,6 +115,6 @@ public final class CustomerWorld: Sendable {
         let orders = fixture.registry.orders
         _ = try await orders.submit(order, request)
         await orders.waitForJobs()
-        return try value(await orders.job(request.id, caller: request.caller))
+        return try await orders.job(request.id, caller: request.caller)
     }
 }

@@ -24,18 +24,18 @@ package struct PrivateRecords {
         var draft = CustomerDraft()
         (draft.name, draft.reference) = (word + " Inc.", word + "-1")
         draft.contact = OCNRecord.Contact(name: word, mail: word + "@example.net", telephone: nil)
-        let id = try await registry.customers.add(draft, request(owner)).done().record.id
+        let id = try await registry.customers.add(draft, request(owner)).record.id
         customer = RegisterKeys.key(id)
 
         let field = CustomField(name: "deal", kind: .text, handling: FieldHandling(.audited))
-        _ = try await registry.records.customFields.change(.add(field), request(fixture.administrator)).done()
+        _ = try await registry.records.customFields.change(.add(field), request(fixture.administrator))
         let values = [
             "notes": word, "tags": word.lowercased(), "reference": word, field.key: word, "customer": "\(id)",
         ]
         let changes = try NumberChanges(values, plan: nil, fields: [field])
         let numbers = (1...4).map { RegistryFixture.number("\(home)212220005\($0)") }
         for number in numbers {
-            _ = try await registry.numbers.allocate(number, to: nil, changes: changes, request(owner)).done()
+            _ = try await registry.numbers.allocate(number, to: nil, changes: changes, request(owner))
         }
         number = RegisterKeys.key(numbers[0])
 
@@ -47,41 +47,40 @@ package struct PrivateRecords {
             documentsURL: "https://files.example/" + word
         )
         for number in numbers[..<2] {
-            _ = try await registry.ports.request(of: number, to: nil, pin: nil, details: details, request(rival)).done()
+            _ = try await registry.ports.request(of: number, to: nil, pin: nil, details: details, request(rival))
         }
-        _ = try await registry.ports.amend(portOf: numbers[0], .remark(word), request(owner)).done()
+        _ = try await registry.ports.amend(portOf: numbers[0], .remark(word), request(owner))
         _ = try await registry.ports.move(
             of: numbers[0],
             .reject(.accountNumberMismatch),
             remarks: word,
             request(owner)
-        ).done()
+        )
         var terms = PortOrderDraft(numbers: Array(numbers[2...]), dueAt: nil)
         (terms.details, terms.reference, terms.remarks) = (details, word, word)
-        guard let order = try await registry.portOrders.place(terms, request(rival)).done().order?.record.id,
+        guard let order = try await registry.portOrders.place(terms, request(rival)).order?.record.id,
             let address = WebAddress("https://hooks.example/" + word)
         else { throw FixtureError() }
-        _ = try await registry.ports.amend(order: order, .remark(word), request(rival)).done()
+        _ = try await registry.ports.amend(order: order, .remark(word), request(rival))
         _ = try await registry.portOrders.change(
             order,
             .reject(.accountNumberMismatch),
             numbers: [numbers[2]],
             remarks: word,
             request(owner)
-        ).done()
+        )
         portOrder = RegisterKeys.key(portOrder: order)
 
         let manager = Caller(role: .ocnManager, ocn: RegistryFixture.verizon, actor: "manager")
-        let added = try await registry.hooks.add(HookDraft(address: address, ocn: owner.ocn), request(manager)).done()
+        let added = try await registry.hooks.add(HookDraft(address: address, ocn: owner.ocn), request(manager))
             .hook.record
-        _ = try await registry.hooks.renewSecret(of: added.id, request(manager)).done()
+        _ = try await registry.hooks.renewSecret(of: added.id, request(manager))
         guard let key = RegisterKeys.key(hook: added.id) else { throw FixtureError() }
         hook = key
         var provider = IdentityProviderDraft()
         (provider.issuer, provider.clientID, provider.clientSecret) = ("https://login.example.net", "client", word)
         provider.mailDomains = ["login.example"]
         _ = try await registry.identityProviders.put(RegistryFixture.verizon, provider, request(fixture.administrator))
-            .done()
         identityProvider = RegisterKeys.key(identityProviderOf: RegistryFixture.verizon)
     }
 }

@@ -34,8 +34,9 @@ package struct Recount {
         for (grouping, ocn) in reports {
             var query = ReportQuery(grouping: grouping, limit: 100)
             query.ocn = ocn
-            let answer = await registry.reports.utilization(query, caller: caller)
-            guard case .done(let page, _) = answer else { return ["no report by \(grouping)"] }
+            guard let page = try? await registry.reports.utilization(query, caller: caller) else {
+                return ["no report by \(grouping)"]
+            }
             for row in page.items {
                 let use = row.utilization
                 let kept = [use.assigned, use.intermediate, use.reserved, use.aging, use.administrative]
@@ -48,7 +49,7 @@ package struct Recount {
             var query = HoldingsQuery(limit: 1)
             query.state = state
             let expected = ListTotal(count: held.count { state ?? $0.state == $0.state })
-            if case .done(expected, _) = await registry.numbers.count(query, caller: caller) { continue }
+            if (try? await registry.numbers.count(query, caller: caller)) == expected { continue }
             lines.append("the total of \(state?.rawValue ?? "all") numbers is not \(expected.count)")
         }
         return lines

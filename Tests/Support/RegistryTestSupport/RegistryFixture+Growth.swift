@@ -12,7 +12,7 @@ extension RegistryFixture {
             let block = Self.block("1907\(320 + index / 10)-\(index % 10)")
             return BlockImportRow(line: index, prefix: block, ocn: carriers[index % 2].0, companyType: nil)
         }
-        try require(await registry.blocks.importRows(blocks, addsOCNs: false, Self.request("blocks", administrator)))
+        _ = try await registry.blocks.importRows(blocks, addsOCNs: false, Self.request("blocks", administrator))
         let changes = try NumberChanges(["cnam": "MANY OTHERS", "tags": "common", "type": "mobile"])
         for (place, (_, caller)) in carriers.enumerated() {
             let first = Self.number("+1415\(300 + place)0000")
@@ -23,8 +23,8 @@ extension RegistryFixture {
                     throw FixtureError()
                 }
                 let request = { Self.request("\($0 as String)-\(place)-\(index)", caller) }
-                try require(await registry.ports.handOver(ported, to: carriers[1 - place].0, request("port")))
-                try require(await registry.numbers.release(released, request("release")))
+                _ = try await registry.ports.handOver(ported, to: carriers[1 - place].0, request("port"))
+                _ = try await registry.numbers.release(released, request("release"))
             }
         }
         for index in 0..<count * 2 {
@@ -32,24 +32,18 @@ extension RegistryFixture {
             var customer = CustomerDraft()
             (customer.name, customer.reference) = ("Customer \(1_000 + index)", "C-\(1_000 + index)")
             let request = { Self.request("\($0 as String)-\(index)", self.verizonCaller) }
-            let id = try require(await registry.customers.add(customer, request("customer"))).record.id
+            let id = try await registry.customers.add(customer, request("customer")).record.id
             guard index.isMultiple(of: 2), let mail = MailAddress("user\(index)@customer.example") else {
-                try require(await registry.customers.remove(id, request("remove")))
+                _ = try await registry.customers.remove(id, request("remove"))
                 continue
             }
             var user = AccountDraft()
             (user.name, user.role, user.customer) = ("User \(index)", .customer, id)
-            try require(await registry.accounts.make(mail, user, request("user")))
+            _ = try await registry.accounts.make(mail, user, request("user"))
         }
         // A running node counts its numbers and loads its blocks in the background.
         await registry.reports.counts.update(from: nil) {}
-        try require(await registry.reports.utilization(ReportQuery(grouping: .ocn, limit: 1), caller: administrator))
-    }
-
-    @discardableResult
-    private func require<Value>(_ answer: Answer<Value>) throws -> Value {
-        guard case .done(let value, _) = answer else { throw GrowthProblem(description: "\(answer)") }
-        return value
+        _ = try await registry.reports.utilization(ReportQuery(grouping: .ocn, limit: 1), caller: administrator)
     }
 
     /// Budgets that a registry of size 1 already uses up.
@@ -59,10 +53,6 @@ extension RegistryFixture {
         (limits.administrationBudget, limits.routePageRecords) = (20, 100)
         return limits
     }
-}
-
-private struct GrowthProblem: Error, CustomStringConvertible {
-    let description: String
 }
 
 /// How many rows each request reads in a small registry and in one of three times the size.

@@ -72,7 +72,7 @@ public struct RegistryFixture: Sendable {
         )
         await registry.start()
         let (token, key) = BootstrapKey.make(identifiers: identifiers)
-        _ = await registry.apiKeys.bootstrap(key)
+        _ = try await registry.apiKeys.bootstrap(key)
         let administrator = try registry.apiKeys.authenticate(token.text)
         self.registers = registers
         self.registry = registry
@@ -125,9 +125,8 @@ public struct RegistryFixture: Sendable {
 
     private static func addTables(to registry: Registry, _ administrator: Caller) async throws {
         if home == .gb {
-            guard case .done = await registry.countries.put(TestCountry.britishPlan, request("plan", administrator)),
-                case .done = await registry.policies.set(["homeCountry": "GB"], request("home", administrator))
-            else { throw FixtureError() }
+            _ = try await registry.countries.put(TestCountry.britishPlan, request("plan", administrator))
+            _ = try await registry.policies.set(["homeCountry": "GB"], request("home", administrator))
         }
         let companies = [
             (verizon, "Verizon New York, Inc.", true), (telnyx, "Telnyx LLC", true), (defunct, "Embarq", false),
@@ -136,7 +135,7 @@ public struct RegistryFixture: Sendable {
             var draft = OCNDraft()
             draft.company = company
             draft.isActive = isActive
-            _ = await registry.ocns.put(ocn, draft, request("ocn-\(ocn)", administrator))
+            _ = try await registry.ocns.put(ocn, draft, request("ocn-\(ocn)", administrator))
         }
         let areas: [(String, AreaCodeKind, AreaCodeStatus, Int32, Int32)] = [
             ("212", .geographic, .open, 40_754_000, -73_983_000), ("907", .geographic, .open, 61_200_000, -149_900_000),
@@ -152,15 +151,14 @@ public struct RegistryFixture: Sendable {
             if kind == .geographic {
                 draft.position = GeographicPosition(latitudeMicrodegrees: latitude, longitudeMicrodegrees: longitude)
             }
-            _ = await registry.areaCodes.put(areaCode, draft, request("area-\(code)", administrator))
+            _ = try? await registry.areaCodes.put(areaCode, draft, request("area-\(code)", administrator))
         }
     }
 
     private static func makeKey(_ registry: Registry, _ administrator: Caller, _ ocn: OCN) async throws -> String {
         let draft = APIKeyDraft(name: "Key of \(ocn)", role: .carrier, ocn: ocn)
-        guard case .done(let made, _) = await registry.apiKeys.make(draft, request("key-\(ocn)", administrator)),
-            let token = made.token
-        else { throw FixtureError() }
+        let made = try await registry.apiKeys.make(draft, request("key-\(ocn)", administrator))
+        guard let token = made.token else { throw FixtureError() }
         return token.text
     }
 
@@ -169,7 +167,7 @@ public struct RegistryFixture: Sendable {
         for (ocn, lrn) in [(Self.verizon, "\(home)2129990000"), (Self.telnyx, "\(home)3129990000")] {
             var draft = OCNDraft()
             draft.routingNumber = Self.number(lrn)
-            _ = await registry.ocns.put(ocn, draft, Self.request("lrn", administrator))
+            _ = try? await registry.ocns.put(ocn, draft, Self.request("lrn", administrator))
         }
     }
 

@@ -50,7 +50,7 @@ package struct SharedCluster: Sendable {
         let (registry, mail) = (fixture.registry, Self.mail("ops@alpha.example"))
         fixture.registers.followMemberships()
         let (password, account) = BootstrapAccount.make(mail: mail, cost: Self.cost)
-        _ = await registry.accounts.bootstrap(account)
+        _ = try await registry.accounts.bootstrap(account)
         var file = NodeFile()
         file.publicKey = String(repeating: "a", count: 64)
         _ = await registry.nodes.announce(file)
@@ -66,7 +66,7 @@ package struct SharedCluster: Sendable {
             )
         ]
         let founder = MemberCompany(name: "alpha", carriers: [RegistryFixture.verizon])
-        _ = try await registry.companies.found(founder, alpha.request).done()
+        _ = try await registry.companies.found(founder, alpha.request)
         try await admit("beta", carriers: [RegistryFixture.telnyx])
         try await admit("gamma", carriers: [])
         for company in companies { await company.registry.records.adoptCompanyKeys() }
@@ -77,13 +77,12 @@ package struct SharedCluster: Sendable {
         for company in companies {
             _ = await company.registry.nodes.announce(NodeFile(policy: ClusterPolicy().settings))
         }
-        _ = try await alpha.registry.policies.set(["requireApproval": "true"], alpha.request).done()
+        _ = try await alpha.registry.policies.set(["requireApproval": "true"], alpha.request)
     }
 
     /// Revokes the API key that the founder created for beta's carrier.
     package func revokeFoundersKey() async throws {
         _ = try await beta.registry.apiKeys.revoke(String(fixture.telnyxToken.split(separator: "_")[1]), beta.request)
-            .done()
     }
 
     package func applicant(_ name: String, carriers: [OCN] = [], mail: String? = nil) -> Applicant {
@@ -110,7 +109,6 @@ package struct SharedCluster: Sendable {
         let applicant = applicant(name, carriers: carriers)
         let join = applicant.request
         _ = try await alpha.registry.proposals.admit(join, fingerprint: join.fingerprint, replacing: nil, alpha.request)
-            .done()
         try await start(applicant, keyring: keyring)
         await alpha.registry.runDueWork()
     }
@@ -152,16 +150,4 @@ package struct SharedCluster: Sendable {
         guard let mail = MailAddress(text) else { preconditionFailure("\(text) is no email address") }
         return mail
     }
-}
-
-extension Answer {
-    /// Returns the value, or throws an error that shows the answer.
-    package func done() throws -> Value {
-        guard case .done(let value, _) = self else { throw UnexpectedAnswer(description: "\(self)") }
-        return value
-    }
-}
-
-private struct UnexpectedAnswer: Error, CustomStringConvertible {
-    let description: String
 }

@@ -19,9 +19,8 @@ struct APIKeyController: Controller {
         ]
     }
 
-    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) throws(Problem) -> Reply<API.Page<API.APIKey>>
-    {
-        let all = try apiKeys.list(visibleTo: try call.identifiedCaller()).get()
+    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) throws -> Reply<API.Page<API.APIKey>> {
+        let all = try apiKeys.list(visibleTo: try call.identifiedCaller())
         let sponsors = Sponsors(records)
         return Reply(sorted: all, by: \.record.id, query, asOf: records.now) { entry in
             var key = Model<API.APIKey>(entry)
@@ -30,21 +29,18 @@ struct APIKeyController: Controller {
         }
     }
 
-    private func show(_ call: APIRequest) throws(Problem) -> Reply<API.APIKey> {
-        let entry = try apiKeys.show(try call.parameter("id"), visibleTo: try call.identifiedCaller()).get()
+    private func show(_ call: APIRequest) throws -> Reply<API.APIKey> {
+        let entry = try apiKeys.show(try call.parameter("id"), visibleTo: try call.identifiedCaller())
         return Reply(Model(entry), version: entry.version)
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let id = try call.parameter("id")
-        let answer = await apiKeys.history(of: id, query.window, caller: try call.identifiedCaller())
-        return try Reply(answer, query) { $0.id = id }
+        let history = try await apiKeys.history(of: id, query.window, caller: try call.identifiedCaller())
+        return Reply(history, query) { $0.id = id }
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.APIKeyDraft>) async throws(Problem) -> Reply<API.APIKey> {
+    private func create(_ call: APIRequest, _ body: Model<API.APIKeyDraft>) async throws -> Reply<API.APIKey> {
         let command = try call.command()
         let draft = APIKeyDraft(
             name: body.name,
@@ -53,8 +49,7 @@ struct APIKeyController: Controller {
             scopes: body.limits.scopes,
             expiresAt: body.limits.expiresAt?.value
         )
-        let answer = await apiKeys.make(draft, command)
-        let made = try answer.get(command.id)
+        let made = try await apiKeys.make(draft, command)
         var key = Model<API.APIKey>(made)
         if made.token == nil {
             key.note = "The token was returned to an earlier attempt of this request. If it was lost, create a new key."
@@ -63,49 +58,51 @@ struct APIKeyController: Controller {
             key,
             status: made.proposal == nil ? nil : .accepted,
             version: made.key.version,
-            isReplay: answer.isReplay
+            isReplay: made.isReplay
         )
     }
 
-    private func update(_ call: APIRequest, _ body: Model<API.APIKeyChange>) async throws(Problem) -> Reply<API.APIKey>
-    {
-        let answer = await apiKeys.change(
+    private func update(_ call: APIRequest, _ body: Model<API.APIKeyChange>) async throws -> Reply<API.APIKey> {
+        let entry = try await apiKeys.change(
             try call.parameter("id"),
             name: body.name,
             scopes: body.limits.scopes,
             expiresAt: body.limits.expiresAt.map(\.value),
             try call.command()
         )
-        return try Reply(answer, to: call) { Model($0) }
+        return Reply(entry) { Model($0) }
     }
 
-    private func revoke(_ call: APIRequest) async throws(Problem) -> Reply<API.APIKey> {
+    private func revoke(_ call: APIRequest) async throws -> Reply<API.APIKey> {
         try await revocation(call, keepingKeys: false)
     }
 
-    private func revokeOnly(_ call: APIRequest) async throws(Problem) -> Reply<API.APIKey> {
+    private func revokeOnly(_ call: APIRequest) async throws -> Reply<API.APIKey> {
         try await revocation(call, keepingKeys: true)
     }
 
-    private func revocation(_ call: APIRequest, keepingKeys: Bool) async throws(Problem) -> Reply<API.APIKey> {
+    private func revocation(_ call: APIRequest, keepingKeys: Bool) async throws -> Reply<API.APIKey> {
         let id = try call.parameter("id")
         let command = try call.command()
-        let answer = await apiKeys.revoke(id, keepingKeys: keepingKeys, command)
-        // A thief may have rotated a stolen key, so "already revoked" alone would be false comfort.
-        if case .rejected(.revoked(let since)) = answer, let revoker = records.tables.apiKey(id)?.record.revokedBy,
-            revoker != id, APIKeyRecord.actorPrefix + revoker != command.caller.actor
-        {
+        let done: APIKeyRevocation
+        do throws(RequestFailure) {
+            done = try await apiKeys.revoke(id, keepingKeys: keepingKeys, command)
+        } catch {
+            // A thief may have rotated a stolen key, so "already revoked" alone would be false comfort.
+            guard case .rejected(.revoked(let since)) = error,
+                let revoker = records.tables.apiKey(id)?.record.revokedBy,
+                revoker != id, APIKeyRecord.actorPrefix + revoker != command.caller.actor
+            else { throw error }
             var problem = Problem(refused: .revoked(since: since))
             problem.detail = "API key \(revoker) already revoked this key. If you don't know that key, revoke it too."
             throw problem
         }
-        let done = try answer.get(command.id)
         var key = Model<API.APIKey>(done.key)
         key.revokedKeys = done.revoked.prefix(Self.listLimit).map { Model(descendant: $0) }
         key.keptKeys = done.kept.prefix(Self.listLimit).map { Model(descendant: $0) }
         let unlisted = max(0, done.revoked.count - Self.listLimit) + max(0, done.kept.count - Self.listLimit)
         if unlisted > 0 { key.unlistedKeyCount = unlisted }
-        return Reply(key, version: done.key.version, isReplay: answer.isReplay)
+        return Reply(key, version: done.key.version, isReplay: done.isReplay)
     }
 }
 

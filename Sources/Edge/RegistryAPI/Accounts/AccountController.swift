@@ -12,21 +12,18 @@ struct AccountController: Controller {
         return [
             Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.update, update),
             Route(api.history, history),
-            Route(api.disable) { (call) throws(Problem) in try await set(call, isDisabled: true) },
-            Route(api.enable) { (call) throws(Problem) in try await set(call, isDisabled: false) },
+            Route(api.disable) { call in try await set(call, isDisabled: true) },
+            Route(api.enable) { call in try await set(call, isDisabled: false) },
             Route(api.removePasskeys, removePasskeys), Route(api.forgetIdentity, forgetIdentity),
         ]
     }
 
-    private func list(
-        _ call: APIRequest,
-        _ query: Model<API.AccountQuery>
-    ) throws(Problem) -> Reply<API.Page<API.Account>> {
+    private func list(_ call: APIRequest, _ query: Model<API.AccountQuery>) throws -> Reply<API.Page<API.Account>> {
         var wanted = AccountQuery(limit: query.page.limit)
         (wanted.ocn, wanted.role, wanted.customer, wanted.after) = (
             query.ocn, query.role, query.customer, query.page.cursor
         )
-        let page = try accounts.list(wanted, caller: try call.identifiedCaller()).get()
+        let page = try accounts.list(wanted, caller: try call.identifiedCaller())
         let sponsors = Sponsors(records)
         return Reply(page, cursor: \.self) { entry in
             var account = model(entry)
@@ -35,44 +32,38 @@ struct AccountController: Controller {
         }
     }
 
-    private func show(_ call: APIRequest) throws(Problem) -> Reply<API.Account> {
-        try Reply(accounts.show(try call.mail(), visibleTo: try call.identifiedCaller()), to: call, model)
+    private func show(_ call: APIRequest) throws -> Reply<API.Account> {
+        Reply(try accounts.show(try call.mail(), visibleTo: try call.identifiedCaller()), model)
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let (mail, caller) = (try call.mail(), try call.identifiedCaller())
-        var answer = await accounts.history(of: mail, query.window, caller: caller)
-        if let erased = await accounts.history(ofErased: mail, query.window, caller: caller) { answer = erased }
-        return try Reply(answer, query) { $0.mail = mail.text }
+        // An erased account's history takes the place of this answer, even of a failure.
+        let current = await Answer.of { try await accounts.history(of: mail, query.window, caller: caller) }
+        let erased = try await accounts.history(ofErased: mail, query.window, caller: caller)
+        return Reply(try erased ?? current.get(), query) { $0.mail = mail.text }
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.AccountDraft>) async throws(Problem) -> Reply<API.Account>
-    {
+    private func create(_ call: APIRequest, _ body: Model<API.AccountDraft>) async throws -> Reply<API.Account> {
         let draft = Self.draft(body.fields, isDisabled: false)
-        return try Reply(await accounts.make(body.mail, draft, try call.command()), to: call, model)
+        return Reply(try await accounts.make(body.mail, draft, try call.command()), model)
     }
 
-    private func update(
-        _ call: APIRequest,
-        _ body: Model<API.AccountChange>
-    ) async throws(Problem) -> Reply<API.Account> {
+    private func update(_ call: APIRequest, _ body: Model<API.AccountChange>) async throws -> Reply<API.Account> {
         let draft = Self.draft(body.fields, isDisabled: body.isDisabled)
-        return try Reply(await accounts.change(try call.mail(), draft, try call.command()), to: call, model)
+        return Reply(try await accounts.change(try call.mail(), draft, try call.command()), model)
     }
 
-    private func set(_ call: APIRequest, isDisabled: Bool) async throws(Problem) -> Reply<API.Account> {
+    private func set(_ call: APIRequest, isDisabled: Bool) async throws -> Reply<API.Account> {
         try await update(call, Model { $0.isDisabled = isDisabled })
     }
 
-    private func removePasskeys(_ call: APIRequest) async throws(Problem) -> Reply<API.Account> {
-        try Reply(await accounts.removePasskeys(of: try call.mail(), try call.command()), to: call, model)
+    private func removePasskeys(_ call: APIRequest) async throws -> Reply<API.Account> {
+        Reply(try await accounts.removePasskeys(of: try call.mail(), try call.command()), model)
     }
 
-    private func forgetIdentity(_ call: APIRequest) async throws(Problem) -> Reply<API.Account> {
-        try Reply(await accounts.forgetIdentity(of: try call.mail(), try call.command()), to: call, model)
+    private func forgetIdentity(_ call: APIRequest) async throws -> Reply<API.Account> {
+        Reply(try await accounts.forgetIdentity(of: try call.mail(), try call.command()), model)
     }
 
     private static func draft(_ fields: Model<API.AccountFields>, isDisabled: Bool?) -> AccountDraft {

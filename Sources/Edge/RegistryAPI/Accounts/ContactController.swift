@@ -15,39 +15,36 @@ struct ContactController: Controller {
         return [Route(api.show, show), Route(api.create, create), Route(api.verify, verify), Route(api.remove, remove)]
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Contacts {
-        try Reply(await accounts.contacts(of: try call.number(), caller: try call.identifiedCaller()), to: call, model)
+    private func show(_ call: APIRequest) async throws -> Contacts {
+        Reply(try await accounts.contacts(of: try call.number(), caller: try call.identifiedCaller()), model)
     }
 
-    private func create(
-        _ call: APIRequest,
-        _ body: Model<API.ContactDraft>
-    ) async throws(Problem) -> Reply<API.ContactClaim> {
+    private func create(_ call: APIRequest, _ body: Model<API.ContactDraft>) async throws -> Reply<API.ContactClaim> {
         let (number, command) = (try call.number(), try call.command())
-        let answer = await accounts.setContact(
+        let issued = try await accounts.setContact(
             of: number,
             to: try body.address(configuration),
             command,
             from: call.origin
         )
-        let issued = try answer.get(command.id)
-        return Reply(isReplay: answer.isReplay) { $0.expiresAt = issued.expiresAt }
+        return Reply(isReplay: issued.isReplay) { $0.expiresAt = issued.expiresAt }
     }
 
-    private func verify(_ call: APIRequest, _ body: Model<API.ContactCode>) async throws(Problem) -> Contacts {
+    private func verify(_ call: APIRequest, _ body: Model<API.ContactCode>) async throws -> Contacts {
         let (number, caller) = (try call.number(), try call.identifiedCaller())
-        let answer = await accounts.verifyContact(of: number, code: body.code, by: caller, from: call.origin)
         // A verification does not use the request's idempotency key, so an error must not suggest a retry with that key.
-        let entry = try answer.get()
-        return Reply(model(entry), version: entry.version, isReplay: answer.isReplay)
+        let entry = try await withoutRequestID {
+            try await accounts.verifyContact(of: number, code: body.code, by: caller, from: call.origin)
+        }
+        return Reply(entry, model)
     }
 
-    private func remove(_ call: APIRequest) async throws(Problem) -> Contacts {
+    private func remove(_ call: APIRequest) async throws -> Contacts {
         let (number, command) = (try call.number(), try call.command())
         guard let kind = ContactKind(rawValue: try call.parameter("kind")) else {
             throw Problem(.noSuchResource, "The contact kind must be mail or telephone.")
         }
-        return try Reply(await accounts.removeContact(kind, of: number, command), to: call, model)
+        return Reply(try await accounts.removeContact(kind, of: number, command), model)
     }
 
     private func model(_ entry: Versioned<SubscriberContacts>) -> Model<API.Contacts> {

@@ -11,24 +11,23 @@ struct PasswordController: Controller {
     var routes: [Route] {
         let api = API.v1.accounts
         return [
-            Route(api.invite) { (call) throws(Problem) in
-                try issued(await accounts.invite(try call.mail(), try call.command()), to: call)
+            Route(api.invite) { call in
+                reply(try await accounts.invite(try call.mail(), try call.command()))
             },
-            Route(api.reset) { (call, body) throws(Problem) in
+            Route(api.reset) { call, body in
                 try await reset(.account(try call.mail()), body, to: nil, call)
             },
-            Route(api.inviteSubscriber) { (call) throws(Problem) in
-                try issued(await accounts.inviteSubscriber(of: try call.number(), try call.command()), to: call)
+            Route(api.inviteSubscriber) { call in
+                reply(try await accounts.inviteSubscriber(of: try call.number(), try call.command()))
             },
-            Route(api.resetSubscriber) { (call, body) throws(Problem) in
+            Route(api.resetSubscriber) { call, body in
                 try await reset(.number(try call.number()), body.reset, to: body.to, call)
             },
         ]
     }
 
-    private func issued(_ answer: Answer<IssuedCode>, to call: APIRequest) throws(Problem) -> Reply<API.IssuedCode> {
-        let issued = try answer.get(call.requestID)
-        return Reply(isReplay: answer.isReplay) {
+    private func reply(_ issued: IssuedCode) -> Reply<API.IssuedCode> {
+        Reply(isReplay: issued.isReplay) {
             $0.expiresAt = issued.expiresAt
             $0.code = issued.code?.text
             $0.isDelivered = issued.isDelivered
@@ -41,18 +40,24 @@ struct PasswordController: Controller {
         _ body: Model<API.PasswordReset>,
         to address: API.ResetAddress?,
         _ call: APIRequest
-    ) async throws(Problem) -> Reply<API.Told> {
-        guard address == nil || body.code == nil else { throw .field("to", "is allowed only when requesting a code") }
+    ) async throws -> Reply<API.Told> {
+        guard address == nil || body.code == nil else {
+            throw Problem.field("to", "is allowed only when requesting a code")
+        }
         if let code = body.code, let password = body.password {
-            try await accounts.setPassword(of: name, code: code, to: password, from: call.origin).get()
+            try await withoutRequestID {
+                try await accounts.setPassword(of: name, code: code, to: password, from: call.origin)
+            }
             return Reply { $0.detail = "The password was set. All previous sessions have ended." }
         }
         guard body.code == nil, body.password == nil else {
-            throw .field(body.code == nil ? "code" : "password", "is required; send code and password together")
+            throw Problem.field(body.code == nil ? "code" : "password", "is required; send code and password together")
         }
         // The response is the same whether or not the user exists.
         let contact = address.flatMap { ContactKind(rawValue: $0.rawValue) }
-        try await accounts.requestReset(of: name, to: contact, id: call.requestID, from: call.origin).get()
+        try await withoutRequestID {
+            try await accounts.requestReset(of: name, to: contact, id: call.requestID, from: call.origin)
+        }
         let condition = if case .account = name { records.resetCondition } else { "" }
         return Reply(status: .accepted) { $0.detail = "If this user exists\(condition), a code is on its way." }
     }

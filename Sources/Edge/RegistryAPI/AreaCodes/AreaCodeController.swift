@@ -11,12 +11,12 @@ struct AreaCodeController: Controller {
         let api = API.v1.areaCodes
         return [
             Route(api.list, list),
-            Route(api.create) { (call, body) throws(Problem) in
+            Route(api.create) { call, body in
                 try registry.countries.policy.requireNoTrunkPrefix(in: body.areaCode)
                 return try await put(body.areaCode, body.fields, mustExist: false, call)
             },
             Route(api.show, show),
-            Route(api.update) { (call, body) throws(Problem) in
+            Route(api.update) { call, body in
                 try await put(try call.parameter("areaCode", as: .anyAreaCode), body, mustExist: true, call)
             },
             Route(api.history, history),
@@ -28,20 +28,17 @@ struct AreaCodeController: Controller {
         return Reply(sorted: all, by: \.record.areaCode.description, query, asOf: records.now, item: model)
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.AreaCodeDetails> {
+    private func show(_ call: APIRequest) async throws -> Reply<API.AreaCodeDetails> {
         guard let entry = await records.areaCode(try call.parameter("areaCode", as: .anyAreaCode)) else {
             throw Problem(.noSuchResource, "The registry has no record of this area code.")
         }
         return Reply(model(entry), version: entry.version)
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let areaCode = try call.parameter("areaCode", as: .anyAreaCode)
-        let answer = await areaCodes.history(of: areaCode, query.window, caller: try call.identifiedCaller())
-        return try Reply(answer, query) { $0.areaCode = areaCode.description }
+        let history = try await areaCodes.history(of: areaCode, query.window, caller: try call.identifiedCaller())
+        return Reply(history, query) { $0.areaCode = areaCode.description }
     }
 
     private func put(
@@ -49,7 +46,7 @@ struct AreaCodeController: Controller {
         _ body: Model<API.AreaCodeChange>,
         mustExist: Bool,
         _ call: APIRequest
-    ) async throws(Problem) -> Reply<API.AreaCodeDetails> {
+    ) async throws -> Reply<API.AreaCodeDetails> {
         var draft = AreaCodeDraft()
         draft.status = body.status
         draft.kind = body.kind
@@ -60,13 +57,13 @@ struct AreaCodeController: Controller {
         if let latitude = body.latitude, let longitude = body.longitude {
             draft.position = .some(GeographicPosition.degrees(latitude: latitude, longitude: longitude))
         } else if body.latitude != nil || body.longitude != nil {
-            throw .field("latitude", "must be given together with longitude")
+            throw Problem.field("latitude", "must be given together with longitude")
         }
         if let aging = body.aging {
             draft.agingEdit = .init(residentialDays: aging.residentialDays, businessDays: aging.businessDays)
         }
-        let answer = await areaCodes.put(areaCode, draft, mustExist: mustExist, try call.command())
-        return try Reply(answer, to: call, model)
+        let entry = try await areaCodes.put(areaCode, draft, mustExist: mustExist, try call.command())
+        return Reply(entry, model)
     }
 
     private func model(_ entry: Versioned<AreaCodeRecord>) -> Model<API.AreaCodeDetails> {

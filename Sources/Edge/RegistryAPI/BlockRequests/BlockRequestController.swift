@@ -21,25 +21,25 @@ struct BlockRequestController: Controller {
     private func list(
         _ call: APIRequest,
         _ query: Model<API.BlockRequestQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.BlockRequest>> {
+    ) async throws -> Reply<API.Page<API.BlockRequest>> {
         let page = try await blockRequests.list(
             of: query.ocn,
             isOpen: query.open,
             after: query.cursor,
             limit: query.limit,
             caller: try call.identifiedCaller()
-        ).get()
+        )
         return Reply(page, cursor: \.text, item: model)
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.BlockRequestDetails> {
+    private func show(_ call: APIRequest) async throws -> Reply<API.BlockRequestDetails> {
         let caller = try call.identifiedCaller()
-        let entry = try await blockRequests.show(try Self.id(call), caller: caller).get()
+        let entry = try await blockRequests.show(try Self.id(call), caller: caller)
         let record = entry.record
         var query = ReportQuery(grouping: .ocn, limit: 1)
         query.ocn = record.ocn
         query.areaCode = record.area
-        let use = try await reports.utilization(query, caller: caller).get().items.first
+        let use = try await reports.utilization(query, caller: caller).items.first
         let free =
             caller.role == .systemAdministrator && record.state == .open
             ? await freeNumbers.blocks(
@@ -64,39 +64,43 @@ struct BlockRequestController: Controller {
     private func create(
         _ call: APIRequest,
         _ body: Model<API.BlockRequestDraft>
-    ) async throws(Problem) -> Reply<API.BlockRequest> {
+    ) async throws -> Reply<API.BlockRequest> {
         let areaCode = body.areaCode
         guard areaCode.isDialable else {
-            throw .field("areaCode", "must be an area code, such as 212 or 44-20", value: body.areaCode.description)
+            throw Problem.field(
+                "areaCode",
+                "must be an area code, such as 212 or 44-20",
+                value: body.areaCode.description
+            )
         }
         if await records.plan(code: areaCode.countryCode) != nil { _ = try registry.countries.policy.planned(areaCode) }
         var draft = BlockRequestDraft(areaCode: areaCode, purpose: body.purpose)
         draft.place = body.place == "" ? nil : body.place
         draft.isWholeCode = body.wholeCode
-        return try Reply(await blockRequests.ask(draft, for: body.ocn, try call.command()), to: call, model)
+        return Reply(try await blockRequests.ask(draft, for: body.ocn, try call.command()), model)
     }
 
     private func grant(
         _ call: APIRequest,
         _ body: Model<API.BlockRequestGrant>
-    ) async throws(Problem) -> Reply<API.BlockRequest> {
+    ) async throws -> Reply<API.BlockRequest> {
         let center = try body.rateCenter.parsed("rateCentre", "must be a rate center, such as SEATTLE, WA") {
             RateCenter($0)
         }
-        let answer = await blockRequests.grant(try Self.id(call), body.block, rateCenter: center, try call.command())
-        return try Reply(answer, to: call) { model($0) }
+        let entry = try await blockRequests.grant(try Self.id(call), body.block, rateCenter: center, try call.command())
+        return Reply(entry, model)
     }
 
     private func refuse(
         _ call: APIRequest,
         _ body: Model<API.BlockRequestRefusal>
-    ) async throws(Problem) -> Reply<API.BlockRequest> {
-        let answer = await blockRequests.refuse(try Self.id(call), reason: body.reason, try call.command())
-        return try Reply(answer, to: call, model)
+    ) async throws -> Reply<API.BlockRequest> {
+        let entry = try await blockRequests.refuse(try Self.id(call), reason: body.reason, try call.command())
+        return Reply(entry, model)
     }
 
-    private func withdraw(_ call: APIRequest) async throws(Problem) -> Reply<API.BlockRequest> {
-        try Reply(await blockRequests.withdraw(try Self.id(call), try call.command()), to: call, model)
+    private func withdraw(_ call: APIRequest) async throws -> Reply<API.BlockRequest> {
+        Reply(try await blockRequests.withdraw(try Self.id(call), try call.command()), model)
     }
 
     private static func id(_ call: APIRequest) throws(Problem) -> BlockRequestID {

@@ -12,19 +12,16 @@ struct BlockController: Controller {
         let api = API.v1.blocks
         return [
             Route(api.list, list),
-            Route(api.grant) { (call, body) throws(Problem) in try await change(call, .grant(body.ocn), of: body.block)
-            },
+            Route(api.grant) { call, body in try await change(call, .grant(body.ocn), of: body.block) },
             Route(api.show, show), Route(api.update, update),
-            Route(api.transfer) { (call, body) throws(Problem) in try await change(call, .transfer(body.ocn)) },
-            Route(api.donate) { (call) throws(Problem) in try await change(call, .donate) },
-            Route(api.reclaim) { (call) throws(Problem) in try await change(call, .reclaim) },
+            Route(api.transfer) { call, body in try await change(call, .transfer(body.ocn)) },
+            Route(api.donate) { call in try await change(call, .donate) },
+            Route(api.reclaim) { call in try await change(call, .reclaim) },
             Route(api.history, history),
         ]
     }
 
-    private func list(_ call: APIRequest, _ query: Model<API.BlockQuery>) async throws(Problem) -> Reply<
-        API.Page<API.Block>
-    > {
+    private func list(_ call: APIRequest, _ query: Model<API.BlockQuery>) async throws -> Reply<API.Page<API.Block>> {
         var wanted = BlockQuery(limit: query.limit)
         wanted.ocn = query.ocn
         wanted.areaCode = try registry.countries.policy.planned(query.areaCode)
@@ -37,33 +34,30 @@ struct BlockController: Controller {
         }
     }
 
-    private func show(_ call: APIRequest) throws(Problem) -> Reply<API.Block> {
+    private func show(_ call: APIRequest) throws -> Reply<API.Block> {
         guard let entry = blocks.show(try call.parameter("block", as: .blockInput)) else {
             throw Problem(.noSuchResource, "The registry has no record of this block.")
         }
         return Reply(model(entry), version: entry.version)
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let block = try call.parameter("block", as: .blockInput)
-        let answer = await blocks.history(of: block, query.window, caller: try call.identifiedCaller())
-        return try Reply(answer, query) { $0.block = block.description }
+        let history = try await blocks.history(of: block, query.window, caller: try call.identifiedCaller())
+        return Reply(history, query) { $0.block = block.description }
     }
 
-    private func update(_ call: APIRequest, _ body: Model<API.BlockChange>) async throws(Problem) -> Reply<API.Block> {
+    private func update(_ call: APIRequest, _ body: Model<API.BlockChange>) async throws -> Reply<API.Block> {
         let block = try call.parameter("block", as: .blockInput)
         switch (body.ocn, body[json: \.lrn]) {
         case (let holder?, nil): return try await change(call, .correct(holder.value), of: block, mustExist: true)
         case (nil, .some):
             let lrn = try call.configuration.reading(in: registry.countries.policy.plan(of: block.numbers.lowerBound))
                 .lrn(body[text: \.lrn])
-            return try Reply(await blocks.setRouting(of: block, to: lrn, try call.command()), to: call, model)
-        case (.some, .some): throw .field("routingNumber", "cannot be changed in the same request as ocn")
+            return Reply(try await blocks.setRouting(of: block, to: lrn, try call.command()), model)
+        case (.some, .some): throw Problem.field("routingNumber", "cannot be changed in the same request as ocn")
         case (nil, nil):
-            throw .field(
+            throw Problem.field(
                 "ocn",
                 "is required unless routingNumber is given; use the new holder's OCN, or null for the open pool"
             )
@@ -71,7 +65,7 @@ struct BlockController: Controller {
     }
 
     /// Changes the holder of the block in the path.
-    private func change(_ call: APIRequest, _ change: BlockChange) async throws(Problem) -> Reply<API.Block> {
+    private func change(_ call: APIRequest, _ change: BlockChange) async throws -> Reply<API.Block> {
         try await self.change(call, change, of: try call.parameter("block", as: .blockInput))
     }
 
@@ -80,13 +74,12 @@ struct BlockController: Controller {
         _ change: BlockChange,
         of block: BlockPrefix,
         mustExist: Bool = false
-    ) async throws(Problem) -> Reply<API.Block> {
-        let answer = await blocks.change(block, change, mustExist: mustExist, try call.command())
-        let grant = try answer.get(call.requestID)
+    ) async throws -> Reply<API.Block> {
+        let grant = try await blocks.change(block, change, mustExist: mustExist, try call.command())
         var changed = model(grant.block)
         changed.contaminated = grant.contaminated
         changed.isContaminatedTruncated = grant.isTruncated
-        return Reply(changed, version: grant.block.version, isReplay: answer.isReplay)
+        return Reply(changed, version: grant.block.version, isReplay: grant.isReplay)
     }
 
     private func model(_ entry: Versioned<BlockRecord>) -> Model<API.Block> { Model(entry, voters: records.voters) }

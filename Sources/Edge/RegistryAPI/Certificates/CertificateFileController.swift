@@ -31,17 +31,17 @@ struct CertificateFileController: Controller {
         _ endpoint: Endpoint<Void, API.NoQuery, API.Unparsed>,
         _ body: @escaping @Sendable ([UInt8]) -> ByteBuffer
     ) -> Route {
-        Route(endpoint) { (call) throws(Problem) in
+        Route(endpoint) { call in
             Reply(raw: try await list(call, type: endpoint.details.media[0].type, body))
         }
     }
 
-    private func show(_ call: APIRequest) throws(Problem) -> Reply<API.Unparsed> {
+    private func show(_ call: APIRequest) throws -> Reply<API.Unparsed> {
         let name = try call.parameter("certificate")
         // A published address has the country code but no plus sign, whatever the home country is.
         let published = TelephoneNumber(digits: try call.parameter("number"))
         let typed = published == nil ? try call.number() : try? call.number()
-        guard callRoutes.isReady else { throw .notServing(callRoutes) }
+        guard callRoutes.isReady else { throw Problem.notServing(callRoutes) }
         let find = { certificates.file(String(name.dropLast(Self.ending.count)), of: $0) }
         guard name.hasSuffix(Self.ending), let file = published.flatMap(find) ?? typed.flatMap(find)
         else { throw Problem(.noSuchResource, "The number does not have this certificate, or no longer has it.") }

@@ -15,9 +15,7 @@ struct ChangeController: Controller {
     var feed: ClusterFeed { ClusterFeed(registry, configuration) }
     var routes: [Route] { [Route(API.v1.changes.list, list)] }
 
-    private func list(_ call: APIRequest, _ query: Model<API.ChangeQuery>) async throws(Problem) -> Reply<
-        API.ChangePage
-    > {
+    private func list(_ call: APIRequest, _ query: Model<API.ChangeQuery>) async throws -> Reply<API.ChangePage> {
         let caller = try call.identifiedCaller()
         let kinds = Set(
             RegistryChange.Kind.allCases.filter { query.kind == nil || $0.rawValue == query.kind?.rawValue }
@@ -25,7 +23,7 @@ struct ChangeController: Controller {
         let wantsStream = call.request.headers[.accept]?.contains("text/event-stream") ?? false
         guard wantsStream else {
             let start = try Self.start(query.after)
-            let page = try await feed.list(from: start, kinds: kinds, limit: query.limit, caller: caller).get()
+            let page = try await feed.list(from: start, kinds: kinds, limit: query.limit, caller: caller)
             return .written { feed.write(page, to: &$0, caller: caller) }
         }
         let start = try Self.start(call.request.headers[.lastEventID] ?? query.after)
@@ -35,7 +33,7 @@ struct ChangeController: Controller {
             kinds: kinds,
             limit: configuration.streams.pageSize,
             caller: caller
-        ).get()
+        )
         let stream = ChangeStream(
             feed: feed,
             settings: configuration.streams,

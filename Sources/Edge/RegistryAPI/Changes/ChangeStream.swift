@@ -44,13 +44,13 @@ struct ChangeStream: Sendable {
             }
             guard ContinuousClock.now < end, !Task.isShuttingDownGracefully else { return }
             if !page.hasMore { try await Task.sleep(for: settings.pause) }
-            let answer = await feed.list(
+            let next = try? await feed.list(
                 from: .cursor(page.next),
                 kinds: kinds,
                 limit: settings.pageSize,
                 caller: caller
             )
-            guard case .done(let next, _) = answer else { return }
+            guard let next else { return }
             page = next
         }
     }

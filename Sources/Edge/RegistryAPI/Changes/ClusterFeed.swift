@@ -25,8 +25,8 @@ struct ClusterFeed: Sendable {
         kinds: Set<RegistryChange.Kind> = Set(RegistryChange.Kind.allCases),
         limit: Int,
         caller: Caller
-    ) async -> Answer<ChangePage> {
-        await changes.list(from: start, kinds: kinds, limit: limit, cluster: cluster, caller: caller)
+    ) async throws(RequestFailure) -> ChangePage {
+        try await changes.list(from: start, kinds: kinds, limit: limit, cluster: cluster, caller: caller)
     }
 
     /// Writes a page of changes. `next` is never null, because the feed can always be resumed.

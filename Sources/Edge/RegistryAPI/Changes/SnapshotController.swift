@@ -22,14 +22,12 @@ struct SnapshotController: Controller {
     /// The number of records per chunk. Each chunk is compressed separately.
     private static let pieceSize = 500
 
-    private func latest(_ call: APIRequest, _ query: Model<API.SnapshotQuery>) async throws(Problem) -> Reply<
-        API.Unparsed
-    > {
+    private func latest(_ call: APIRequest, _ query: Model<API.SnapshotQuery>) async throws -> Reply<API.Unparsed> {
         let caller = try call.identifiedCaller()
         let format = query.format
-        guard callRoutes.isReady else { throw .notServing(callRoutes) }
+        guard callRoutes.isReady else { throw Problem.notServing(callRoutes) }
         // Get the cursor before reading any record, so that concurrent changes are repeated rather than missed.
-        let start = try await feed.list(from: .latest, limit: 1, caller: caller).get()
+        let start = try await feed.list(from: .latest, limit: 1, caller: caller)
         let body = Hummingbird.ResponseBody { output in
             if let heading = format.heading(start, of: feed.cluster) { try await output.write(Self.packed(heading)) }
             var lineCount = 0
@@ -68,12 +66,10 @@ struct SnapshotController: Controller {
         _ format: API.SnapshotQuery.Format,
         _ caller: Caller
     ) async throws -> ChangePage {
-        let answer = await feed.list(from: place, kinds: format.kinds, limit: Self.pieceSize, caller: caller)
-        guard case .done(let page, _) = answer else { throw SnapshotEnded() }
-        return page
+        try await feed.list(from: place, kinds: format.kinds, limit: Self.pieceSize, caller: caller)
     }
 
-    /// The error thrown when the node cannot continue reading a snapshot, for example because it is shutting down.
+    /// The error thrown when this node's disk doesn't reach a snapshot's cursor in time.
     private struct SnapshotEnded: Error {}
 
     /// Returns one page of the file. `lineCount` counts the lines of an NPAC file, which uses it for their IDs.

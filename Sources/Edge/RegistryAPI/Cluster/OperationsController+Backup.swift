@@ -10,16 +10,15 @@ import Replication
 /// The API does not serve the file. A backup contains the hashes of all secrets, so reading one requires access to the
 /// machine.
 extension OperationsController {
-    func startBackup(_ call: APIRequest) throws(Problem) -> Reply<API.Backup> {
-        try reply(cluster.startBackup(caller: try call.identifiedCaller()))
+    func startBackup(_ call: APIRequest) throws -> Reply<API.Backup> {
+        reply(try cluster.startBackup(caller: try call.identifiedCaller()))
     }
 
-    func backup(_ call: APIRequest) throws(Problem) -> Reply<API.Backup> {
-        try reply(cluster.backupReport(caller: try call.identifiedCaller()))
+    func backup(_ call: APIRequest) throws -> Reply<API.Backup> {
+        reply(try cluster.backupReport(caller: try call.identifiedCaller()))
     }
 
-    private func reply(_ result: Result<BackupReport?, Refusal>) throws(Problem) -> Reply<API.Backup> {
-        let report = try result.mapError { Problem(refused: $0) }.get()
+    private func reply(_ report: BackupReport?) -> Reply<API.Backup> {
         let status = records.status
         return Reply {
             $0.job.node = Int(status.node.rawValue)

@@ -6,9 +6,9 @@ import Replication
 
 /// `/v1/cluster/forks`: lists forked records, and picks their values.
 extension OperationsController {
-    func forks(_ call: APIRequest, _ query: Model<API.PageQuery>) throws(Problem) -> Reply<API.Page<API.Fork>> {
+    func forks(_ call: APIRequest, _ query: Model<API.PageQuery>) throws -> Reply<API.Page<API.Fork>> {
         let caller = try call.identifiedCaller()
-        return Reply(sorted: try registry.forks.keys(caller: caller).get(), by: \.cursor, query, asOf: records.now) {
+        return Reply(sorted: try registry.forks.keys(caller: caller), by: \.cursor, query, asOf: records.now) {
             let fork = registry.forks.fork($0.key, caller: caller)
             return Model {
                 $0.record = fork.record
@@ -17,15 +17,11 @@ extension OperationsController {
         }
     }
 
-    func resolveFork(
-        _ call: APIRequest,
-        _ body: Model<API.ForkChoice>
-    ) async throws(Problem) -> Reply<API.ForkResolution> {
-        let answer = await registry.forks.resolve(keeping: body.keep.lowercased(), try call.command())
-        if case .rejected(.notFound) = answer {
-            throw Problem(.noSuchResource, "No forked record has a value with this ID. List the forks again.")
+    func resolveFork(_ call: APIRequest, _ body: Model<API.ForkChoice>) async throws -> Reply<API.ForkResolution> {
+        let missing = Problem(.noSuchResource, "No forked record has a value with this ID. List the forks again.")
+        let version = try await rewording(.rejected(.notFound), as: missing) {
+            try await registry.forks.resolve(keeping: body.keep.lowercased(), try call.command())
         }
-        let version = try answer.get(call.requestID)
         return Reply { $0.version = version }
     }
 

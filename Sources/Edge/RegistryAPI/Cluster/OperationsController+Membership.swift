@@ -11,7 +11,7 @@ extension OperationsController {
     func changeMembership(
         _ call: APIRequest,
         _ body: Model<API.MembershipChange>
-    ) async throws(Problem) -> Reply<API.Membership> {
+    ) async throws -> Reply<API.Membership> {
         let request = RegistryRequest(
             id: call.requestID ?? records.identifiers.requestID(),
             caller: try call.identifiedCaller()

@@ -7,11 +7,13 @@ import RegistryHTTP
 
 /// `POST /v1/cluster/recovery`: creates a system administrator API key for the holder of the cluster's CA key.
 extension OperationsController {
-    func recoverAccess(_ call: APIRequest, _ body: Model<API.Recovery>) async throws(Problem) -> Reply<API.APIKey> {
+    func recoverAccess(_ call: APIRequest, _ body: Model<API.Recovery>) async throws -> Reply<API.APIKey> {
         guard let key = BootstrapKey(body.key),
             let request = AccessRecovery(cluster: body.cluster, key: key, time: body.signedAt)
-        else { throw .field("key", "must have the form id:salt:hash, with an ID that starts with recovery") }
-        guard let signature = Data(base64Encoded: body.signature) else { throw .field("signature", "must be base64") }
+        else { throw Problem.field("key", "must have the form id:salt:hash, with an ID that starts with recovery") }
+        guard let signature = Data(base64Encoded: body.signature) else {
+            throw Problem.field("signature", "must be base64")
+        }
         let answer: Answer<NewAPIKey>
         do throws(AccessRecovery.Failure) {
             answer = try await apiKeys.recover(request, in: configuration.cluster) {
@@ -20,7 +22,7 @@ extension OperationsController {
         } catch {
             throw Problem(.forbidden, Self.explanation(error))
         }
-        let made = try answer.get()
+        let made = try await withoutRequestID { try answer.get() }
         return Reply(Model(made), status: made.proposal == nil ? nil : .accepted)
     }
 

@@ -10,16 +10,15 @@ extension OperationsController {
     /// The maximum number of findings listed in a response. The totals also count the findings that are not listed.
     private static let namedFindings = 100
 
-    func startVerification(_ call: APIRequest) throws(Problem) -> Reply<API.Verification> {
-        try reply(cluster.startAudit(caller: try call.identifiedCaller()))
+    func startVerification(_ call: APIRequest) throws -> Reply<API.Verification> {
+        reply(try cluster.startAudit(caller: try call.identifiedCaller()))
     }
 
-    func verification(_ call: APIRequest) throws(Problem) -> Reply<API.Verification> {
-        try reply(cluster.auditReport(caller: try call.identifiedCaller()))
+    func verification(_ call: APIRequest) throws -> Reply<API.Verification> {
+        reply(try cluster.auditReport(caller: try call.identifiedCaller()))
     }
 
-    private func reply(_ result: Result<AuditReport?, Refusal>) throws(Problem) -> Reply<API.Verification> {
-        let report = try result.mapError { Problem(refused: $0) }.get()
+    private func reply(_ report: AuditReport?) -> Reply<API.Verification> {
         let (status, findings) = (records.status, report?.findings ?? [])
         return Reply {
             $0.job.node = Int(status.node.rawValue)

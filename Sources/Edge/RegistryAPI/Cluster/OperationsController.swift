@@ -25,7 +25,7 @@ struct OperationsController: Controller {
         ]
     }
 
-    private func ready(_ call: APIRequest, _ query: Model<API.ReadinessQuery>) throws(Problem) -> Reply<API.Unparsed> {
+    private func ready(_ call: APIRequest, _ query: Model<API.ReadinessQuery>) throws -> Reply<API.Unparsed> {
         let readiness = records.readiness
         let isBehind = query.work == .current && readiness.changes && !readiness.isCurrent
         guard query.work == .reads ? readiness.reads : readiness.changes, !isBehind else {
@@ -57,7 +57,7 @@ struct OperationsController: Controller {
         return Reply(raw: .text(text, type: "text/plain; version=0.0.4; charset=utf-8"))
     }
 
-    private func status(_ call: APIRequest) async throws(Problem) -> Reply<API.Cluster> {
+    private func status(_ call: APIRequest) async throws -> Reply<API.Cluster> {
         let caller = try call.identifiedCaller()
         if let denial = cluster.denial(to: caller) { throw Problem(refused: denial) }
         let features = await registry.nodes.featuresInUse()

@@ -22,56 +22,50 @@ struct CompanyController: Controller {
         ]
     }
 
-    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) throws(Problem) -> Reply<API.Page<API.Company>>
-    {
-        let all = try companies.list(for: try call.identifiedCaller()).get()
+    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) throws -> Reply<API.Page<API.Company>> {
+        let all = try companies.list(for: try call.identifiedCaller())
         return Reply(sorted: all, by: \.company.name, query, asOf: records.now, item: Self.model)
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.CompanyDraft>) async throws(Problem) -> Reply<API.Company>
-    {
+    private func create(_ call: APIRequest, _ body: Model<API.CompanyDraft>) async throws -> Reply<API.Company> {
         guard let name = MemberCompany.name(body.name) else {
-            throw .field("name", MemberCompany.nameRule, value: body.name)
+            throw Problem.field("name", MemberCompany.nameRule, value: body.name)
         }
         let company = MemberCompany(name: name, carriers: body.carriers ?? [])
-        return Reply(Self.model(try await companies.found(company, try call.command()).get(call.requestID)))
+        return Reply(Self.model(try await companies.found(company, try call.command())))
     }
 
-    private func update(_ call: APIRequest, _ body: Model<API.CompanyChange>) async throws(Problem) -> Reply<
-        API.Company
-    > {
+    private func update(_ call: APIRequest, _ body: Model<API.CompanyChange>) async throws -> Reply<API.Company> {
         let company = MemberCompany(name: try call.parameter("name").lowercased(), carriers: body.carriers)
-        return Reply(Self.model(try await companies.update(company, try call.command()).get(call.requestID)))
+        return Reply(Self.model(try await companies.update(company, try call.command())))
     }
 
-    private func remove(_ call: APIRequest) async throws(Problem) -> Reply<API.Told> {
+    private func remove(_ call: APIRequest) async throws -> Reply<API.Told> {
         let name = try call.parameter("name").lowercased()
-        try await companies.remove(name, try call.command()).get(call.requestID)
+        try await companies.remove(name, try call.command())
         return Reply { $0.detail = "The company \(name) was removed, and its administrators can no longer log in." }
     }
 
-    private func admit(_ call: APIRequest, _ body: Model<API.AdmissionDraft>) async throws(Problem) -> Reply<
-        API.Proposal
-    > {
+    private func admit(_ call: APIRequest, _ body: Model<API.AdmissionDraft>) async throws -> Reply<API.Proposal> {
         let join: JoinRequest
         do throws(FieldError) { join = try JoinRequest(text: body.request) } catch { throw Problem(error) }
-        let answer = await registry.proposals.admit(
+        let entry = try await registry.proposals.admit(
             join,
             fingerprint: body.fingerprint,
             replacing: body.replacing.map { NodeID(UInt16($0)) },
             in: configuration.clusterID,
             try call.command()
         )
-        return Reply(Model(try answer.get(call.requestID), records), isReplay: answer.isReplay)
+        return Reply(Model(entry, records), isReplay: entry.isReplay)
     }
 
-    private func admission(_ call: APIRequest) throws(Problem) -> Reply<API.Admission> {
+    private func admission(_ call: APIRequest) throws -> Reply<API.Admission> {
         let key = try call.parameter("key")
         let membership: Membership
-        do throws(Problem) {
-            membership = try registry.admissions.membership(awaiting: key).get()
+        do throws(RequestFailure) {
+            membership = try registry.admissions.membership(awaiting: key)
         } catch {
-            var problem = error
+            var problem = Problem(error, requestID: nil)
             // The joining company signs the cluster's ID, and has no credential to ask for it elsewhere.
             if records.nodeCompany != nil { problem.members.append(.init("cluster", .string(configuration.cluster))) }
             throw problem

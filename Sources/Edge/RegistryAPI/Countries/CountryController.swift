@@ -23,22 +23,19 @@ struct CountryController: Controller {
         )
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.CountryDraft>) async throws(Problem) -> Reply<API.Country>
-    {
-        try Reply(await registry.countries.put(body.plan, try call.command()), to: call, model)
+    private func create(_ call: APIRequest, _ body: Model<API.CountryDraft>) async throws -> Reply<API.Country> {
+        Reply(try await registry.countries.put(body.plan, try call.command()), model)
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.Country> {
+    private func show(_ call: APIRequest) async throws -> Reply<API.Country> {
         let entry = try await country(call)
         return Reply(model(entry), version: entry.version)
     }
 
-    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws(Problem) -> Reply<
-        API.History
-    > {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let caller = try call.identifiedCaller()
         let plan = try await country(call).record.plan
-        return try Reply(await registry.countries.history(of: plan.code, query.window, caller: caller), query) {
+        return Reply(try await registry.countries.history(of: plan.code, query.window, caller: caller), query) {
             $0.id = plan.country
         }
     }

@@ -14,16 +14,14 @@ struct FieldController: Controller {
         return [Route(api.list, list), Route(api.create, create), Route(api.update, update), Route(api.remove, remove)]
     }
 
-    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws(Problem) -> Reply<
-        API.Page<API.Field>
-    > {
+    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws -> Reply<API.Page<API.Field>> {
         let caller = try call.identifiedCaller()
-        return Reply(sorted: try await fields.list(for: caller).get(), by: \.name, query, asOf: records.now) {
+        return Reply(sorted: try await fields.list(for: caller), by: \.name, query, asOf: records.now) {
             Self.model($0, of: fields.owner(of: $0, for: caller))
         }
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.FieldDraft>) async throws(Problem) -> Reply<API.Field> {
+    private func create(_ call: APIRequest, _ body: Model<API.FieldDraft>) async throws -> Reply<API.Field> {
         let command = try call.command()
         let handling = FieldHandling(body.privacy ?? command.caller.defaultPrivacy, survivesPort: body.survivesPort)
         let field = CustomField(
@@ -33,30 +31,25 @@ struct FieldController: Controller {
             handling: handling,
             help: body.about ?? ""
         )
-        return try reply(await fields.add(field, command), about: field.name, to: call)
+        return try reply(await fields.add(field, command), about: field.name)
     }
 
-    private func update(_ call: APIRequest, _ body: Model<API.FieldUpdate>) async throws(Problem) -> Reply<API.Field> {
+    private func update(_ call: APIRequest, _ body: Model<API.FieldUpdate>) async throws -> Reply<API.Field> {
         let name = try call.parameter("name")
         return try reply(
             await fields.change(.update(name, choices: body.choices, help: body.about), call.command()),
-            about: name,
-            to: call
+            about: name
         )
     }
 
-    private func remove(_ call: APIRequest) async throws(Problem) -> Reply<API.Field> {
+    private func remove(_ call: APIRequest) async throws -> Reply<API.Field> {
         let name = try call.parameter("name")
-        return try reply(await fields.change(.remove(name), call.command()), about: name, to: call)
+        return try reply(await fields.change(.remove(name), call.command()), about: name)
     }
 
-    private func reply(_ answer: Answer<Versioned<FieldCatalog>>, about name: String, to call: APIRequest)
-        throws(Problem) -> Reply<API.Field>
-    {
-        guard let field = try answer.get(call.requestID).record.fields.named(name) else {
-            throw Problem(.noSuchResource)
-        }
-        return try Reply(answer, to: call) { Self.model(field, of: $0.record.ocn) }
+    private func reply(_ entry: Versioned<FieldCatalog>, about name: String) throws -> Reply<API.Field> {
+        guard let field = entry.record.fields.named(name) else { throw Problem(.noSuchResource) }
+        return Reply(entry) { Self.model(field, of: $0.record.ocn) }
     }
 
     private static func model(_ field: CustomField, of ocn: OCN?) -> Model<API.Field> {

@@ -21,42 +21,44 @@ struct CustomerController: Controller {
     private func list(
         _ call: APIRequest,
         _ query: Model<API.CustomerQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.Customer>> {
+    ) async throws -> Reply<API.Page<API.Customer>> {
         let caller = try call.identifiedCaller()
-        let page = await customers.list(containing: query.text, after: query.cursor, limit: query.limit, caller: caller)
-        return Reply(try page.get(), cursor: \.description, item: model)
+        let page = try await customers.list(
+            containing: query.text,
+            after: query.cursor,
+            limit: query.limit,
+            caller: caller
+        )
+        return Reply(page, cursor: \.description, item: model)
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Customer {
+    private func show(_ call: APIRequest) async throws -> Customer {
         let id = try await call.customer(among: customers)
-        let entry = try await customers.show(id, caller: try call.identifiedCaller()).get()
+        let entry = try await customers.show(id, caller: try call.identifiedCaller())
         return Reply(model(entry), version: entry.version)
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let id = try await call.customer(among: customers)
-        let answer = await customers.history(of: id, query.window, caller: try call.identifiedCaller())
-        return try Reply(answer, query) { $0.id = id.description }
+        let history = try await customers.history(of: id, query.window, caller: try call.identifiedCaller())
+        return Reply(history, query) { $0.id = id.description }
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.CustomerDraft>) async throws(Problem) -> Customer {
+    private func create(_ call: APIRequest, _ body: Model<API.CustomerDraft>) async throws -> Customer {
         let command = try call.command()
-        return try Reply(await customers.add(try draft(body.name, body.details), command), to: call, model)
+        return Reply(try await customers.add(try draft(body.name, body.details), command), model)
     }
 
-    private func update(_ call: APIRequest, _ body: Model<API.CustomerChange>) async throws(Problem) -> Customer {
+    private func update(_ call: APIRequest, _ body: Model<API.CustomerChange>) async throws -> Customer {
         let (command, id) = (try call.command(), try await call.customer(among: customers))
-        return try Reply(await customers.change(id, try draft(body.name, body.details), command), to: call, model)
+        return Reply(try await customers.change(id, try draft(body.name, body.details), command), model)
     }
 
-    private func remove(_ call: APIRequest) async throws(Problem) -> Customer {
+    private func remove(_ call: APIRequest) async throws -> Customer {
         let (command, id) = (try call.command(), try await call.customer(among: customers))
-        let answer = await customers.remove(id, command)
-        let warning = await customers.warning(aboutRemoving: try answer.get(command.id).record.id)
-        return try Reply(answer, to: call) { entry in
+        let removed = try await customers.remove(id, command)
+        let warning = await customers.warning(aboutRemoving: removed.record.id)
+        return Reply(removed) { entry in
             var customer = model(entry)
             customer.warnings = warning.map { [Model(code: "port-needs-customer", $0)] }
             return customer

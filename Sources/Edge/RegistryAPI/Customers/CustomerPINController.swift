@@ -13,11 +13,10 @@ struct CustomerPINController: Controller {
     private func create(
         _ call: APIRequest,
         _ body: Model<API.CustomerPINRequest>
-    ) async throws(Problem) -> Reply<API.CustomerPIN> {
+    ) async throws -> Reply<API.CustomerPIN> {
         let (command, id) = (try call.command(), try await call.customer(among: customers))
         let numbers = try configuration.numbers(body.numbers, limit: API.Customer.numbersPerRequest)
-        let answer = await ports.setPIN(ofCustomer: id, numbers, command)
-        let issued = try answer.get(command.id)
+        let issued = try await ports.setPIN(ofCustomer: id, numbers, command)
         let counts = issued.results.counts
         if issued.results.spoilPreview { throw Problem(.noQuorum, "Some of the numbers could not be read. Retry.") }
         let head = Model<API.CustomerPIN> {
@@ -30,7 +29,7 @@ struct CustomerPINController: Controller {
                 $0.unknown = counts.unknown + counts.unavailable
             }
         }
-        return Reply(head, isReplay: answer.isReplay, ending: "without", issued.results.writeFailures)
+        return Reply(head, isReplay: issued.isReplay, ending: "without", issued.results.writeFailures)
     }
 }
 

@@ -16,9 +16,9 @@ struct CustomerProtectionController: Controller {
         return [Route(api.ports, list), Route(api.stopPorts, stop), Route(api.lock, lock), Route(api.unlock, unlock)]
     }
 
-    private func list(_ call: APIRequest) async throws(Problem) -> Reply<API.CustomerPorts> {
+    private func list(_ call: APIRequest) async throws -> Reply<API.CustomerPorts> {
         let id = try await call.customer(among: customers)
-        let overview = try await ports.overview(of: id, caller: try call.identifiedCaller()).get()
+        let overview = try await ports.overview(of: id, caller: try call.identifiedCaller())
         return Reply {
             $0.items = overview.ports.map { port in
                 Model {
@@ -38,26 +38,25 @@ struct CustomerProtectionController: Controller {
         }
     }
 
-    private func stop(_ call: APIRequest, _ body: Model<API.CustomerPortStop>) async throws(Problem) -> Report {
+    private func stop(_ call: APIRequest, _ body: Model<API.CustomerPortStop>) async throws -> Report {
         let (command, id) = (try call.command(), try await call.customer(among: customers))
-        let answer = await ports.stopPorts(of: id, portID: body.port, command)
-        if case .rejected(.notFound) = answer {
-            throw Problem(.noSuchResource, "No pending port of your numbers has this ID. The port may have ended.")
+        let missing = Problem(.noSuchResource, "No pending port of your numbers has this ID. The port may have ended.")
+        let results = try await rewording(.rejected(.notFound), as: missing) {
+            try await ports.stopPorts(of: id, portID: body.port, command)
         }
-        return try report(answer, command)
+        return try report(results, command)
     }
 
-    private func lock(_ call: APIRequest) async throws(Problem) -> Report { try await setLocks(call, to: true) }
+    private func lock(_ call: APIRequest) async throws -> Report { try await setLocks(call, to: true) }
 
-    private func unlock(_ call: APIRequest) async throws(Problem) -> Report { try await setLocks(call, to: false) }
+    private func unlock(_ call: APIRequest) async throws -> Report { try await setLocks(call, to: false) }
 
-    private func setLocks(_ call: APIRequest, to isLocked: Bool) async throws(Problem) -> Report {
+    private func setLocks(_ call: APIRequest, to isLocked: Bool) async throws -> Report {
         let (command, id) = (try call.command(), try await call.customer(among: customers))
         return try report(await ports.setLocks(of: id, isLocked: isLocked, command), command)
     }
 
-    private func report(_ answer: Answer<[OrderReport.Result]>, _ command: RegistryRequest) throws(Problem) -> Report {
-        let results = try answer.get(command.id)
+    private func report(_ results: [OrderReport.Result], _ command: RegistryRequest) throws -> Report {
         let counts = results.counts
         // If no number could be attempted, fail the whole request, so that clients retry on another node.
         guard results.isEmpty || counts.unavailable < results.count else { throw Problem(untried: .noQuorum) }

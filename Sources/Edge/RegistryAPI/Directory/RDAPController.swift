@@ -16,13 +16,13 @@ struct RDAPController: Controller {
     var routes: [Route] {
         let api = API.v1.rdap
         return [
-            Route(api.number) { (call) throws(Problem) in try show(try call.parameter("number"), call) },
+            Route(api.number) { call in try show(try call.parameter("number"), call) },
             Route(api.domain, showDomain),
             Route(api.help) { (_: APIRequest) in Self.reply { $0.notices = [Self.help] } },
         ]
     }
 
-    private func showDomain(_ call: APIRequest) throws(Problem) -> Reply<API.DirectoryObject> {
+    private func showDomain(_ call: APIRequest) throws -> Reply<API.DirectoryObject> {
         let name = try call.parameter("name")
         guard !DirectoryQuestion.isOtherDomain(name) else {
             throw Problem(.noSuchResource, "This server knows only the domains of phone numbers, below e164.arpa.")
@@ -30,14 +30,15 @@ struct RDAPController: Controller {
         return try show(name, call)
     }
 
-    private func show(_ text: String, _ call: APIRequest) throws(Problem) -> Reply<API.DirectoryObject> {
+    private func show(_ text: String, _ call: APIRequest) throws -> Reply<API.DirectoryObject> {
         let number = try DirectoryQuestion.number(text, configuration)
-        guard directory.isReady else { throw .notServing(callRoutes) }
-        switch directory.entry(of: number, from: call.origin.address) {
-        case .done(let entry, _): return Self.reply { Self.describe(entry, in: &$0) }
-        case .rejected(let refusal): throw Problem(refused: refusal)
-        case .unknown, .unavailable, .unreadable:
-            throw .notServing(callRoutes)
+        guard directory.isReady else { throw Problem.notServing(callRoutes) }
+        do throws(RequestFailure) {
+            let entry = try directory.entry(of: number, from: call.origin.address)
+            return Self.reply { Self.describe(entry, in: &$0) }
+        } catch {
+            guard error.refusal == nil else { throw error }
+            throw Problem.notServing(callRoutes)
         }
     }
 

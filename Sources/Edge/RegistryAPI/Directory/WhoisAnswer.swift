@@ -29,8 +29,8 @@ package struct WhoisAnswer: Sendable {
         } catch {
             return ["% \(error.detail)", "% Enter a phone number, such as +12125550123."]
         }
-        switch directory.entry(of: number, from: address) {
-        case .done(let entry, _):
+        do throws(RequestFailure) {
+            let entry = try directory.entry(of: number, from: address)
             let values = [
                 ("number", entry.number.description), ("carrier", entry.ocn.description),
                 ("company", entry.company ?? ""),
@@ -38,9 +38,12 @@ package struct WhoisAnswer: Sendable {
                 ("changed", entry.changedAt.description),
             ]
             return values.map { name, value in (name + ":").padded(to: 12) + value }
-        case .rejected(.rateLimited(let until)): return ["% Too many queries. Try again at \(until)."]
-        case .rejected: return ["% \(number) is not assigned."]
-        case .unknown, .unavailable, .unreadable: return notReady
+        } catch {
+            switch error {
+            case .rejected(.rateLimited(let until)): return ["% Too many queries. Try again at \(until)."]
+            case .rejected: return ["% \(number) is not assigned."]
+            case .unknown, .unavailable, .unreadable, .tooLarge: return notReady
+            }
         }
     }
 }

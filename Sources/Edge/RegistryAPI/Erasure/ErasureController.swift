@@ -20,12 +20,12 @@ struct ErasureController: Controller {
 
     private func route(
         _ endpoint: ErasureEndpoints.Erase,
-        _ erase: @escaping @Sendable (APIRequest, RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
+        _ erase: @escaping @Sendable (APIRequest, RegistryRequest) async throws -> ErasureReport
     ) -> Route {
-        Route(endpoint) { (call, _) throws(Problem) in
+        Route(endpoint) { call, _ in
             var command = try call.command()
             command.overridesHold = call.request.headers[.known("Override-Hold")] == "true"
-            let report = try await erase(call, command).get(call.requestID)
+            let report = try await erase(call, command)
             return Reply {
                 $0.erased = ErasureRule.Subject.allCases.filter(report.subjects.contains)
                 $0.versions = report.versions
@@ -39,33 +39,29 @@ struct ErasureController: Controller {
         }
     }
 
-    private func holds(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws(Problem) -> Reply<
+    private func holds(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws -> Reply<
         API.Page<API.LegalHold>
     > {
-        let (held, now) = (try await erasures.holds.list(caller: try call.identifiedCaller()).get(), records.now)
+        let (held, now) = (try await erasures.holds.list(caller: try call.identifiedCaller()), records.now)
         return Reply(sorted: held, by: \.number.digits, query, asOf: now) { record in
             Model { ($0.number, $0.state, $0.ocn) = (record.number, record.effectiveState(at: now), record.ocn) }
         }
     }
 
-    private func number(_ call: APIRequest, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport> {
-        await erasures.erase(try call.number(), command)
+    private func number(_ call: APIRequest, _ command: RegistryRequest) async throws -> ErasureReport {
+        try await erasures.erase(try call.number(), command)
     }
 
-    private func customer(_ call: APIRequest, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
-    {
-        await erasures.erase(CustomerName(try call.parameter("id")), command)
+    private func customer(_ call: APIRequest, _ command: RegistryRequest) async throws -> ErasureReport {
+        try await erasures.erase(CustomerName(try call.parameter("id")), command)
     }
 
-    private func portOrder(_ call: APIRequest, _ command: RegistryRequest) async throws(Problem) -> Answer<
-        ErasureReport
-    > {
+    private func portOrder(_ call: APIRequest, _ command: RegistryRequest) async throws -> ErasureReport {
         guard let id = Identifier(uuid: try call.parameter("id")) else { throw Problem(.noSuchResource) }
-        return await erasures.erase(portOrder: id, command)
+        return try await erasures.erase(portOrder: id, command)
     }
 
-    private func account(_ call: APIRequest, _ command: RegistryRequest) async throws(Problem) -> Answer<ErasureReport>
-    {
-        await erasures.erase(account: try call.mail(), command)
+    private func account(_ call: APIRequest, _ command: RegistryRequest) async throws -> ErasureReport {
+        try await erasures.erase(account: try call.mail(), command)
     }
 }

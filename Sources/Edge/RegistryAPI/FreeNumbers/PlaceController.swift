@@ -9,11 +9,11 @@ struct PlaceController: Controller {
 
     var routes: [Route] { [Route(API.v1.search.places, find)] }
 
-    private func find(_ call: APIRequest, _ query: Model<API.PlaceQuery>) throws(Problem) -> Reply<API.PlaceList> {
+    private func find(_ call: APIRequest, _ query: Model<API.PlaceQuery>) throws -> Reply<API.PlaceList> {
         let (zip, name, limit) = (query.zip, query.name, query.limit)
         let near = try query.near.parsed("near", SearchPlace.nearRule, GeographicPosition.parse)
         guard [zip != nil, near != nil, name != nil].count(where: { $0 }) == 1 else {
-            throw .field("zip", "or near or q is required, and only one of them is allowed")
+            throw Problem.field("zip", "or near or q is required, and only one of them is allowed")
         }
         if let zip {
             guard let place = places.place(postalCode: zip) else {

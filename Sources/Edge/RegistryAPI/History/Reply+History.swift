@@ -11,11 +11,10 @@ extension Model<API.HistoryQuery> {
 extension Reply<API.History> {
     /// Returns a page of a record's versions. `identify` sets the member that identifies the record.
     init(
-        _ answer: Answer<RecordHistory<TableChange>>,
+        _ history: RecordHistory<TableChange>,
         _ query: Model<API.HistoryQuery>,
         identify: (inout Model<API.History>) -> Void
-    ) throws(Problem) {
-        let history = try answer.get()
+    ) {
         self.init {
             identify(&$0)
             $0.items = history.entries.map(Self.model)

@@ -18,44 +18,42 @@ struct HookController: Controller {
 
     // MARK: - Hooks
 
-    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws(Problem) -> Reply<
-        API.Page<API.Hook>
-    > {
-        let all = try hooks.list(visibleTo: try call.identifiedCaller()).get()
+    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws -> Reply<API.Page<API.Hook>> {
+        let all = try hooks.list(visibleTo: try call.identifiedCaller())
         return Reply(sorted: all, by: \.record.id, query, asOf: records.now, item: model)
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.Hook> {
-        let entry = try hooks.show(try call.parameter("id"), visibleTo: try call.identifiedCaller()).get()
+    private func show(_ call: APIRequest) async throws -> Reply<API.Hook> {
+        let entry = try hooks.show(try call.parameter("id"), visibleTo: try call.identifiedCaller())
         return Reply(model(entry), version: entry.version)
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.HookDraft>) async throws(Problem) -> Reply<API.Hook> {
+    private func create(_ call: APIRequest, _ body: Model<API.HookDraft>) async throws -> Reply<API.Hook> {
         let command = try call.command()
         let draft = HookDraft(
             address: try Self.address(body.url),
             kinds: body.kinds ?? NumberEvent.Kind.allCases,
             ocn: body.ocn ?? command.caller.ocn
         )
-        return try reply(await hooks.add(draft, command), to: call)
+        return reply(try await hooks.add(draft, command))
     }
 
-    private func update(_ call: APIRequest, _ body: Model<API.HookChange>) async throws(Problem) -> Reply<API.Hook> {
+    private func update(_ call: APIRequest, _ body: Model<API.HookChange>) async throws -> Reply<API.Hook> {
         let command = try call.command()
         var edit = HookEdit()
         edit.address = try body.url.map(Self.address)
         edit.kinds = body.kinds
         edit.state = body.state.map { $0 == .active ? .active : .paused }
-        return try Reply(await hooks.change(try call.parameter("id"), edit, command), to: call, model)
+        return Reply(try await hooks.change(try call.parameter("id"), edit, command), model)
     }
 
-    private func remove(_ call: APIRequest) async throws(Problem) -> Reply<API.Hook> {
-        let answer = await hooks.change(try call.parameter("id"), HookEdit(state: .removed), try call.command())
-        return try Reply(answer, to: call, model)
+    private func remove(_ call: APIRequest) async throws -> Reply<API.Hook> {
+        let entry = try await hooks.change(try call.parameter("id"), HookEdit(state: .removed), try call.command())
+        return Reply(entry, model)
     }
 
-    private func rotateSecret(_ call: APIRequest) async throws(Problem) -> Reply<API.Hook> {
-        try reply(await hooks.renewSecret(of: try call.parameter("id"), try call.command()), to: call)
+    private func rotateSecret(_ call: APIRequest) async throws -> Reply<API.Hook> {
+        reply(try await hooks.renewSecret(of: try call.parameter("id"), try call.command()))
     }
 
     private static func address(_ text: String) throws(Problem) -> WebAddress {
@@ -64,15 +62,14 @@ struct HookController: Controller {
     }
 
     /// Returns a webhook with its new secret.
-    private func reply(_ answer: Answer<NewHook>, to call: APIRequest) throws(Problem) -> Reply<API.Hook> {
-        let made = try answer.get(call.requestID)
+    private func reply(_ made: NewHook) -> Reply<API.Hook> {
         var hook = model(made.hook)
         hook.secret = made.secret?.text
         if made.secret == nil {
             hook.note =
                 "The secret was returned to an earlier attempt of this request. If it was lost, rotate the secret."
         }
-        return Reply(hook, version: made.hook.version, isReplay: answer.isReplay)
+        return Reply(hook, version: made.hook.version, isReplay: made.isReplay)
     }
 
     /// Returns a webhook's fields, except its secrets.
@@ -93,24 +90,25 @@ struct HookController: Controller {
 
     // MARK: - Deliveries
 
-    private func deliveries(_ call: APIRequest, _ query: Model<API.HookDeliveryQuery>) async throws(Problem) -> Reply<
+    private func deliveries(_ call: APIRequest, _ query: Model<API.HookDeliveryQuery>) async throws -> Reply<
         API.HookDeliveries
     > {
         let deliveries = try await hooks.deliveries(of: try call.parameter("id"), for: try call.identifiedCaller())
-            .get()
         return Reply {
             $0.items = deliveries.prefix(query.limit).map(Self.model)
             $0.asOf = records.now
         }
     }
 
-    private func test(_ call: APIRequest) async throws(Problem) -> Reply<API.HookDelivery> {
-        Reply(Self.model(try await hooks.test(try call.parameter("id"), try call.command()).get()))
+    private func test(_ call: APIRequest) async throws -> Reply<API.HookDelivery> {
+        let delivery = try await withoutRequestID { try await hooks.test(try call.parameter("id"), try call.command()) }
+        return Reply(Self.model(delivery))
     }
 
-    private func resend(_ call: APIRequest) async throws(Problem) -> Reply<API.HookDelivery> {
+    private func resend(_ call: APIRequest) async throws -> Reply<API.HookDelivery> {
         let (id, delivery) = (try call.parameter("id"), try call.parameter("delivery"))
-        return Reply(Self.model(try await hooks.resend(delivery, of: id, try call.command()).get()))
+        let resent = try await withoutRequestID { try await hooks.resend(delivery, of: id, try call.command()) }
+        return Reply(Self.model(resent))
     }
 
     private static func model(_ delivery: HookDelivery) -> Model<API.HookDelivery> {

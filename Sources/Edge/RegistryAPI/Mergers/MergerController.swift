@@ -13,38 +13,33 @@ struct MergerController: Controller {
         return [Route(api.start, start), Route(api.list, list), Route(api.show, show), Route(api.stop, stop)]
     }
 
-    private func start(_ call: APIRequest, _ body: Model<API.MergerRequest>) async throws(Problem) -> Reply<API.Merger>
-    {
+    private func start(_ call: APIRequest, _ body: Model<API.MergerRequest>) async throws -> Reply<API.Merger> {
         let scope = MergerScope(source: body.from, target: body.to, blocks: body.blocks ?? [])
-        let answer = await registry.mergers.start(scope, try call.command())
-        let entry = try answer.get(call.requestID)
+        let entry = try await registry.mergers.start(scope, try call.command())
         let status: HTTPResponse.Status = entry.record.state == .planned ? .ok : .accepted
-        return Reply(model(entry, call), status: status, isReplay: answer.isReplay)
+        return Reply(model(entry, call), status: status, isReplay: entry.isReplay)
     }
 
-    private func list(
-        _ call: APIRequest,
-        _ query: Model<API.MergerQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.Merger>> {
-        let answer = await registry.mergers.list(
+    private func list(_ call: APIRequest, _ query: Model<API.MergerQuery>) async throws -> Reply<API.Page<API.Merger>> {
+        let page = try await registry.mergers.list(
             after: query.cursor,
             limit: query.limit,
             caller: try call.identifiedCaller()
         )
-        return Reply(try answer.get(), cursor: \.uuid) { model($0, call) }
+        return Reply(page, cursor: \.uuid) { model($0, call) }
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.Merger> {
+    private func show(_ call: APIRequest) async throws -> Reply<API.Merger> {
         let caller = try call.identifiedCaller()
         return Reply(
-            model(try await registry.mergers.show(try call.identifier(of: "merger"), caller: caller).get(), call)
+            model(try await registry.mergers.show(try call.identifier(of: "merger"), caller: caller), call)
         )
     }
 
-    private func stop(_ call: APIRequest) async throws(Problem) -> Reply<API.Merger> {
+    private func stop(_ call: APIRequest) async throws -> Reply<API.Merger> {
         let command = try call.command()
-        let answer = await registry.mergers.stop(try call.identifier(of: "merger"), command)
-        return Reply(model(try answer.get(call.requestID), call), isReplay: answer.isReplay)
+        let entry = try await registry.mergers.stop(try call.identifier(of: "merger"), command)
+        return Reply(model(entry, call), isReplay: entry.isReplay)
     }
 
     private func model(_ entry: Versioned<MergerRecord>, _ call: APIRequest) -> Model<API.Merger> {

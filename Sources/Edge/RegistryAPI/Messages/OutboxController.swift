@@ -16,39 +16,37 @@ struct OutboxController: Controller {
         return [Route(api.outbox, outbox), Route(api.list, list), Route(api.services, services), Route(api.test, test)]
     }
 
-    private static func found<Value>(_ answer: Answer<Value>) throws(Problem) -> Value {
-        if case .rejected(.notFound) = answer {
-            throw Problem(
-                .noSuchResource,
-                "This node does not send messages, because its node.yaml has no 'messages' section."
-            )
-        }
-        return try answer.get()
+    private static func found<Value>(_ steps: () async throws -> Value) async throws -> Value {
+        let detail = "This node does not send messages, because its node.yaml has no 'messages' section."
+        return try await rewording(.rejected(.notFound), as: Problem(.noSuchResource, detail), steps)
     }
 
-    private func services(_ call: APIRequest) async throws(Problem) -> Reply<API.MessageServices> {
-        let services = try Self.found(await messages.services(for: try call.identifiedCaller()))
+    private func services(_ call: APIRequest) async throws -> Reply<API.MessageServices> {
+        let services = try await Self.found { try await messages.services(for: try call.identifiedCaller()) }
         return Reply {
             $0.items = services.map(Self.model)
             $0.asOf = records.now
         }
     }
 
-    private func test(_ call: APIRequest, _ body: Model<API.ContactDraft>) async throws(Problem) -> Reply<API.Message> {
-        let answer = await messages.test(try body.address(configuration), for: try call.identifiedCaller())
-        return Reply(Self.model(try Self.found(answer)))
+    private func test(_ call: APIRequest, _ body: Model<API.ContactDraft>) async throws -> Reply<API.Message> {
+        let (address, caller) = (try body.address(configuration), try call.identifiedCaller())
+        let message = try await withoutRequestID {
+            try await Self.found { try await messages.test(address, for: caller) }
+        }
+        return Reply(Self.model(message))
     }
 
-    private func list(_ call: APIRequest, _ query: Limit) async throws(Problem) -> Reply<API.MessageList> {
-        let states = try Self.found(await messages.list(for: try call.identifiedCaller()))
+    private func list(_ call: APIRequest, _ query: Limit) async throws -> Reply<API.MessageList> {
+        let states = try await Self.found { try await messages.list(for: try call.identifiedCaller()) }
         return Reply {
             $0.items = states.prefix(query.limit).map(Self.model)
             $0.asOf = records.now
         }
     }
 
-    private func outbox(_ call: APIRequest, _ query: Limit) async throws(Problem) -> Reply<API.Outbox> {
-        let entries = try messages.outbox(for: try call.identifiedCaller()).get()
+    private func outbox(_ call: APIRequest, _ query: Limit) async throws -> Reply<API.Outbox> {
+        let entries = try messages.outbox(for: try call.identifiedCaller())
         return Reply {
             $0.items = entries.prefix(query.limit).map(Self.model)
             $0.asOf = records.now

@@ -12,10 +12,10 @@ struct CallerNameLookUp: Controller {
     let registry: Registry
 
     /// Returns the name to display, which is empty for an unknown caller.
-    func name(for call: APIRequest) throws(Problem) -> String {
+    func name(for call: APIRequest) throws -> String {
         guard let number = Self.number(call) else { return "" }
-        let name = try numbers.callerName(of: number, caller: call.caller, from: call.origin).get()
-        guard callRoutes.isReady else { throw .notServing(callRoutes) }
+        let name = try numbers.callerName(of: number, caller: call.caller, from: call.origin)
+        guard callRoutes.isReady else { throw Problem.notServing(callRoutes) }
         // Subscribers write names. PBXs paste them into dialplans and SIP headers, and FreeSWITCH into a printf format.
         let words = (name ?? "").split { !($0.isASCII && ($0.isLetter || $0.isNumber) || "&',-./#+!".contains($0)) }
         return words.joined(separator: " ")

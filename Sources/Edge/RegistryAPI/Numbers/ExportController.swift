@@ -12,10 +12,7 @@ struct ExportController: Controller {
 
     var routes: [Route] { [Route(API.v1.numbers.export, export)] }
 
-    private func export(
-        _ call: APIRequest,
-        _ query: Model<API.NumberExportQuery>
-    ) async throws(Problem) -> Reply<API.Unparsed> {
+    private func export(_ call: APIRequest, _ query: Model<API.NumberExportQuery>) async throws -> Reply<API.Unparsed> {
         let caller = try call.identifiedCaller()
         var holdings = try HoldingsQuery(query.filters, call.configuration, limit: 1)
         holdings.limit = numbers.exportStep(for: holdings, caller: caller)
@@ -23,7 +20,7 @@ struct ExportController: Controller {
         let wantsLines = call.request.headers[.accept]?.contains("application/x-ndjson") ?? false
         let format = query.format ?? (wantsLines ? .ndjson : .csv)
         // Fetch the first page before streaming, while an error can still set the HTTP status.
-        let first = try await numbers.list(holdings, caller: caller).get()
+        let first = try await numbers.list(holdings, caller: caller)
         let start = holdings
         let columns = ExportColumns(for: caller.role, custom: await records.customFields.latest(for: caller))
         let tableFormat = TableWriter.Format(rawValue: format.rawValue)
@@ -36,7 +33,7 @@ struct ExportController: Controller {
                 if buffer.readableBytes > 0 { try await writer.write(buffer) }
                 guard let next = page.next else { break }
                 holdings.after = next
-                page = try await numbers.list(holdings, caller: caller).get()
+                page = try await numbers.list(holdings, caller: caller)
             }
             try await writer.finish(nil)
         }

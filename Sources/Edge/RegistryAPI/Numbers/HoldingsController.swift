@@ -12,13 +12,13 @@ struct HoldingsController: Controller {
     private func list(
         _ call: APIRequest,
         _ query: Model<API.NumberListQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.Number>> {
+    ) async throws -> Reply<API.Page<API.Number>> {
         let caller = try call.identifiedCaller()
         var holdings = try HoldingsQuery(query.filters, call.configuration, limit: query.limit)
         holdings.asOf = query.asOf
         if query.ownCarriers == true { holdings.limit(toCompanyOf: caller) }
         holdings.after = try query.cursor.parsedCursor { HoldingsCursor($0) }
-        let page = try await numbers.list(holdings, caller: caller).get()
+        let page = try await numbers.list(holdings, caller: caller)
         let controller = NumberController(registry: registry)
         return .written { writer in
             writer.beginObject()
@@ -35,7 +35,7 @@ struct HoldingsController: Controller {
     private func available(
         _ call: APIRequest,
         _ query: Model<API.AvailableNumberQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.FreeNumber>> {
+    ) async throws -> Reply<API.Page<API.FreeNumber>> {
         var search = try AvailableQuery(
             query.filters,
             freeNumbers,
@@ -44,7 +44,7 @@ struct HoldingsController: Controller {
         )
         search.isConsecutive = query.consecutive != nil
         search.cursor = try query.cursor.parsedCursor { AvailableCursor($0) }
-        let page = try await freeNumbers.find(search, caller: call.caller).get()
+        let page = try await freeNumbers.find(search, caller: call.caller)
         let spelling = try NumberSpelling(query.filters)
         let origins = await freeNumbers.origins(of: page.items)
         return Reply(page, cursor: \.description) { number in

@@ -10,28 +10,28 @@ struct LifeCycleController: Controller {
     var routes: [Route] {
         let api = API.v1.numbers
         return [
-            route(api.release) { number, _, command in await numbers.release(number, command) },
-            route(api.reserve) { await numbers.reserve($0, for: $1.ocn, days: $1.days, $2) },
-            route(api.reclaim) { await numbers.reclaim($0, for: $1.ocn, $2) },
-            route(api.suspend) { number, _, command in await numbers.suspend(number, command) },
-            route(api.resume) { number, _, command in await numbers.resume(number, command) },
-            route(api.lock) { await numbers.lock($0, $1.locks, $2) },
-            route(api.unlock) { await numbers.unlock($0, $1.locks, $2) },
-            route(api.intermediate) { await numbers.setIntermediate($0, delegate: $1.altSPID, $2) },
-            route(api.administrative) { await numbers.setAdministrative($0, for: $1.ocn, $2) },
-            route(api.quarantine) { number, _, command in await numbers.quarantine(number, command) },
+            route(api.release) { number, _, command in try await numbers.release(number, command) },
+            route(api.reserve) { try await numbers.reserve($0, for: $1.ocn, days: $1.days, $2) },
+            route(api.reclaim) { try await numbers.reclaim($0, for: $1.ocn, $2) },
+            route(api.suspend) { number, _, command in try await numbers.suspend(number, command) },
+            route(api.resume) { number, _, command in try await numbers.resume(number, command) },
+            route(api.lock) { try await numbers.lock($0, $1.locks, $2) },
+            route(api.unlock) { try await numbers.unlock($0, $1.locks, $2) },
+            route(api.intermediate) { try await numbers.setIntermediate($0, delegate: $1.altSPID, $2) },
+            route(api.administrative) { try await numbers.setAdministrative($0, for: $1.ocn, $2) },
+            route(api.quarantine) { number, _, command in try await numbers.quarantine(number, command) },
         ]
     }
 
     private func route<Body>(
         _ endpoint: Endpoint<String, Body, API.Number>,
         _ change:
-            @escaping @Sendable (TelephoneNumber, Model<Body>, RegistryRequest) async -> Answer<Versioned<NumberRecord>>
+            @escaping @Sendable (TelephoneNumber, Model<Body>, RegistryRequest) async throws -> Versioned<NumberRecord>
     ) -> Route {
         let controller = NumberController(registry: registry)
-        return Route(endpoint) { (call, body) throws(Problem) in
+        return Route(endpoint) { call, body in
             let (number, command) = (try call.number(), try call.command())
-            return try controller.reply(await change(number, body, command), command)
+            return controller.reply(try await change(number, body, command), command)
         }
     }
 }

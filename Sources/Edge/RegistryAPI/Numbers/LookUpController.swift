@@ -11,10 +11,7 @@ struct LookUpController: Controller {
 
     var routes: [Route] { [Route(API.v1.numbers.lookUp, lookUp)] }
 
-    private func lookUp(
-        _ call: APIRequest,
-        _ body: Model<API.LookUp>
-    ) async throws(Problem) -> Reply<API.LookUpReport> {
+    private func lookUp(_ call: APIRequest, _ body: Model<API.LookUp>) async throws -> Reply<API.LookUpReport> {
         let asOf = records.now
         let rows = try await LookUp.rows(
             body.expandRanges ? try configuration.expanded(body.numbers, limit: API.LookUp.maximumCount) : body.numbers,

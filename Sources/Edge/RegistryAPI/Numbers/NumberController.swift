@@ -14,14 +14,14 @@ struct NumberController: Controller {
         return [
             Route(api.show, show), Route(uncheckedBody: api.update, update),
             Route(uncheckedBody: api.allocate, allocate), Route(api.history, history), Route(api.field, field),
-            Route(api.locks) { (call, query) throws(Problem) in try await show(.lock, call, query.consistency) },
+            Route(api.locks) { call, query in try await show(.lock, call, query.consistency) },
             Route(api.callerName, callerName),
         ]
     }
 
     // MARK: - Reading
 
-    private func show(_ call: APIRequest, _ query: Model<API.NumberQuery>) async throws(Problem) -> Reply<API.Number> {
+    private func show(_ call: APIRequest, _ query: Model<API.NumberQuery>) async throws -> Reply<API.Number> {
         // Most reads have no query string, so they skip looking for parameters.
         let isPlain = call.request.uri.query == nil
         if !isPlain, query.asOf != nil || query.version != nil { return try await showPast(call, query) }
@@ -32,30 +32,24 @@ struct NumberController: Controller {
     }
 
     /// Returns the record as of a past version or time.
-    private func showPast(
-        _ call: APIRequest,
-        _ query: Model<API.NumberQuery>
-    ) async throws(Problem) -> Reply<API.Number> {
+    private func showPast(_ call: APIRequest, _ query: Model<API.NumberQuery>) async throws -> Reply<API.Number> {
         let number = try call.number()
         let caller = try call.identifiedCaller()
         let (version, time) = (query.version, query.asOf)
         guard query.consistency == nil, version == nil || time == nil else {
-            throw .field("version", "cannot be combined with asOf or consistency")
+            throw Problem.field("version", "cannot be combined with asOf or consistency")
         }
         let past: PastVersion = version.map { .number(UInt64($0)) } ?? .asOf(time ?? records.now)
-        let entry = try await numbers.show(number, past, caller: caller).get()
+        let entry = try await numbers.show(number, past, caller: caller)
         return reply(entry, caller: caller, now: time ?? entry.record.updatedAt)
     }
 
-    private func status(_ call: APIRequest, _ consistency: Consistency?) async throws(Problem) -> NumberStatus {
+    private func status(_ call: APIRequest, _ consistency: Consistency?) async throws -> NumberStatus {
         let (number, consistency) = (try call.number(), consistency ?? .linearizable)
-        return try await numbers.show(number, consistency: consistency, caller: call.caller, from: call.origin).get()
+        return try await numbers.show(number, consistency: consistency, caller: call.caller, from: call.origin)
     }
 
-    private func field(
-        _ call: APIRequest,
-        _ query: Model<API.NumberFieldQuery>
-    ) async throws(Problem) -> Reply<API.Unparsed> {
+    private func field(_ call: APIRequest, _ query: Model<API.NumberFieldQuery>) async throws -> Reply<API.Unparsed> {
         guard let field = NumberField(anySpelling: try call.parameter("field")) else {
             throw Problem(.noSuchResource, "Numbers have no field with this name.")
         }
@@ -65,7 +59,7 @@ struct NumberController: Controller {
     private func callerName(
         _ call: APIRequest,
         _ query: Model<API.CallerNameQuery>
-    ) async throws(Problem) -> Reply<API.Unparsed> {
+    ) async throws -> Reply<API.Unparsed> {
         guard query.format != nil else { return try await show(.cnam, call, query.consistency) }
         return Reply(raw: .text(try CallerNameLookUp(registry: registry).name(for: call)))
     }
@@ -74,7 +68,7 @@ struct NumberController: Controller {
         _ field: NumberField,
         _ call: APIRequest,
         _ consistency: Consistency?
-    ) async throws(Problem) -> Reply<API.Unparsed> {
+    ) async throws -> Reply<API.Unparsed> {
         guard field.access != .secret else {
             throw Problem(.forbidden, "The \(field.name) field is secret and is never returned.")
         }
@@ -122,18 +116,15 @@ struct NumberController: Controller {
         )
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let number = try call.number()
-        let answer = await numbers.history(of: number, query.window, caller: try call.identifiedCaller())
-        return try Reply(answer, query) { $0.number = number.description }
+        let history = try await numbers.history(of: number, query.window, caller: try call.identifiedCaller())
+        return Reply(history, query) { $0.number = number.description }
     }
 
     // MARK: - Writing
 
-    private func allocate(_ call: APIRequest) async throws(Problem) -> Reply<API.Number> {
+    private func allocate(_ call: APIRequest) async throws -> Reply<API.Number> {
         let (number, command) = (try call.number(), try call.command())
         var fields = try await Self.members(call)
         var ocn: OCN?
@@ -141,10 +132,10 @@ struct NumberController: Controller {
             ocn = try Model<API.ForCarrier>(requested: .object([fields.remove(at: index)])).ocn
         }
         let changes = try await NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number), call)
-        return try reply(await numbers.allocate(number, to: ocn, changes: changes, command), command)
+        return reply(try await numbers.allocate(number, to: ocn, changes: changes, command), command)
     }
 
-    private func update(_ call: APIRequest) async throws(Problem) -> Reply<API.Number> {
+    private func update(_ call: APIRequest) async throws -> Reply<API.Number> {
         let (number, command) = (try call.number(), try call.command())
         var fields = try await Self.members(call)
         guard !fields.isEmpty else { throw Problem(.field, "Include at least one field to update.") }
@@ -157,7 +148,7 @@ struct NumberController: Controller {
             fields.remove(at: index)
         }
         let changes = try await NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number), call)
-        return try reply(await numbers.update(number, changes: changes, certificate: certificate, command), command)
+        return reply(try await numbers.update(number, changes: changes, certificate: certificate, command), command)
     }
 
     /// Returns the members of the body. `NumberChanges` validates them, so they are not also checked against a shape.
@@ -170,15 +161,11 @@ struct NumberController: Controller {
     }
 
     /// Builds the response to a write.
-    func reply(
-        _ answer: Answer<Versioned<NumberRecord>>,
-        _ command: RegistryRequest
-    ) throws(Problem) -> Reply<API.Number> {
-        let entry = try answer.get(command.id)
+    func reply(_ entry: Versioned<NumberRecord>, _ command: RegistryRequest) -> Reply<API.Number> {
         let warning = ReclaimWarning(entry.record).flatMap {
             entry.record.provenance.requestID == command.id ? $0 : nil
         }
-        return reply(entry, caller: command.caller, isReplay: answer.isReplay, warning: warning)
+        return reply(entry, caller: command.caller, isReplay: entry.isReplay, warning: warning)
     }
 
     private func reply(

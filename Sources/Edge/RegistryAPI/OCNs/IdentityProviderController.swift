@@ -16,15 +16,15 @@ struct IdentityProviderController: Controller {
         ]
     }
 
-    private func show(_ call: APIRequest) throws(Problem) -> Reply<API.IdentityProvider> {
+    private func show(_ call: APIRequest) throws -> Reply<API.IdentityProvider> {
         let ocn = try call.parameter("ocn", as: .ocn)
-        return try Reply(identityProviders.show(ocn, visibleTo: try call.identifiedCaller()), to: call, model)
+        return Reply(try identityProviders.show(ocn, visibleTo: try call.identifiedCaller()), model)
     }
 
     private func update(
         _ call: APIRequest,
         _ body: Model<API.IdentityProviderChange>
-    ) async throws(Problem) -> Reply<API.IdentityProvider> {
+    ) async throws -> Reply<API.IdentityProvider> {
         var draft = IdentityProviderDraft()
         draft.issuer = body.issuer
         draft.clientID = body.clientID
@@ -33,30 +33,29 @@ struct IdentityProviderController: Controller {
         draft.isRequired = body.isRequired
         draft.acceptsUnverifiedEmail = body.acceptsUnverifiedEmail
         let ocn = try call.parameter("ocn", as: .ocn)
-        return try Reply(await identityProviders.put(ocn, draft, try call.command()), to: call, model)
+        return Reply(try await identityProviders.put(ocn, draft, try call.command()), model)
     }
 
-    private func remove(_ call: APIRequest) async throws(Problem) -> Reply<API.IdentityProvider> {
+    private func remove(_ call: APIRequest) async throws -> Reply<API.IdentityProvider> {
         let ocn = try call.parameter("ocn", as: .ocn)
-        return try Reply(await identityProviders.remove(ocn, try call.command()), to: call, model)
+        return Reply(try await identityProviders.remove(ocn, try call.command()), model)
     }
 
-    private func test(_ call: APIRequest) async throws(Problem) -> Reply<API.IdentityProviderTest> {
-        let problem = try await identityProviders.test(
-            try call.parameter("ocn", as: .ocn),
-            returnAddress: configuration.providerReturnAddresses.first ?? ProviderRoundTrip.returnPath,
-            caller: try call.identifiedCaller()
-        ).get()
+    private func test(_ call: APIRequest) async throws -> Reply<API.IdentityProviderTest> {
+        let problem = try await withoutRequestID {
+            try await identityProviders.test(
+                try call.parameter("ocn", as: .ocn),
+                returnAddress: configuration.providerReturnAddresses.first ?? ProviderRoundTrip.returnPath,
+                caller: try call.identifiedCaller()
+            )
+        }
         return Reply { $0.problem = problem?.sentence }
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let ocn = try call.parameter("ocn", as: .ocn)
-        let answer = await identityProviders.history(of: ocn, query.window, caller: try call.identifiedCaller())
-        return try Reply(answer, query) { $0.ocn = ocn.description }
+        let history = try await identityProviders.history(of: ocn, query.window, caller: try call.identifiedCaller())
+        return Reply(history, query) { $0.ocn = ocn.description }
     }
 
     private func model(_ entry: Versioned<IdentityProviderRecord>) -> Model<API.IdentityProvider> {

@@ -15,12 +15,12 @@ struct OCNCertificateController: Controller {
         ]
     }
 
-    private func list(_ call: APIRequest) throws(Problem) -> Reply<API.Page<API.SigningCertificate>> {
+    private func list(_ call: APIRequest) throws -> Reply<API.Page<API.SigningCertificate>> {
         let entries = certificates.list(of: try ocn(call))
         return Reply(Page(items: entries, next: String?.none, asOf: records.now), cursor: \.self, item: model)
     }
 
-    private func show(_ call: APIRequest) throws(Problem) -> Reply<API.SigningCertificate> {
+    private func show(_ call: APIRequest) throws -> Reply<API.SigningCertificate> {
         let name = try call.parameter("certificate")
         let isFile = name.hasSuffix(CertificateFileController.ending)
         let fingerprint = isFile ? String(name.dropLast(CertificateFileController.ending.count)) : name
@@ -35,22 +35,19 @@ struct OCNCertificateController: Controller {
     private func create(
         _ call: APIRequest,
         _ body: Model<API.CarrierCertificateAddition>
-    ) async throws(Problem) -> Reply<API.SigningCertificate> {
-        try Reply(await certificates.add(body.certificate, to: try ocn(call), try call.command()), to: call, model)
+    ) async throws -> Reply<API.SigningCertificate> {
+        Reply(try await certificates.add(body.certificate, to: try ocn(call), try call.command()), model)
     }
 
-    private func remove(_ call: APIRequest) async throws(Problem) -> Reply<API.SigningCertificate> {
+    private func remove(_ call: APIRequest) async throws -> Reply<API.SigningCertificate> {
         let (command, name) = (try call.command(), try call.parameter("certificate"))
-        return try Reply(await certificates.remove(name, of: try ocn(call), command), to: call, model)
+        return Reply(try await certificates.remove(name, of: try ocn(call), command), model)
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let (ocn, name) = (try ocn(call), try call.parameter("certificate"))
-        let answer = await certificates.history(of: name, ocn, query.window, caller: try call.identifiedCaller())
-        return try Reply(answer, query) { $0.certificate = name }
+        let history = try await certificates.history(of: name, ocn, query.window, caller: try call.identifiedCaller())
+        return Reply(history, query) { $0.certificate = name }
     }
 
     private func ocn(_ call: APIRequest) throws(Problem) -> OCN {

@@ -20,39 +20,32 @@ struct OCNController: Controller {
         Reply(sorted: records.tables.ocns, by: \.record.ocn.description, query, asOf: records.now, item: model(call))
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.Carrier> {
+    private func show(_ call: APIRequest) async throws -> Reply<API.Carrier> {
         guard let entry = await records.ocn(try call.parameter("ocn", as: .ocn)) else {
             throw Problem(.noSuchResource, "This OCN is not registered.")
         }
         return Reply(model(call)(entry), version: entry.version)
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let ocn = try call.parameter("ocn", as: .ocn)
-        let answer = await ocns.history(of: ocn, query.window, caller: try call.identifiedCaller())
-        return try Reply(answer, query) { $0.ocn = ocn.description }
+        let history = try await ocns.history(of: ocn, query.window, caller: try call.identifiedCaller())
+        return Reply(history, query) { $0.ocn = ocn.description }
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.CarrierDraft>) async throws(Problem) -> Reply<API.Carrier>
-    {
+    private func create(_ call: APIRequest, _ body: Model<API.CarrierDraft>) async throws -> Reply<API.Carrier> {
         try await put(body.ocn, try draft(body.fields), mustExist: false, call)
     }
 
-    private func update(
-        _ call: APIRequest,
-        _ body: Model<API.CarrierChange>
-    ) async throws(Problem) -> Reply<API.Carrier> {
+    private func update(_ call: APIRequest, _ body: Model<API.CarrierChange>) async throws -> Reply<API.Carrier> {
         let ocn = try call.parameter("ocn", as: .ocn)
         return try await put(ocn, try draft(body), mustExist: true, call)
     }
 
-    private func put(_ ocn: OCN, _ draft: OCNDraft, mustExist: Bool, _ call: APIRequest) async throws(Problem) -> Reply<
+    private func put(_ ocn: OCN, _ draft: OCNDraft, mustExist: Bool, _ call: APIRequest) async throws -> Reply<
         API.Carrier
     > {
-        try Reply(await ocns.put(ocn, draft, mustExist: mustExist, try call.command()), to: call) { entry in
+        Reply(try await ocns.put(ocn, draft, mustExist: mustExist, try call.command())) { entry in
             var carrier = model(call)(entry)
             let warnings = callRoutes.warnings(about: draft, of: ocn).map { Model(code: "shared-lrn", $0) }
             if !warnings.isEmpty { carrier.warnings = warnings }

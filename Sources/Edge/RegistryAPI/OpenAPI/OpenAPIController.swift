@@ -9,7 +9,7 @@ enum OpenAPIController {
     static func route(describing endpoints: [EndpointDetails]) -> Route {
         let endpoint = API.v1.cluster.openAPIDocument
         let document = Document(endpoints + [endpoint.details])
-        return Route(endpoint) { (_, _) throws(Problem) in .written { $0 = document.written() } }
+        return Route(endpoint) { _, _ in .written { $0 = document.written() } }
     }
 
     /// Writes the document at its first request, because that takes longer than building all the routes.

@@ -32,14 +32,12 @@ struct ImportController: Controller {
     }
 
     /// Imports a chunk of numbers, unless the node is too busy. Blocks wait instead, because they may add carriers first.
-    private func admitted<Report>(_ command: RegistryRequest, _ work: () async -> Answer<Report>) async throws(Problem)
-        -> Report
-    {
-        guard let answer = await BatchAdmission.unlessRefused(work) else { throw Problem(.overloaded) }
-        return try answer.get(command.id)
+    private func admitted<Report>(_ work: () async throws -> Report) async throws -> Report {
+        guard let report = try await BatchAdmission.unlessRefused(work) else { throw Problem(.overloaded) }
+        return report
     }
 
-    private func importBlocks(_ call: APIRequest, _ query: Model<API.BlockImportQuery>) async throws(Problem) -> Reply<
+    private func importBlocks(_ call: APIRequest, _ query: Model<API.BlockImportQuery>) async throws -> Reply<
         API.ImportReport
     > {
         let command = try call.command()
@@ -48,8 +46,8 @@ struct ImportController: Controller {
         let blocks = isDryRun ? dryRun.blocks : blocks
         func load<List: NumberingList>(
             _: List.Type,
-            _ write: ([(line: Int, entry: List.Entry)]) async -> Answer<ImportReport>
-        ) async throws(Problem) -> Reply<API.ImportReport> {
+            _ write: ([(line: Int, entry: List.Entry)]) async throws -> ImportReport
+        ) async throws -> Reply<API.ImportReport> {
             let table: ListTable<List> = try await ImportedTable.read(
                 call,
                 firstLine: query.firstLine,
@@ -58,7 +56,7 @@ struct ImportController: Controller {
                 plan: plan
             ) { $0.layout = query.layout }
             let rows = ImportedRows(table)
-            var report = try await write(rows.entries).get(command.id)
+            var report = try await write(rows.entries)
             if isDryRun { report.routes = report.routes ?? RouteImpact() }
             if !isDryRun { note(.blocks, report, unread: rows.problems.count, command) }
             return try Reply(
@@ -72,7 +70,7 @@ struct ImportController: Controller {
         }
         if let plan, !plan.has(.builtIn) {
             return try await load(CountryBlockList.self) {
-                await blocks.importRows(
+                try await blocks.importRows(
                     $0,
                     country: plan.country,
                     addsOCNs: addsOCNs,
@@ -92,7 +90,7 @@ struct ImportController: Controller {
                     rateCenter: $1.rateCenter
                 )
             }
-            return await blocks.importRows(
+            return try await blocks.importRows(
                 rows,
                 addsOCNs: addsOCNs,
                 movesInService: query.moveInService ?? false,
@@ -101,7 +99,7 @@ struct ImportController: Controller {
         }
     }
 
-    private func importNumbers(_ call: APIRequest, _ query: Model<API.NumberImportQuery>) async throws(Problem)
+    private func importNumbers(_ call: APIRequest, _ query: Model<API.NumberImportQuery>) async throws
         -> Reply<API.ImportReport>
     {
         let command = try call.command()
@@ -120,7 +118,7 @@ struct ImportController: Controller {
             if let name = table.list.places.unknown.first {
                 throw Problem(FieldError(unknownField: name))
             }
-            if let name = table.list.secretColumns.first { throw .field(name, "cannot be imported") }
+            if let name = table.list.secretColumns.first { throw Problem.field(name, "cannot be imported") }
         }
         // A later chunk can't show that the whole file has the same status.
         if query.firstLine > 1, let error = table.list.survey?.warnings.compactMap(\.problemOfPart).first {
@@ -137,8 +135,8 @@ struct ImportController: Controller {
             at: records.now
         )
         let orders = query.dryRun ? dryRun.orders : orders
-        var report = try await admitted(command) {
-            await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command)
+        var report = try await admitted {
+            try await orders.importNumbers(parser.rows, listsOverwrites: query.dryRun, command)
         }
         if !query.dryRun { note(.numbers, report, unread: parser.problems.count, command) }
         var unread = parser.problems
@@ -171,7 +169,7 @@ struct ImportController: Controller {
         ).setting(.dryRun, query.dryRun ? "true" : nil)
     }
 
-    private func migrate(_ call: APIRequest, _ query: Model<API.MigrationQuery>) async throws(Problem) -> Reply<
+    private func migrate(_ call: APIRequest, _ query: Model<API.MigrationQuery>) async throws -> Reply<
         API.ImportReport
     > {
         let command = try call.command()
@@ -196,8 +194,8 @@ struct ImportController: Controller {
             throw Problem(FieldError(unknownField: name))
         }
         let parser = InventoryParser(table, ocn: query.ocn, configuration: configuration.reading(in: plan))
-        let report = try await admitted(command) {
-            await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)
+        let report = try await admitted {
+            try await orders.migrate(parser.rows, from: query.source, isDryRun: query.dryRun, command)
         }
         if !query.dryRun { note(.migration, report.rows, unread: parser.problems.count, command) }
         let reply = try Reply(

@@ -5,6 +5,7 @@ import Numbering
 import Registry
 import RegistryContract
 import RegistryHTTP
+import Replication
 
 /// `/v1/orders`: bulk operations on numbers.
 struct OrderController: Controller {
@@ -16,14 +17,14 @@ struct OrderController: Controller {
         return [Route(api.place, place), Route(api.list, list), Route(api.show, show), Route(api.cancel, cancel)]
     }
 
-    private func place(_ call: APIRequest, _ body: Model<API.Order>) async throws(Problem) -> Reply<API.OrderResponse> {
+    private func place(_ call: APIRequest, _ body: Model<API.Order>) async throws -> Reply<API.OrderResponse> {
         let command = try call.command()
         var unread: [Unread] = []
         var order = Order(operation: Order.Operation(body.operation), selection: try selection(body, unread: &unread))
         order.ocn = body.ocn
         if body[json: \.ocn] == .null, command.caller.role == .systemAdministrator, order.spansCarriers {
             let whose = command.caller.boundary == nil ? "every carrier's" : "your company's"
-            throw .field("ocn", "must not be null; omit it to change \(whose) numbers")
+            throw Problem.field("ocn", "must not be null; omit it to change \(whose) numbers")
         }
         order.changes = try await NumberFieldValues.changes(
             body[json: \.fields]?.members ?? [],
@@ -37,18 +38,14 @@ struct OrderController: Controller {
             return try await submit(order, command)
         }
         guard !order.isAllOrNothing || unread.isEmpty else { throw unread[0].problem }
-        do throws(OrderError) {
-            let isCounted = order.isDryRun && order.operation != .allocate
-            let watch = RouteWatch(isCounting: isCounted || ChangePreview.current != nil)
-            let report = try await watch.observing { () async throws(OrderError) in
-                try await orders.place(order, command, through: configuration.orderQueue)
-            }
-            try Self.check(report)
-            orders.noteLater { [order] in await $0.note(order, report, command) }
-            return reply(report, order, isCounted ? watch.impact : nil, unread: unread, command)
-        } catch {
-            throw Self.problem(error, command)
+        let isCounted = order.isDryRun && order.operation != .allocate
+        let watch = RouteWatch(isCounting: isCounted || ChangePreview.current != nil)
+        let report = try await rewording(.unavailable(.noQuorum), as: Self.unavailable) {
+            try await watch.observing { try await orders.place(order, command, through: configuration.orderQueue) }
         }
+        try Self.check(report)
+        orders.noteLater { [order] in await $0.note(order, report, command) }
+        return reply(report, order, isCounted ? watch.impact : nil, unread: unread, command)
     }
 
     // MARK: - Jobs
@@ -63,34 +60,30 @@ struct OrderController: Controller {
         }
     }
 
-    private func submit(_ order: Order, _ command: RegistryRequest) async throws(Problem) -> Reply<API.OrderResponse> {
+    private func submit(_ order: Order, _ command: RegistryRequest) async throws -> Reply<API.OrderResponse> {
         guard ChangePreview.current == nil else {
-            throw .field("preview", "is not supported for a background job. Preview the job's numbers as lists")
+            throw Problem.field("preview", "is not supported for a background job. Preview the job's numbers as lists")
         }
         if case .numbers = order.selection {
-            throw .field("job", "must be omitted for a list of numbers, which is always processed immediately")
+            throw Problem.field("job", "must be omitted for a list of numbers, which is always processed immediately")
         }
-        do throws(OrderError) {
-            let job = Model<API.OrderJob>(try await orders.submit(order, command))
-            return Reply(Model(unchecked: job.json), status: .accepted)
-                .setting(.location, "/v1/orders/" + command.id.text.percentEncoded)
-        } catch {
-            throw Self.problem(error, command)
+        let job = try await rewording(.unavailable(.noQuorum), as: Self.unavailable) {
+            try await orders.submit(order, command)
         }
+        return Reply(Model(unchecked: Model<API.OrderJob>(job).json), status: .accepted)
+            .setting(.location, "/v1/orders/" + command.id.text.percentEncoded)
     }
 
-    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws(Problem) -> Reply<
+    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) async throws -> Reply<
         API.Page<API.JobSummary>
     > {
-        let page = await orders.list(after: query.cursor, limit: query.limit, caller: try call.identifiedCaller())
-        return Reply(try page.get(), cursor: \.self, item: { Model<API.JobSummary>($0) })
+        let page = try await orders.list(after: query.cursor, limit: query.limit, caller: try call.identifiedCaller())
+        return Reply(page, cursor: \.self, item: { Model<API.JobSummary>($0) })
     }
 
-    private func show(_ call: APIRequest, _ query: Model<API.OrderJobQuery>) async throws(Problem) -> Reply<
-        API.OrderJob
-    > {
+    private func show(_ call: APIRequest, _ query: Model<API.OrderJobQuery>) async throws -> Reply<API.OrderJob> {
         let first = query.cursor ?? 0
-        let job = try await orders.job(try id(call), caller: try call.identifiedCaller()).get()
+        let job = try await orders.job(try id(call), caller: try call.identifiedCaller())
         let results = await orders.results(of: job, from: first, limit: query.limit)
         let end = first + results.count
         var model = Model<API.OrderJob>(job)
@@ -98,9 +91,9 @@ struct OrderController: Controller {
         return .written { $0.order(model, results: results, isDryRun: job.step.isTrial) }
     }
 
-    private func cancel(_ call: APIRequest) async throws(Problem) -> Reply<API.OrderJob> {
+    private func cancel(_ call: APIRequest) async throws -> Reply<API.OrderJob> {
         let command = try call.command()
-        return Reply(Model(try await orders.cancel(try id(call), caller: command.caller).get(command.id)))
+        return Reply(Model(try await orders.cancel(try id(call), caller: command.caller)))
     }
 
     private func id(_ call: APIRequest) throws(Problem) -> Numbering.RequestID {
@@ -145,12 +138,12 @@ struct OrderController: Controller {
         }
     }
 
-    private func selection(_ body: Model<API.Order>, unread: inout [Unread]) throws(Problem) -> Order.Selection {
+    private func selection(_ body: Model<API.Order>, unread: inout [Unread]) throws -> Order.Selection {
         try Self.requireValues(in: body)
         var selections: [Order.Selection] = []
         if let texts = body.numbers {
             let limit = records.limits.orderSize
-            guard texts.count <= limit else { throw Self.tooLarge(texts.count, limit: limit) }
+            guard texts.count <= limit else { throw RequestFailure.tooLarge(count: texts.count, limit: limit) }
             var numbers: [TelephoneNumber] = []
             numbers.reserveCapacity(texts.count)
             for text in try configuration.expanded(texts, limit: limit) {
@@ -177,38 +170,26 @@ struct OrderController: Controller {
             )
         }
         guard selections.count == 1 else {
-            throw .field("numbers", "or range, block, matching or where is required, and only one of them is allowed")
+            throw Problem.field(
+                "numbers",
+                "or range, block, matching or where is required, and only one of them is allowed"
+            )
         }
         return selections[0]
     }
 
     // MARK: - Responses
 
+    /// An order can be unavailable for other reasons than a missing quorum, so the text names none.
+    private static let unavailable = Problem(.noQuorum, "Nothing was written. Retry on another node.")
+
     /// Fails the whole request if no number could be attempted, so that clients retry on another node.
-    private static func check(_ report: OrderReport) throws(OrderError) {
+    private static func check(_ report: OrderReport) throws(Problem) {
         let isUnavailable = report.results.allSatisfy { result in
             if case .unavailable = result.outcome { true } else { false }
         }
-        if isUnavailable, !report.results.isEmpty { throw .unavailable }
-        if report.results.spoilPreview { throw .unavailable }
-    }
-
-    private static func tooLarge(_ count: Int, limit: Int) -> Problem {
-        Problem(
-            .orderTooLarge,
-            "The order has \(count) numbers, and the limit is \(limit). Split it into smaller orders.",
-            [.init("limit", .number("\(limit)"))]
-        )
-    }
-
-    private static func problem(_ error: OrderError, _ command: RegistryRequest) -> Problem {
-        switch error {
-        case .refused(let refusal): Problem(refused: refusal)
-        case .tooLarge(let count, let limit): tooLarge(count, limit: limit)
-        case .unknown: .unknownOutcome(command.id)
-        case .overloaded: Problem(.overloaded)
-        case .unavailable: Problem(.noQuorum, "Nothing was written. Retry on another node.")
-        }
+        if isUnavailable, !report.results.isEmpty { throw unavailable }
+        if report.results.spoilPreview { throw unavailable }
     }
 
     private func reply(

@@ -12,32 +12,21 @@ struct PolicyController: Controller {
         return [Route(api.show, show), Route(api.update, update), Route(api.history, history)]
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.Policy> {
-        try Reply(versioned(await policies.show(to: try call.identifiedCaller())), to: call, model)
+    private func show(_ call: APIRequest) async throws -> Reply<API.Policy> {
+        reply(try await policies.show(to: try call.identifiedCaller()))
     }
 
-    private func update(
-        _ call: APIRequest,
-        _ body: Model<API.PolicyChange>
-    ) async throws(Problem) -> Reply<API.Policy> {
+    private func update(_ call: APIRequest, _ body: Model<API.PolicyChange>) async throws -> Reply<API.Policy> {
         let changes = Dictionary(body.settings.map { ($0.name, $0.value) }) { $1 }
-        return try Reply(versioned(await policies.set(changes, try call.command())), to: call, model)
+        return reply(try await policies.set(changes, try call.command()))
     }
 
-    private func history(
-        _ call: APIRequest,
-        _ query: Model<API.HistoryQuery>
-    ) async throws(Problem) -> Reply<API.History> {
-        try Reply(await policies.history(query.window, caller: try call.identifiedCaller()), query) { $0.id = "policy" }
+    private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
+        Reply(try await policies.history(query.window, caller: try call.identifiedCaller()), query) { $0.id = "policy" }
     }
 
-    private func versioned(_ answer: Answer<PolicyReport>) -> Answer<Versioned<PolicyReport>> {
-        answer.map { Versioned($0, version: $0.version) }
-    }
-
-    private func model(_ entry: Versioned<PolicyReport>) -> Model<API.Policy> {
-        let report = entry.record
-        return Model {
+    private func reply(_ report: PolicyReport) -> Reply<API.Policy> {
+        Reply(version: report.version, isReplay: report.isReplay) {
             $0.settings = PolicySetting.all.map { setting in
                 Model {
                     $0.name = setting.name
@@ -47,7 +36,7 @@ struct PolicyController: Controller {
                 }
             }
             $0.differences = report.differences.map(\.model)
-            $0.version = entry.version
+            $0.version = report.version
             $0.updatedAt = report.record?.record.updatedAt
         }
     }

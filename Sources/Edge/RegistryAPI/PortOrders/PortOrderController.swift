@@ -27,9 +27,9 @@ struct PortOrderController: Controller {
         _ endpoint: PortOrderEndpoints.Step<Input>,
         _ step: @escaping @Sendable (Model<Input>) throws(Problem) -> AmendPort.Step
     ) -> Route {
-        Route(endpoint) { (call, body) throws(Problem) in
+        Route(endpoint) { call, body in
             let (id, command) = (try Self.id(call), try call.command())
-            return try Reply(await ports.amend(order: id, try step(body), command), to: call, status)
+            return Reply(try await ports.amend(order: id, try step(body), command), status)
         }
     }
 
@@ -37,37 +37,32 @@ struct PortOrderController: Controller {
         _ endpoint: PortOrderEndpoints.Step<Input>,
         _ read: @escaping @Sendable (Model<Input>) -> (ChangePortOrder.Step, Model<API.PortOrderStep>)
     ) -> Route {
-        Route(endpoint) { (call, input) throws(Problem) in
+        Route(endpoint) { call, input in
             let (id, command) = (try Self.id(call), try call.command())
             let (step, body) = read(input)
             let numbers = try configuration.numbers(body.numbers, limit: PortOrderRecord.maximumCount)
-            let answer = await portOrders.change(id, step, numbers: numbers, remarks: body.remarks, command)
-            return try Reply(answer, to: call, status)
+            let entry = try await portOrders.change(id, step, numbers: numbers, remarks: body.remarks, command)
+            return Reply(entry, status)
         }
     }
 
-    private func setRouting(
-        _ call: APIRequest,
-        _ body: Model<API.PortOrderRoutingDraft>
-    ) async throws(Problem) -> Status {
+    private func setRouting(_ call: APIRequest, _ body: Model<API.PortOrderRoutingDraft>) async throws -> Status {
         let (id, command) = (try Self.id(call), try call.command())
         let plan = await portOrders.plan(of: id, for: command.caller)
         let changes = try PortOrderRouting.Changes(body, in: plan, configuration)
-        let answer = await portOrders.setRouting(of: id, changes, command)
-        let ignored = await callRoutes.withoutLosingValues(changes, gaining: try answer.get(command.id).record.gaining)
-            .ignoredFields
-        return try Reply(answer, to: call) { status($0).warning(.losingValues(in: ignored)) }
+        let entry = try await portOrders.setRouting(of: id, changes, command)
+        let ignored = await callRoutes.withoutLosingValues(changes, gaining: entry.record.gaining).ignoredFields
+        return Reply(entry) { status($0).warning(.losingValues(in: ignored)) }
     }
 
-    private func place(_ call: APIRequest, _ body: Model<API.PortOrderRequest>) async throws(Problem) -> Status {
+    private func place(_ call: APIRequest, _ body: Model<API.PortOrderRequest>) async throws -> Status {
         let command = try call.command()
         let list = try configuration.list(body.numbers)
         var draft = try PortOrderDraft(body, list, dueAt: body.dueAt, configuration)
-        draft = try await portOrders.completing(draft, command).get(command.id)
+        draft = try await portOrders.completing(draft, command)
         // An invalid phone number prevents the order from being placed, just as a number that is not portable does.
         let isTried = body.dryRun || !list.unread.isEmpty && !draft.leavesOut
-        let answer = isTried ? await portOrders.check(draft, command) : await portOrders.place(draft, command)
-        let report = try answer.get(command.id)
+        let report = isTried ? try await portOrders.check(draft, command) : try await portOrders.place(draft, command)
         let zone = portOrders.calendar(of: report.numbers).zone
         let model =
             report.order.map { Model($0.record, zone) } ?? Model(report, unread: list.unread, dueAt: body.dueAt, zone)
@@ -77,19 +72,19 @@ struct PortOrderController: Controller {
             ).warning(.notInService(report.idle)),
             status: report.order == nil ? .ok : .created,
             version: report.order?.version,
-            isReplay: answer.isReplay
+            isReplay: report.isReplay
         )
     }
 
     private func list(
         _ call: APIRequest,
         _ query: Model<API.PortOrderQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.PortOrderSummary>> {
+    ) async throws -> Reply<API.Page<API.PortOrderSummary>> {
         var wanted = PortOrdersQuery(side: .init(query.filter.side), limit: query.limit)
         wanted.ocn = query.filter.ocn
         wanted.isEnded = query.filter.ended
         wanted.after = try query.cursor.parsedCursor { PortOrdersCursor($0) }
-        let page = try await portOrders.list(wanted, caller: try call.identifiedCaller()).get()
+        let page = try await portOrders.list(wanted, caller: try call.identifiedCaller())
         var reversed: [Identifier: Set<TelephoneNumber>] = [:]
         for order in page.items.map(\.record) {
             reversed[order.id] = await registry.portReversals.reversedNumbers(of: order, checksNumbers: false)
@@ -100,9 +95,9 @@ struct PortOrderController: Controller {
         }
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Status {
+    private func show(_ call: APIRequest) async throws -> Status {
         let caller = try call.identifiedCaller()
-        let entry = try await portOrders.show(try Self.id(call), caller: caller).get()
+        let entry = try await portOrders.show(try Self.id(call), caller: caller)
         let reversed = await registry.portReversals.reversedNumbers(of: entry.record, checksNumbers: true)
         var model = status(entry).showing(reversed: reversed, of: entry.record)
         if let verdict = await registry.portQueue.verdict(on: entry.record, for: caller) { model.show(verdict) }

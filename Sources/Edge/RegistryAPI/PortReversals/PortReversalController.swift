@@ -10,10 +10,10 @@ struct PortReversalController: Controller {
     var routes: [Route] {
         let api = API.v1.portReversals
         return [
-            Route(api.requestForNumber) { (call, body) throws(Problem) in
+            Route(api.requestForNumber) { call, body in
                 try await request(.number(try call.number()), body, call)
             },
-            Route(api.requestForOrder) { (call, body) throws(Problem) in
+            Route(api.requestForOrder) { call, body in
                 try await request(.order(try call.identifier(of: "port order")), body, call)
             },
             Route(api.list, list), Route(api.show, show),
@@ -25,33 +25,33 @@ struct PortReversalController: Controller {
         _ subject: ReversalSubject,
         _ body: Model<API.PortReversalRequest>,
         _ call: APIRequest
-    ) async throws(Problem) -> Reply<API.PortReversal> {
-        try Reply(await registry.portReversals.request(subject, cause: body.cause, try call.command()), to: call, model)
+    ) async throws -> Reply<API.PortReversal> {
+        Reply(try await registry.portReversals.request(subject, cause: body.cause, try call.command()), model)
     }
 
     private func answer(_ endpoint: PortReversalEndpoints.Step, _ step: AnswerReversal.Step) -> Route {
-        Route(endpoint) { (call: APIRequest) throws(Problem) in
+        Route(endpoint) { call in
             let id = try call.identifier(of: "port reversal")
-            return try Reply(await registry.portReversals.answer(id, step, try call.command()), to: call, model)
+            return Reply(try await registry.portReversals.answer(id, step, try call.command()), model)
         }
     }
 
     private func list(
         _ call: APIRequest,
         _ query: Model<API.PortReversalQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.PortReversalSummary>> {
-        let answer = await registry.portReversals.list(
+    ) async throws -> Reply<API.Page<API.PortReversalSummary>> {
+        let page = try await registry.portReversals.list(
             of: query.ocn,
             after: query.cursor,
             limit: query.limit,
             caller: try call.identifiedCaller()
         )
-        return Reply(try answer.get(), cursor: \.uuid, item: summary)
+        return Reply(page, cursor: \.uuid, item: summary)
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.PortReversal> {
+    private func show(_ call: APIRequest) async throws -> Reply<API.PortReversal> {
         let (caller, id) = (try call.identifiedCaller(), try call.identifier(of: "port reversal"))
-        return try Reply(await registry.portReversals.show(id, caller: caller), to: call, model)
+        return Reply(try await registry.portReversals.show(id, caller: caller), model)
     }
 
     private func model(_ entry: Versioned<PortReversalRecord>) -> Model<API.PortReversal> {

@@ -18,12 +18,12 @@ struct PINController: Controller {
         return [Route(api.read, read), Route(api.status, status), Route(api.create, create), Route(api.remove, remove)]
     }
 
-    private func read(_ call: APIRequest) async throws(Problem) -> Reply<API.Unparsed> {
+    private func read(_ call: APIRequest) async throws -> Reply<API.Unparsed> {
         throw Problem(.forbidden, "The pin field is secret and is never returned.")
     }
 
-    private func status(_ call: APIRequest) async throws(Problem) -> Reply<API.PINStatus> {
-        let status = try await ports.pinStatus(of: try call.number(), caller: try call.identifiedCaller()).get()
+    private func status(_ call: APIRequest) async throws -> Reply<API.PINStatus> {
+        let status = try await ports.pinStatus(of: try call.number(), caller: try call.identifiedCaller())
         return Reply {
             $0.isSet = status.setAt != nil
             $0.kind = status.kind
@@ -35,14 +35,13 @@ struct PINController: Controller {
         }
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.PINRequest>) async throws(Problem) -> Reply<API.PIN> {
+    private func create(_ call: APIRequest, _ body: Model<API.PINRequest>) async throws -> Reply<API.PIN> {
         let (number, command) = (try call.number(), try call.command())
         guard (body.mode == .set) == (body.pin != nil) else {
-            throw .field("pin", body.mode == .set ? "is required in set mode" : "is only allowed in set mode")
+            throw Problem.field("pin", body.mode == .set ? "is required in set mode" : "is only allowed in set mode")
         }
-        let answer = await ports.setPIN(of: number, chosen: try body.pin.map(PINText.init(asked:)), command)
-        let issued = try answer.get(command.id)
-        return Reply(isReplay: answer.isReplay) {
+        let issued = try await ports.setPIN(of: number, chosen: try body.pin.map(PINText.init(asked:)), command)
+        return Reply(isReplay: issued.isReplay) {
             $0.pin = issued.pin?.text
             $0.kind = issued.kind
             $0.expiresAt = issued.expiresAt
@@ -60,9 +59,8 @@ struct PINController: Controller {
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
 
-    private func remove(_ call: APIRequest) async throws(Problem) -> Reply<API.Number> {
+    private func remove(_ call: APIRequest) async throws -> Reply<API.Number> {
         let (number, command) = (try call.number(), try call.command())
-        let answer = await ports.clearPIN(of: number, command)
-        return try NumberController(registry: registry).reply(answer, command)
+        return NumberController(registry: registry).reply(try await ports.clearPIN(of: number, command), command)
     }
 }

@@ -57,17 +57,19 @@ struct PortBatch: Sendable {
         _ answer: Answer<Versioned<NumberRecord>>,
         _ request: RegistryRequest
     ) -> Result {
-        do throws(Problem) {
-            let record = try answer.get(request.id).record
-            guard let port = record.port else { throw Problem(.portState) }
-            let unrouted = ports.lacksRoute(afterPortOf: record) ? [number] : []
+        switch answer {
+        case .success(let entry):
+            guard let port = entry.record.port else {
+                return Result(number: number.description, outcome: .problem(Problem(.portState)))
+            }
+            let unrouted = ports.lacksRoute(afterPortOf: entry.record) ? [number] : []
             return Result(
                 number: number.description,
                 outcome: .port(port),
                 warning: .noRoute(unrouted, at: "carrier \(port.gaining)")
             )
-        } catch {
-            return Result(number: number.description, outcome: .problem(error))
+        case .failure(let failure):
+            return Result(number: number.description, outcome: .problem(Problem(failure, requestID: request.id)))
         }
     }
 }

@@ -29,7 +29,7 @@ struct PortController: Controller {
         _ endpoint: PortEndpoints.Step<Input>,
         _ step: @escaping @Sendable (Model<Input>) throws(Problem) -> AmendPort.Step
     ) -> Route {
-        Route(endpoint) { (call, body) throws(Problem) in
+        Route(endpoint) { call, body in
             let (number, command) = (try call.number(), try call.command())
             return try reply(await ports.amend(portOf: number, try step(body), command), to: call)
         }
@@ -40,7 +40,7 @@ struct PortController: Controller {
         remarks: @escaping @Sendable (Model<Input>) -> String? = { _ in nil },
         _ step: @escaping @Sendable (Model<Input>) -> MovePort.Step
     ) -> Route {
-        Route(endpoint) { (call, body) throws(Problem) in
+        Route(endpoint) { call, body in
             let (number, command) = (try call.number(), try call.command())
             return try reply(await ports.move(of: number, step(body), remarks: remarks(body), command), to: call)
         }
@@ -49,9 +49,9 @@ struct PortController: Controller {
     private func check(
         _ call: APIRequest,
         _ query: Model<API.PortabilityQuery>
-    ) async throws(Problem) -> Reply<API.Portability> {
+    ) async throws -> Reply<API.Portability> {
         let (number, caller) = (try call.number(), try call.identifiedCaller())
-        let obstacles = try await ports.obstacles(toMoving: number, to: query.ocn, caller: caller).get()
+        let obstacles = try await ports.obstacles(toMoving: number, to: query.ocn, caller: caller)
         return Reply {
             $0.number = number
             $0.isEligible = obstacles.isEmpty
@@ -65,9 +65,9 @@ struct PortController: Controller {
         }
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Status {
+    private func show(_ call: APIRequest) async throws -> Status {
         let (number, caller) = (try call.number(), try call.identifiedCaller())
-        switch try await numbers.show(number, caller: caller).get() {
+        switch try await numbers.show(number, caller: caller) {
         case .held(let entry):
             let record = entry.record
             guard record.showsPort(to: caller) || records.mayReadHistory(of: record.resource, caller) else {
@@ -79,10 +79,10 @@ struct PortController: Controller {
         }
     }
 
-    private func create(_ call: APIRequest, _ body: Model<API.PortRequest>) async throws(Problem) -> Status {
+    private func create(_ call: APIRequest, _ body: Model<API.PortRequest>) async throws -> Status {
         let (number, command) = (try call.number(), try call.command())
         let (details, pin) = (try PortDetails(body.details), try body.pin.map(PINText.init(asked:)))
-        let answer = await ports.request(
+        let entry = try await ports.request(
             of: number,
             to: body.ocn,
             pin: pin,
@@ -91,16 +91,16 @@ struct PortController: Controller {
             routing: try PortRouting.Changes(body.routing, in: records.tables.policy.plan(of: number)),
             command
         )
-        return try reply(answer, to: call)
+        return try reply(entry, to: call)
     }
 
-    private func handOver(_ call: APIRequest, _ body: Model<API.HandOver>) async throws(Problem) -> Status {
+    private func handOver(_ call: APIRequest, _ body: Model<API.HandOver>) async throws -> Status {
         let (number, command) = (try call.number(), try call.command())
         let routing = try PortRouting.Changes(body.routing, in: records.tables.policy.plan(of: number))
         return try reply(await ports.handOver(number, to: body.ocn, routing: routing, command), to: call)
     }
 
-    private func resubmit(_ call: APIRequest, _ body: Model<API.PortResubmission>) async throws(Problem) -> Status {
+    private func resubmit(_ call: APIRequest, _ body: Model<API.PortResubmission>) async throws -> Status {
         let (number, command) = (try call.number(), try call.command())
         let details = try PortDetails(body.details)
         let corrected = details == .none ? nil : details
@@ -111,7 +111,7 @@ struct PortController: Controller {
         )
     }
 
-    private func setRouting(_ call: APIRequest, _ body: Model<API.PortRoutingDraft>) async throws(Problem) -> Status {
+    private func setRouting(_ call: APIRequest, _ body: Model<API.PortRoutingDraft>) async throws -> Status {
         let (number, command) = (try call.number(), try call.command())
         return try reply(
             await ports.setRouting(
@@ -125,10 +125,10 @@ struct PortController: Controller {
 
     // MARK: - Responses
 
-    private func reply(_ answer: Answer<Versioned<NumberRecord>>, to call: APIRequest) throws(Problem) -> Status {
-        let (entry, caller) = (try answer.get(call.requestID), try call.identifiedCaller())
+    private func reply(_ entry: Versioned<NumberRecord>, to call: APIRequest) throws -> Status {
+        let caller = try call.identifiedCaller()
         let isPending = API.PortSummary(entry.record.portState) == .pending
-        return reply(entry, isPending ? .accepted : .ok, caller: caller, isReplay: answer.isReplay)
+        return reply(entry, isPending ? .accepted : .ok, caller: caller, isReplay: entry.isReplay)
     }
 
     private func reply(

@@ -11,15 +11,12 @@ struct PortInController: Controller {
 
     var routes: [Route] { [Route(API.v1.ports.portIn, create)] }
 
-    private func create(_ call: APIRequest, _ body: Model<API.PortInRequest>) async throws(Problem) -> Reply<
-        API.PortInReport
-    > {
+    private func create(_ call: APIRequest, _ body: Model<API.PortInRequest>) async throws -> Reply<API.PortInReport> {
         let (command, list) = (try call.command(), try configuration.list(body.numbers))
-        var answer = await portOrders.portIns.check(try portIn(body, list), command)
-        var plan = try answer.get(command.id)
+        var plan = try await portOrders.portIns.check(try portIn(body, list), command)
         for ocn in (body.accounts ?? []).map(\.losing) where !plan.groups.contains(where: { $0.losing == ocn }) {
             guard !plan.obstacles.isEmpty, records.tables.ocn(ocn) != nil else {
-                throw .field(
+                throw Problem.field(
                     "accounts",
                     "names \(ocn), which has no numbers in the list",
                     value: ocn.description
@@ -27,21 +24,19 @@ struct PortInController: Controller {
             }
         }
         if !body.dryRun, plan.canBePlaced, body.leaveOut || list.unread.isEmpty && plan.obstacles.isEmpty {
-            answer = await portOrders.portIns.place(plan, command)
-            plan = try answer.get(command.id)
+            plan = try await portOrders.portIns.place(plan, command)
         }
         let isPlaced = plan.groups.contains(where: \.isPlaced)
-        let groups = try plan.groups.map { (group) throws(Problem) in
-            do throws(Problem) {
-                return model(group, try group.outcome.get(command.id))
-            } catch {
+        let groups = try plan.groups.map { group -> Model<API.PortInGroup> in
+            switch group.outcome {
+            case .success(let stage): return model(group, stage)
+            case .failure(.rejected(let refusal)):
+                var refused = model(group, .planned)
+                (refused.state, refused.problem) = ("refused", Problem(refused: refusal).obstacle)
+                return refused
+            case .failure(let failure):
                 // A retry places the remaining groups.
-                guard case .rejected = group.outcome else {
-                    throw isPlaced || !body.dryRun ? .unknownOutcome(command.id) : error
-                }
-                var model = model(group, .planned)
-                (model.state, model.problem) = ("refused", error.obstacle)
-                return model
+                throw isPlaced || !body.dryRun ? RequestFailure.unknown : failure
             }
         }
         let obstructed =
@@ -54,7 +49,7 @@ struct PortInController: Controller {
             $0.newCustomer = plan.newCustomer.map { Model($0) }
             $0.warnings = warnings.isEmpty ? nil : warnings.map(\.model)
         }
-        return Reply(report, status: isPlaced ? .created : .ok, isReplay: answer.isReplay)
+        return Reply(report, status: isPlaced ? .created : .ok, isReplay: plan.isReplay)
     }
 
     private func portIn(_ body: Model<API.PortInRequest>, _ list: ListedNumbers) throws(Problem) -> PortIn {

@@ -10,17 +10,14 @@ struct PortListController: Controller {
 
     var routes: [Route] { [Route(API.v1.ports.list, list), Route(API.v1.ports.createMany, createMany)] }
 
-    private func list(
-        _ call: APIRequest,
-        _ query: Model<API.PortQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.Number>> {
+    private func list(_ call: APIRequest, _ query: Model<API.PortQuery>) async throws -> Reply<API.Page<API.Number>> {
         let caller = try call.identifiedCaller()
         var wanted = PortsQuery(side: .init(query.filter.side), limit: query.limit)
         wanted.ocn = query.filter.ocn
         wanted.state = query.state
         wanted.isEnded = query.filter.ended
         wanted.after = try query.cursor.parsedCursor { PortsCursor($0) }
-        let page = try await ports.list(wanted, caller: caller).get()
+        let page = try await ports.list(wanted, caller: caller)
         return .written { writer in
             writer.beginObject()
             writer.name("items")
@@ -36,10 +33,7 @@ struct PortListController: Controller {
         }
     }
 
-    private func createMany(
-        _ call: APIRequest,
-        _ body: Model<API.PortBatch>
-    ) async throws(Problem) -> Reply<API.PortReport> {
+    private func createMany(_ call: APIRequest, _ body: Model<API.PortBatch>) async throws -> Reply<API.PortReport> {
         let items = try body.ports.map { (port) throws(Problem) in
             PortBatch.Item(
                 number: port.number,

@@ -9,17 +9,15 @@ struct PortQueueController: Controller {
 
     var routes: [Route] { [Route(API.v1.ports.queue, list)] }
 
-    private func list(_ call: APIRequest, _ query: Model<API.PortQueueQuery>) async throws(Problem) -> Reply<
-        API.PortQueuePage
-    > {
+    private func list(_ call: APIRequest, _ query: Model<API.PortQueueQuery>) async throws -> Reply<API.PortQueuePage> {
         let caller = try call.identifiedCaller()
         var wanted = PortQueueQuery(view: .init(query.view), limit: query.limit)
         (wanted.ocn, wanted.side) = (query.ocn, query.side.map { PortsQuery.Side($0) })
         guard wanted.side == nil || wanted.ocn ?? caller.ocn != nil else {
-            throw .field("side", "needs ocn, because every port has both sides")
+            throw Problem.field("side", "needs ocn, because every port has both sides")
         }
         wanted.after = try query.cursor.parsedCursor { PortQueuePosition($0) }
-        let (page, next) = try await registry.portQueue.page(wanted, caller: caller).get()
+        let (page, next) = try await registry.portQueue.page(wanted, caller: caller)
         var zones = PortZones(records)
         let items = page.entries.map { Model<API.PortQueueEntry>($0, zones.zone(of: $0)) }
         return Reply {

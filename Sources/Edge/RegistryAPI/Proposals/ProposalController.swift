@@ -11,17 +11,14 @@ struct ProposalController: Controller {
         let api = API.v1.proposals
         return [
             Route(api.list, list), Route(api.show, show),
-            Route(api.approve) { (call) throws(Problem) in try await answer(call, approves: true) },
-            Route(api.reject) { (call) throws(Problem) in try await answer(call, approves: false) },
+            Route(api.approve) { call in try await answer(call, approves: true) },
+            Route(api.reject) { call in try await answer(call, approves: false) },
         ]
     }
 
-    private func list(
-        _ call: APIRequest,
-        _ query: Model<API.ProposalQuery>
-    ) throws(Problem) -> Reply<API.Page<API.Proposal>> {
+    private func list(_ call: APIRequest, _ query: Model<API.ProposalQuery>) throws -> Reply<API.Page<API.Proposal>> {
         let now = records.now
-        let all = try registry.proposals.list(for: try call.identifiedCaller()).get()
+        let all = try registry.proposals.list(for: try call.identifiedCaller())
             .filter { !query.open || $0.record.state(at: now) == .open }
         // A cursor must ascend, and counts down from a time that always has 19 digits left.
         let cursor = { (entry: Versioned<Proposal>) in
@@ -30,14 +27,18 @@ struct ProposalController: Controller {
         return Reply(sorted: all, by: cursor, query.page, asOf: now) { Model($0, records) }
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.Proposal> {
-        let answer = await registry.proposals.show(try call.parameter("id"), to: try call.identifiedCaller())
-        return try Reply(answer, to: call) { Model($0, records) }
+    private func show(_ call: APIRequest) async throws -> Reply<API.Proposal> {
+        let entry = try await registry.proposals.show(try call.parameter("id"), to: try call.identifiedCaller())
+        return Reply(entry) { Model($0, records) }
     }
 
-    private func answer(_ call: APIRequest, approves: Bool) async throws(Problem) -> Reply<API.Proposal> {
-        let answer = await registry.proposals.answer(try call.parameter("id"), approves: approves, try call.command())
-        return try Reply(answer, to: call) { Model($0, records) }
+    private func answer(_ call: APIRequest, approves: Bool) async throws -> Reply<API.Proposal> {
+        let entry = try await registry.proposals.answer(
+            try call.parameter("id"),
+            approves: approves,
+            try call.command()
+        )
+        return Reply(entry) { Model($0, records) }
     }
 }
 

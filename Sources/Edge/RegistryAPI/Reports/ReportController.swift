@@ -14,8 +14,8 @@ struct ReportController: Controller {
     var routes: [Route] {
         let api = API.v1.reports
         return [
-            Route(api.utilization) { (call, query) throws(Problem) in try await usage(call, query, utilization) },
-            Route(api.exhaust) { (call, query) throws(Problem) in try await usage(call, query, Self.exhaust) },
+            Route(api.utilization) { call, query in try await usage(call, query, utilization) },
+            Route(api.exhaust) { call, query in try await usage(call, query, Self.exhaust) },
             Route(api.disconnected, disconnected),
         ]
     }
@@ -24,30 +24,30 @@ struct ReportController: Controller {
         _ call: APIRequest,
         _ query: Model<API.UsageQuery>,
         _ row: @escaping @Sendable (UtilizationRow) -> Model<Report.Item>
-    ) async throws(Problem) -> Reply<Report> {
+    ) async throws -> Reply<Report> {
         let caller = try call.identifiedCaller()
-        return try await Self.reply(query.format, from: query.cursor, row) { (cursor) throws(Problem) in
+        return try await Self.reply(query.format, from: query.cursor, row) { cursor in
             var report = ReportQuery(grouping: query.by, limit: query.limit)
             report.ocn = query.ocn
             report.areaCode = try registry.countries.policy.planned(query.areaCode)
             report.after = cursor
-            return try await reports.utilization(report, caller: caller).get()
+            return try await reports.utilization(report, caller: caller)
         }
     }
 
     private func disconnected(
         _ call: APIRequest,
         _ query: Model<API.DisconnectionQuery>
-    ) async throws(Problem) -> Reply<API.Page<API.Disconnection>> {
+    ) async throws -> Reply<API.Page<API.Disconnection>> {
         let caller = try call.identifiedCaller()
         let start = try query.cursor.parsedCursor { DisconnectionCursor($0) }
-        return try await Self.reply(query.format, from: start, Self.disconnection) { (cursor) throws(Problem) in
+        return try await Self.reply(query.format, from: start, Self.disconnection) { cursor in
             var wanted = DisconnectionQuery(limit: query.limit)
             wanted.ocn = query.ocn
             wanted.since = query.since
             wanted.before = query.before
             wanted.after = cursor
-            return try await reports.disconnections(wanted, caller: caller).get()
+            return try await reports.disconnections(wanted, caller: caller)
         }
     }
 
@@ -104,8 +104,8 @@ struct ReportController: Controller {
         _ format: API.ListFormat,
         from start: Cursor?,
         _ row: @escaping @Sendable (Record) -> Model<Report.Item>,
-        fetch: @escaping @Sendable (Cursor?) async throws(Problem) -> Page<Record, Cursor>
-    ) async throws(Problem) -> Reply<Report> {
+        fetch: @escaping @Sendable (Cursor?) async throws -> Page<Record, Cursor>
+    ) async throws -> Reply<Report> {
         // Fetch the first page before streaming, while an error can still set the HTTP status.
         let first = try await fetch(start)
         guard format == .csv else {

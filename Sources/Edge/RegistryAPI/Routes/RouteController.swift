@@ -16,13 +16,12 @@ struct RouteController: Controller {
         return [Route(api.show, show), Route(api.lookUp, list), Route(api.yeti, showForYeti)]
     }
 
-    private func show(_ call: APIRequest) async throws(Problem) -> Reply<API.NumberRoute> {
+    private func show(_ call: APIRequest) async throws -> Reply<API.NumberRoute> {
         let entry = try entry(try call.number(), call.caller)
         return .written { $0.value(json: markedIfOld(entry.route.json)) }
     }
 
-    private func list(_ call: APIRequest, _ body: Model<API.RouteList>) async throws(Problem) -> Reply<API.NumberRoutes>
-    {
+    private func list(_ call: APIRequest, _ body: Model<API.RouteList>) async throws -> Reply<API.NumberRoutes> {
         let (caller, texts) = (try call.identifiedCaller(), body.numbers)
         let asOf = records.now
         var routes: [NumberRoute] = []
@@ -36,7 +35,7 @@ struct RouteController: Controller {
     private func showForYeti(
         _ call: APIRequest,
         _ query: Model<API.YetiQuery>
-    ) async throws(Problem) -> Reply<API.LocationRoutingNumber> {
+    ) async throws -> Reply<API.LocationRoutingNumber> {
         let number = try configuration.number(toLookUp: query.number)
         let entry = try entry(number, call.caller)
         let state = records.tables.areaCode(of: number)?.place

@@ -17,16 +17,13 @@ struct RouteFeedController: Controller {
 
     var routes: [Route] { [Route(API.v1.routes.feed, page)] }
 
-    private func page(_ call: APIRequest, _ query: Model<API.RouteFeedQuery>) async throws(Problem) -> Reply<
-        API.Unparsed
-    > {
+    private func page(_ call: APIRequest, _ query: Model<API.RouteFeedQuery>) async throws -> Reply<API.Unparsed> {
         let caller = try call.identifiedCaller()
         guard let cursor = RouteCursor(query.cursor ?? "") else {
-            throw .field("cursor", "must be the cursor of a page")
+            throw Problem.field("cursor", "must be the cursor of a page")
         }
-        let answer = await callRoutes.page(after: cursor, timeout: Self.timeout, caller: caller)
-        guard var page = try answer.get() else {
-            throw .notServing(callRoutes)
+        guard var page = try await callRoutes.page(after: cursor, timeout: Self.timeout, caller: caller) else {
+            throw Problem.notServing(callRoutes)
         }
         page.cluster = configuration.cluster
         let response = Response(

@@ -30,15 +30,9 @@ struct Reply<Output: APIShape> {
         self.init(Model(fill), status: status, version: version, isReplay: isReplay)
     }
 
-    /// Returns the record that a read or a write produced, or throws the reason that there is none.
-    init<Record>(
-        _ answer: Answer<Versioned<Record>>,
-        to call: APIRequest,
-        status: HTTPResponse.Status? = nil,
-        _ model: (Versioned<Record>) -> Model<Output>
-    ) throws(Problem) {
-        let entry = try answer.get(call.requestID)
-        self.init(model(entry), status: status, version: entry.version, isReplay: answer.isReplay)
+    /// Returns the record that a read or a write produced.
+    init<Record>(_ entry: Versioned<Record>, _ model: (Versioned<Record>) -> Model<Output>) {
+        self.init(model(entry), version: entry.version, isReplay: entry.isReplay)
     }
 
     /// Returns one page of a list.

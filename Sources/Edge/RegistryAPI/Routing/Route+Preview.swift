@@ -22,9 +22,9 @@ extension Route {
     }
 
     /// Handles a request, and responds with its losses. This route must be the dry-run version.
-    func preview(_ call: APIRequest, _ routes: Routes) async throws(Problem) -> Response {
+    func preview(_ call: APIRequest, _ routes: Routes) async throws -> Response {
         let preview = ChangePreview(for: try call.identifiedCaller())
-        _ = try await preview.observing { () async throws(Problem) in try await handle(call) }
+        _ = try await preview.observing { try await handle(call) }
         let entries = preview.entries.filter { !$0.losses.isEmpty }
         let warnings = await routes.warnings(beyondLossesOf: preview)
         let reply = Reply<API.Preview> {

@@ -6,7 +6,7 @@ import RegistryHTTP
 
 /// One entry in the API's route table: an endpoint of the contract, and its handler.
 final class Route: Sendable {
-    typealias Handler = @Sendable (APIRequest) async throws(Problem) -> Response
+    typealias Handler = @Sendable (APIRequest) async throws -> Response
 
     let endpoint: EndpointDetails
     let handle: Handler
@@ -15,13 +15,13 @@ final class Route: Sendable {
     @inline(never)
     init<Path, Input, Output>(
         _ endpoint: Endpoint<Path, Input, Output>,
-        _ handler: @escaping @Sendable (APIRequest, Model<Input>) async throws(Problem) -> Reply<Output>
+        _ handler: @escaping @Sendable (APIRequest, Model<Input>) async throws -> Reply<Output>
     ) {
         let (status, isBulk) = (
             HTTPResponse.Status(success: endpoint.details.statuses[0]), endpoint.details.traits.contains(.bulk)
         )
         self.endpoint = endpoint.details
-        let handle: Handler = { (call) throws(Problem) in
+        let handle: Handler = { call in
             try await handler(call, try await call.input(isBulk: isBulk)).response(defaultStatus: status)
         }
         self.handle = isBulk ? Self.uploading(handle, takesFile: endpoint.details.traits.contains(.takesCSV)) : handle
@@ -29,39 +29,38 @@ final class Route: Sendable {
 
     /// Passes a long body to `Uploads`, and also a file of any size, because a small file can expand.
     private static func uploading(_ handle: @escaping Handler, takesFile: Bool) -> Handler {
-        { (call) throws(Problem) in
+        { call in
             guard takesFile || Uploads.isLong(call.request, limit: call.configuration.bodyLimit) else {
                 return try await handle(call)
             }
-            let upload: @Sendable () async throws(Problem) -> Response = { () throws(Problem) in
+            return try await call.configuration.uploads.run(for: call.caller) { () async throws in
                 try await handle(call)
-            }
-            return try await call.configuration.uploads.run(for: call.caller, upload).get()
+            }.get()
         }
     }
 
     /// Binds a handler that validates the body itself. Only the fields of a number need this.
     init<Path, Input, Output>(
         uncheckedBody endpoint: Endpoint<Path, Input, Output>,
-        _ handler: @escaping @Sendable (APIRequest) async throws(Problem) -> Reply<Output>
+        _ handler: @escaping @Sendable (APIRequest) async throws -> Reply<Output>
     ) {
         let status = HTTPResponse.Status(success: endpoint.details.statuses[0])
         self.endpoint = endpoint.details
-        handle = { (call) throws(Problem) in try await handler(call).response(defaultStatus: status) }
+        handle = { call in try await handler(call).response(defaultStatus: status) }
     }
 
     /// Binds a handler that needs no input.
     convenience init<Path, Input, Output>(
         _ endpoint: Endpoint<Path, Input, Output>,
-        _ handler: @escaping @Sendable (APIRequest) async throws(Problem) -> Reply<Output>
+        _ handler: @escaping @Sendable (APIRequest) async throws -> Reply<Output>
     ) {
-        self.init(endpoint) { (call, _) throws(Problem) in try await handler(call) }
+        self.init(endpoint) { call, _ in try await handler(call) }
     }
 
     /// Handles a request so that its `Reply` can say what it does to calls.
-    func watchingRoutes(_ call: APIRequest) async throws(Problem) -> Response {
+    func watchingRoutes(_ call: APIRequest) async throws -> Response {
         guard endpoint.isWrite else { return try await handle(call) }
-        return try await RouteWatch().observing { () async throws(Problem) in try await handle(call) }
+        return try await RouteWatch().observing { try await handle(call) }
     }
 
     var method: HTTPRequest.Method { HTTPRequest.Method(endpoint.method.rawValue) ?? .get }

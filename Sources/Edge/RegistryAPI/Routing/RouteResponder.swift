@@ -7,7 +7,7 @@ import RegistryContract
 import RegistryHTTP
 import Replication
 
-/// Handles the requests for one route: authenticates the caller and converts problems to responses.
+/// Handles the requests for one route: authenticates the caller and converts problems and failures to responses.
 struct RouteResponder: HTTPResponder {
     typealias Context = APIRequestContext
 
@@ -27,17 +27,19 @@ struct RouteResponder: HTTPResponder {
     )
 
     func respond(to request: Request, context: APIRequestContext) async throws -> Response {
-        guard let country = request.headers.value(.country) else { return await answer(request, context) }
+        guard let country = request.headers.value(.country) else { return try await answer(request, context) }
         let plan = records.tables.policy.numbering.plans.named(country)
-        return await APIConfiguration.$pinnedCountry.withValue(plan) {
-            await answer(request, context, isCountryKnown: plan != nil)
+        return try await APIConfiguration.$pinnedCountry.withValue(plan) {
+            try await answer(request, context, isCountryKnown: plan != nil)
         }
     }
 
-    private func answer(_ request: Request, _ context: APIRequestContext, isCountryKnown: Bool = true) async -> Response
+    private func answer(_ request: Request, _ context: APIRequestContext, isCountryKnown: Bool = true) async throws
+        -> Response
     {
+        var requestID: Numbering.RequestID?
         var madeKey: Numbering.RequestID?
-        do throws(Problem) {
+        do {
             // Until the reference tables are loaded, an existing OCN or API key could be wrongly reported as unknown.
             guard route.endpoint.access == .ignored || records.tables.isLoaded else {
                 throw Problem(
@@ -52,7 +54,7 @@ struct RouteResponder: HTTPResponder {
             }
             let sentKey = try idempotencyKey(request)
             if route.endpoint.isWrite, sentKey == nil { madeKey = records.identifiers.requestID() }
-            let requestID = sentKey ?? madeKey
+            requestID = sentKey ?? madeKey
             let isPreview = try route.isPreviewed(by: request)
             let isDryRun = isPreview ? true : try asksForDryRun(request)
             let setsDryRun = isDryRun && !isPreview && route.endpoint.hasDryRunInBody
@@ -80,18 +82,23 @@ struct RouteResponder: HTTPResponder {
             if response.body.contentLength == nil { response = try guarding(response, of: call) }
             if let requestID { response.headers[.idempotencyKey] = requestID.text }
             return response
-        } catch {
-            var error = error.code == .noQuorum && records.status.isRemoved ? Self.removal : error
-            if error.code == .versionMismatch, let sent = request.headers.value(.cluster), sent != configuration.cluster
-            {
-                error.detail = "The version is from another cluster, or from before a restore. Read the record again."
-            }
-            if route.endpoint.isRDAP { return RDAPErrors.response(error, now: records.now) }
-            var response = error.response(now: records.now)
-            // If the client sent no idempotency key, return the generated key so that the client can retry safely.
-            if let madeKey { response.headers[.idempotencyKey] = madeKey.text }
-            return response
+        } catch let failure as RequestFailure {
+            return report(Problem(failure, requestID: requestID), to: request, madeKey: madeKey)
+        } catch let problem as Problem {
+            return report(problem, to: request, madeKey: madeKey)
         }
+    }
+
+    private func report(_ problem: Problem, to request: Request, madeKey: Numbering.RequestID?) -> Response {
+        var problem = problem.code == .noQuorum && records.status.isRemoved ? Self.removal : problem
+        if problem.code == .versionMismatch, let sent = request.headers.value(.cluster), sent != configuration.cluster {
+            problem.detail = "The version is from another cluster, or from before a restore. Read the record again."
+        }
+        if route.endpoint.isRDAP { return RDAPErrors.response(problem, now: records.now) }
+        var response = problem.response(now: records.now)
+        // If the client sent no idempotency key, return the generated key so that the client can retry safely.
+        if let madeKey { response.headers[.idempotencyKey] = madeKey.text }
+        return response
     }
 
     private func guarding(_ stream: Response, of call: APIRequest) throws(Problem) -> Response {

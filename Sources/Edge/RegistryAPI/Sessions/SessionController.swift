@@ -18,24 +18,27 @@ struct SessionController: Controller {
         ]
     }
 
-    private func logIn(_ call: APIRequest, _ body: Model<API.LogIn>) async throws(Problem) -> Reply<API.OpenedSession> {
-        let answer: Answer<NewSession>
+    private func logIn(_ call: APIRequest, _ body: Model<API.LogIn>) async throws -> Reply<API.OpenedSession> {
+        let opened: NewSession
         if let code = body.code {
-            guard let verifier = body.verifier else { throw .field("verifier", "is required") }
+            guard let verifier = body.verifier else { throw Problem.field("verifier", "is required") }
             try body.allowOnly("code", "verifier")
-            answer = await sessions.logIn(code: code, verifier: verifier, from: call.origin)
+            opened = try await withoutRequestID {
+                try await sessions.logIn(code: code, verifier: verifier, from: call.origin)
+            }
         } else {
             let name: LogInName =
                 switch (body.mail, body.number) {
                 case (let mail?, nil): .account(mail)
                 case (nil, let number?): .number(try call.configuration.number(number))
-                default: throw .field("mail", "is required unless number is given")
+                default: throw Problem.field("mail", "is required unless number is given")
                 }
-            guard let password = body.password else { throw .field("password", "is required") }
+            guard let password = body.password else { throw Problem.field("password", "is required") }
             try body.allowOnly("mail", "number", "password")
-            answer = await sessions.logIn(name, password: password, from: call.origin)
+            opened = try await withoutRequestID {
+                try await sessions.logIn(name, password: password, from: call.origin)
+            }
         }
-        let opened = try answer.get()
         return Reply {
             $0.token = opened.token.text
             $0.identity = identity(opened.caller)
@@ -43,58 +46,58 @@ struct SessionController: Controller {
         }
     }
 
-    private func whoAmI(_ call: APIRequest) throws(Problem) -> Reply<API.WhoAmI> {
+    private func whoAmI(_ call: APIRequest) throws -> Reply<API.WhoAmI> {
         let caller = try call.identifiedCaller()
         var session: Versioned<SessionRecord>?
-        if let id = call.session { session = try sessions.list(of: caller).get().first { $0.record.id == id } }
+        if let id = call.session { session = try sessions.list(of: caller).first { $0.record.id == id } }
         return Reply {
             $0.identity = identity(caller)
             $0.session = session.map { Self.model($0.record, current: call.session) }
         }
     }
 
-    private func changePassword(
-        _ call: APIRequest,
-        _ body: Model<API.PasswordChange>
-    ) async throws(Problem) -> Reply<API.Told> {
+    private func changePassword(_ call: APIRequest, _ body: Model<API.PasswordChange>) async throws -> Reply<API.Told> {
         let caller = try call.identifiedCaller()
-        try await accounts.changePassword(from: body.currentPassword, to: body.password, by: caller, from: call.origin)
-            .get()
+        try await withoutRequestID {
+            try await accounts.changePassword(
+                from: body.currentPassword,
+                to: body.password,
+                by: caller,
+                from: call.origin
+            )
+        }
         return Reply { $0.detail = "Your password was changed and all sessions were ended. Log in again." }
     }
 
-    private func list(
-        _ call: APIRequest,
-        _ query: Model<API.PageQuery>
-    ) throws(Problem) -> Reply<API.Page<API.Session>> {
-        let all = try sessions.list(of: try call.identifiedCaller()).get()
+    private func list(_ call: APIRequest, _ query: Model<API.PageQuery>) throws -> Reply<API.Page<API.Session>> {
+        let all = try sessions.list(of: try call.identifiedCaller())
         return Reply(sorted: all, by: \.record.id.base32, query, asOf: records.now) {
             Self.model($0.record, current: call.session)
         }
     }
 
-    private func logOut(_ call: APIRequest) async throws(Problem) -> Reply<API.Unparsed> {
+    private func logOut(_ call: APIRequest) async throws -> Reply<API.Unparsed> {
         guard let session = call.session else {
             throw Problem(.forbidden, "An API key has no session to log out of. Revoke it at /v1/api-keys instead.")
         }
-        return try ended(await sessions.end(session, try call.command()), call)
+        try await sessions.end(session, try call.command())
+        return ended
     }
 
-    private func logOutEverywhere(_ call: APIRequest) async throws(Problem) -> Reply<API.Unparsed> {
-        try ended(await sessions.endAll(try call.command()), call)
+    private func logOutEverywhere(_ call: APIRequest) async throws -> Reply<API.Unparsed> {
+        try await sessions.endAll(try call.command())
+        return ended
     }
 
-    private func end(_ call: APIRequest) async throws(Problem) -> Reply<API.Unparsed> {
+    private func end(_ call: APIRequest) async throws -> Reply<API.Unparsed> {
         guard let id = Identifier(base32: try call.parameter("id")) else {
             throw Problem(.noSuchResource, "No session has this ID.")
         }
-        return try ended(await sessions.end(id, try call.command()), call)
+        try await sessions.end(id, try call.command())
+        return ended
     }
 
-    private func ended(_ answer: Answer<some Sendable>, _ call: APIRequest) throws(Problem) -> Reply<API.Unparsed> {
-        _ = try answer.get(call.requestID)
-        return Reply(raw: Response(status: .noContent))
-    }
+    private var ended: Reply<API.Unparsed> { Reply(raw: Response(status: .noContent)) }
 
     private func identity(_ caller: Caller) -> Model<API.Identity> {
         let tables = records.tables

@@ -4,10 +4,12 @@ import Registry
 
 extension CustomFields {
     /// Adds a field, unless its name already means something in requests or files.
-    package func add(_ field: CustomField, _ request: RegistryRequest) async -> Answer<Versioned<FieldCatalog>> {
-        guard CustomColumns.isReserved(field) else { return await change(.add(field), request) }
+    package func add(_ field: CustomField, _ request: RegistryRequest) async throws(RequestFailure)
+        -> Versioned<FieldCatalog>
+    {
+        guard CustomColumns.isReserved(field) else { return try await change(.add(field), request) }
         let rule = "already stands for a built-in field, or for its column in files"
-        return .rejected(
+        throw .rejected(
             refusal(toManage: request.caller) ?? .field(FieldError(field: "name", value: field.name, rule: rule))
         )
     }

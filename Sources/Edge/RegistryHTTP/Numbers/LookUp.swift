@@ -28,7 +28,12 @@ package enum LookUp {
             }
         }
         let known = read.compactMap { try? $0.get() }
-        var findings = try await numbers.lookUp(known, since: since, caller: caller).get().makeIterator()
+        var findings: IndexingIterator<[NumberFinding]>
+        do throws(RequestFailure) {
+            findings = try await numbers.lookUp(known, since: since, caller: caller).makeIterator()
+        } catch {
+            throw Problem(error, requestID: nil)
+        }
         return zip(texts, read).map { text, number in
             Row(
                 text: text,

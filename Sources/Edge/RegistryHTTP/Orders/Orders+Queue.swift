@@ -1,19 +1,20 @@
 import Numbering
 import Registry
+import Replication
 
 extension Orders {
     /// Runs a client's order in its turn. Building an order takes a tenth of its work, so a busy node turns it away before that.
-    package func place(_ order: Order, _ request: RegistryRequest, through queue: RequestQueue) async throws(OrderError)
-        -> OrderReport
+    package func place(_ order: Order, _ request: RegistryRequest, through queue: RequestQueue)
+        async throws(RequestFailure) -> OrderReport
     {
         let weight = weight(of: order)
         let turns = BatchAdmission.mayRefuse(weight) ? queue : nil
-        guard await turns?.take(for: request.caller, weight: weight) ?? true else { throw .overloaded }
+        guard await turns?.take(for: request.caller, weight: weight) ?? true else { throw .unavailable(.overloaded) }
         defer { turns?.end(for: request.caller, weight: weight) }
-        let report = try await BatchAdmission.unlessRefused { () async throws(OrderError) in
+        let report = try await BatchAdmission.unlessRefused { () async throws(RequestFailure) in
             try await place(order, request)
         }
-        guard let report else { throw .overloaded }
+        guard let report else { throw .unavailable(.overloaded) }
         return report
     }
 }

@@ -5,6 +5,22 @@ import RegistryContract
 import Replication
 
 extension Problem {
+    /// Creates the problem for a failed request. An unknown outcome names `requestID` as the key to retry with.
+    package init(_ failure: RequestFailure, requestID: RequestID?) {
+        switch failure {
+        case .rejected(let refusal): self.init(refused: refusal)
+        case .unknown: self = .unknownOutcome(requestID)
+        case .unavailable(let reason): self.init(untried: reason)
+        case .unreadable: self.init(.unreadable)
+        case .tooLarge(let count, let limit):
+            self.init(
+                .orderTooLarge,
+                "The order has \(count) numbers, and the limit is \(limit). Split it into smaller orders.",
+                [.init("limit", .number("\(limit)"))]
+            )
+        }
+    }
+
     /// Creates the problem for a request that the registry rejected.
     package init(refused refusal: Numbering.Refusal) {
         switch refusal {
@@ -308,19 +324,6 @@ extension Problem {
             "This change needs a majority of the member companies. To propose it, request it by itself for one record, not in a list or a dry run."
         case .quotaReached: "The subscriber already has a number."
         case .otherLock(let locks): "Only another party can set or remove \(locks.names.joined(separator: ", "))."
-        }
-    }
-}
-
-extension Answer {
-    /// Returns the value, or throws the corresponding problem.
-    package func get(_ requestID: RequestID? = nil) throws(Problem) -> Value {
-        switch self {
-        case .done(let value, _): return value
-        case .rejected(let refusal): throw Problem(refused: refusal)
-        case .unknown: throw .unknownOutcome(requestID)
-        case .unavailable(let reason): throw Problem(untried: reason)
-        case .unreadable: throw Problem(.unreadable)
         }
     }
 }

@@ -16,7 +16,7 @@ struct KeyPages: Sendable {
     }
 
     private func list(_ request: PageRequest, problem: Explanation? = nil) throws -> Response {
-        let keys = try apiKeys.list(visibleTo: request.person()).value(request.site)
+        let keys = try apiKeys.list(visibleTo: request.person())
         let now = request.now
         let role = request.caller?.role ?? .subscriber
         let granted = [Role.carrier, .ocnManager, .systemAdministrator, .auditor].filter { role.mayGrant($0) }
@@ -64,7 +64,7 @@ struct KeyPages: Sendable {
     }
 
     private func make(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             let form = request.form
             guard let name = form["name"] else { throw Explanation.field("name", "is required") }
             let role = form["role"].flatMap { Role(rawValue: $0) } ?? .carrier
@@ -79,12 +79,13 @@ struct KeyPages: Sendable {
             if let days = form["days"].flatMap({ Int($0) }), days > 0 {
                 draft.expiresAt = request.now.adding(days: min(days, 3_650))
             }
-            let answer = try await apiKeys.make(draft, request.command())
-            // The expiration counts from now, so a reloaded form differs from the request that created the key.
-            if case .rejected(.requestIDReused) = answer {
+            let made: NewAPIKey
+            do {
+                made = try await apiKeys.make(draft, request.command())
+            } catch RequestFailure.rejected(.requestIDReused) {
+                // The expiration counts from now, so a reloaded form differs from the request that created the key.
                 return request.page("secret", title: "New API key", ["name": name, "back": "/keys"])
             }
-            let made = try answer.value(request.site)
             return request.page(
                 "secret",
                 title: "New API key",
@@ -94,20 +95,16 @@ struct KeyPages: Sendable {
                     "back": "/keys",
                 ]
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
         }
     }
 
     private func revoke(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             let (id, keepsKeys) = (try request.parameter("id"), request.form["keepKeys"] != nil)
-            let done = try await apiKeys.revoke(id, keepingKeys: keepsKeys, request.command()).value(request.site)
+            let done = try await apiKeys.revoke(id, keepingKeys: keepsKeys, request.command())
             let count = done.revoked.count
             let others = count == 0 ? "" : ", along with \(count) \(count == 1 ? "key" : "keys") created with it"
             return request.redirect("/keys", notice: "The API key is revoked\(others).")
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
         }
     }
 }

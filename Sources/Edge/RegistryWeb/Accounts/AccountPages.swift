@@ -41,7 +41,7 @@ struct AccountPages: Sendable {
         let read: SortedList<Versioned<AccountRecord>>.Reader = { cursor, limit, _ in
             var query = AccountQuery(limit: limit)
             query.after = cursor
-            let page = try accounts.list(query, caller: caller, where: filter).value(site)
+            let page = try accounts.list(query, caller: caller, where: filter)
             return (page.items, page.next)
         }
         let role = request.caller?.role ?? .subscriber
@@ -112,7 +112,7 @@ struct AccountPages: Sendable {
     }
 
     private func make(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             guard let mail = MailAddress(request.form["mail"] ?? "") else {
                 throw Explanation.field("mail", MailAddress.rule)
             }
@@ -122,18 +122,14 @@ struct AccountPages: Sendable {
             if let ocn = try request.ocn("ocn") { draft.ocn = draft.role?.isForAllCarriers ?? false ? nil : ocn }
             draft.isDisabled = false
             let command = try request.command()
-            _ = try await accounts.make(mail, draft, command).value(request.site)
+            _ = try await accounts.make(mail, draft, command)
             return try await Self.invited(mail, request, accounts, back: "/people")
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list(request, problem: explanation)
         }
     }
 
     private func invite(_ request: PageRequest) async throws -> Response {
-        do {
-            return try await Self.invited(try mail(request), request, accounts, back: "/people")
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list(request, problem: explanation)
+        try await request.failing(on: list) {
+            try await Self.invited(try mail(request), request, accounts, back: "/people")
         }
     }
 
@@ -148,19 +144,19 @@ struct AccountPages: Sendable {
         // Creating the account used the form's request ID, so the invitation needs a different request ID.
         command.id = Numbering.RequestID(String(command.id.text.prefix(57)) + "-invite") ?? command.id
         command.expectedVersion = nil
-        let issued = try await accounts.invite(mail, command).value(request.site)
+        let issued = try await accounts.invite(mail, command)
         var model = CodeModel.make(issued, request.site, back: back, for: mail.text)
         model["address"] = request.seen("/register?name=" + mail.text.percentEncoded)
         return request.page("code", title: "Invitation", model)
     }
 
     private func changeRole(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
+        try await request.failing(on: list) {
             var draft = AccountDraft()
             draft.role = request.form["newRole"].flatMap { Role(rawValue: $0) }
             guard let role = draft.role else { throw Explanation.field("newRole", "is required") }
             let mail = try mail(request)
-            _ = try await accounts.change(mail, draft, request.command()).value(request.site)
+            _ = try await accounts.change(mail, draft, request.command())
             return request.redirect("/people", notice: "The role of \(mail.text) is now \(role.label).")
         }
     }
@@ -171,38 +167,32 @@ struct AccountPages: Sendable {
     }
 
     private func removePasskeys(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             let mail = try mail(request)
-            _ = try await accounts.removePasskeys(of: mail, request.command()).value(request.site)
+            _ = try await accounts.removePasskeys(of: mail, request.command())
             return request.redirect("/people", notice: "Removed the passkeys of \(mail.text) and ended all sessions.")
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list(request, problem: explanation)
         }
     }
 
     private func forgetIdentity(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             let mail = try mail(request)
-            _ = try await accounts.forgetIdentity(of: mail, request.command()).value(request.site)
+            _ = try await accounts.forgetIdentity(of: mail, request.command())
             return request.redirect(
                 "/people",
                 notice: "Identity unlinked. The next single sign-on as \(mail.text) links a new identity."
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list(request, problem: explanation)
         }
     }
 
     private func set(_ request: PageRequest, isDisabled: Bool) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             var draft = AccountDraft()
             draft.isDisabled = isDisabled
             let mail = try mail(request)
-            _ = try await accounts.change(mail, draft, request.command()).value(request.site)
+            _ = try await accounts.change(mail, draft, request.command())
             let text = isDisabled ? "The account is disabled." : "The account is enabled."
             return request.redirect("/people", notice: text)
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list(request, problem: explanation)
         }
     }
 }

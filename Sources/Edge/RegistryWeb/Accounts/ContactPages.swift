@@ -23,7 +23,6 @@ struct ContactPages: Sendable {
         try await change(request) { number in
             let address = try Self.address(request)
             _ = try await accounts.setContact(of: number, to: address, request.command(), from: request.origin)
-                .value(request.site)
             return
                 "We sent a code to \(ContactModel.text(address, request.site)). Enter the code to verify the contact."
         }
@@ -39,7 +38,6 @@ struct ContactPages: Sendable {
         try await change(request) { number in
             let code = request.form["code"] ?? ""
             _ = try await accounts.verifyContact(of: number, code: code, by: request.person(), from: request.origin)
-                .value(request.site)
             return "The contact is verified."
         }
     }
@@ -47,7 +45,7 @@ struct ContactPages: Sendable {
     private func remove(_ request: PageRequest) async throws -> Response {
         guard let kind = ContactKind(rawValue: try request.parameter("kind")) else { throw Explanation.notFound }
         return try await change(request) { number in
-            _ = try await accounts.removeContact(kind, of: number, request.command()).value(request.site)
+            _ = try await accounts.removeContact(kind, of: number, request.command())
             return "The contact is removed."
         }
     }
@@ -58,10 +56,8 @@ struct ContactPages: Sendable {
         _ change: (TelephoneNumber) async throws -> String
     ) async throws -> Response {
         let number = try request.number()
-        do {
-            return request.redirect("/numbers/\(number)", notice: try await change(number))
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await page.show(request, problem: explanation)
+        return try await request.failing(on: page.show) {
+            request.redirect("/numbers/\(number)", notice: try await change(number))
         }
     }
 }

@@ -34,15 +34,15 @@ struct PasswordPages: Sendable {
             // A subscriber chooses which contact receives the code. The response doesn't reveal whether that contact
             // exists.
             let contact = isSubscriber(request) ? request.form["to"].flatMap { ContactKind(rawValue: $0) } : nil
-            try await accounts.requestReset(of: name, to: contact, from: request.origin).value(request.site)
+            try await accounts.requestReset(of: name, to: contact, from: request.origin)
             let role = isSubscriber(request) ? "as=subscriber&" : ""
             let condition = isSubscriber(request) ? "" : request.records.resetCondition
             return request.redirect(
                 "/register?\(role)reset=1&name=" + text.percentEncoded,
                 notice: "If this account exists\(condition), a code is on its way."
             )
-        } catch let explanation as Explanation {
-            return forgot(request, problem: explanation)
+        } catch {
+            return forgot(request, problem: try request.explanation(of: error))
         }
     }
 
@@ -65,14 +65,14 @@ struct PasswordPages: Sendable {
                 code: request.form["code"] ?? "",
                 to: password,
                 from: request.origin
-            ).value(request.site)
+            )
             let role = isSubscriber(request) ? "as=subscriber&" : ""
             return request.redirect(
                 "/login?\(role)name=" + text.percentEncoded,
                 notice: "Your password is set. You can now log in."
             )
-        } catch let explanation as Explanation {
-            return register(request, problem: explanation)
+        } catch {
+            return register(request, problem: try request.explanation(of: error))
         }
     }
 

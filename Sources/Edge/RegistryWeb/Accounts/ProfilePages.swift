@@ -21,7 +21,7 @@ struct ProfilePages: Sendable {
 
     func page(_ request: PageRequest, problem: Explanation? = nil) throws -> Response {
         let caller = try request.person()
-        let sessions = try sessions.list(of: caller).value(request.site)
+        let sessions = try sessions.list(of: caller)
         var model: Model = [
             "actor": caller.actor,
             "sessions": sessions.reversed().map { entry -> Model in
@@ -69,21 +69,21 @@ struct ProfilePages: Sendable {
                 to: password,
                 by: request.person(),
                 from: request.origin
-            ).value(request.site)
+            )
             var response = request.redirect(
                 "/login",
                 notice: "Password changed and all sessions ended. Log in with your new password."
             )
             request.set(&response, Cookies.session, "", seconds: 0)
             return response
-        } catch let explanation as Explanation {
-            return try page(request, problem: explanation)
+        } catch {
+            return try page(request, problem: request.explanation(of: error))
         }
     }
 
     private func endSession(_ request: PageRequest) async throws -> Response {
         guard let id = Identifier(base32: try request.parameter("id")) else { throw Explanation.notFound }
-        _ = try await sessions.end(id, request.command()).value(request.site)
+        _ = try await sessions.end(id, request.command())
         return request.redirect("/me", notice: "Session ended.")
     }
 }

@@ -19,21 +19,16 @@ struct SubscriptionPages: Sendable {
         guard let registrar = request.site.configuration.registrar, request.caller == nil else {
             throw Explanation.notFound
         }
-        do {
+        return try await request.failing(on: page.showRefusal) {
             guard let contact = MailAddress(request.form["mail"] ?? "") else {
                 throw Explanation.field("mail", MailAddress.rule)
             }
             let subscription = Subscription(number: number, registrar: registrar, contact: contact)
             guard request.form.raw("code") != nil else {
-                let issued = try await accounts.requestSubscription(subscription, from: request.origin).value(
-                    request.site
-                )
+                let issued = try await accounts.requestSubscription(subscription, from: request.origin)
                 return form(request, subscription, code: issued.code?.text)
             }
             return try await take(request, subscription)
-        } catch var explanation as Explanation where !explanation.isUnknown {
-            if explanation.code == "taken" { explanation.takenNumber = number }
-            return try await page.show(request, problem: explanation)
         }
     }
 
@@ -65,18 +60,20 @@ struct SubscriptionPages: Sendable {
                 id: request.form["request"].flatMap { Numbering.RequestID($0) }
                     ?? request.records.identifiers.requestID(),
                 from: request.origin
-            ).value(request.site)
-        } catch let explanation as Explanation
-            where explanation.field != nil || explanation.code == "wrong-code" || explanation.code == "rate-limited"
-        {
+            )
+        } catch {
+            let explanation = try request.explanation(of: error)
+            guard explanation.field != nil || ["wrong-code", "rate-limited"].contains(explanation.code) else {
+                throw explanation
+            }
             return form(request, subscription, problem: explanation)
         }
         var response = request.redirect(
             "/numbers/\(subscription.number)",
             notice: "The number is yours.|" + DecisionWords.make(entry.version, start, request.site)
         )
-        let opened = await sessions.logIn(.number(subscription.number), password: password, from: request.origin)
-        if case .done(let session, _) = opened {
+        let session = try? await sessions.logIn(.number(subscription.number), password: password, from: request.origin)
+        if let session {
             request.set(&response, Cookies.session, session.token.text, seconds: nil)
         }
         return response

@@ -18,7 +18,7 @@ struct AdministrationPages: Sendable {
         let days = Self.periods.first { "\($0)" == request.query["days"] } ?? 30
         let start = request.now.adding(days: -days)
         let until = request.query["until"].flatMap { Timestamp($0) }.map { max($0, start) }
-        let found = try await log.acts(in: start...(until ?? .latest), for: request.person()).value(site)
+        let found = try await log.acts(in: start...(until ?? .latest), for: request.person())
         let table = Self.table(request)
         if table.isDownload(request) { return try download(found, since: start, request) }
         let (shown, list) = table.page(of: found.acts, request)
@@ -46,7 +46,7 @@ struct AdministrationPages: Sendable {
             try Task.checkCancellation()
             guard let end = found.stoppedAt else { return (found.acts.map(table.cells), nil) }
             let later = found.acts.filter { $0.time > end }
-            return (later.map(table.cells), try await log.acts(in: start...end, for: caller).value(request.site))
+            return (later.map(table.cells), try await log.acts(in: start...end, for: caller))
         }
     }
 

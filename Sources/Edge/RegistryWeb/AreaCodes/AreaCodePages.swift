@@ -58,7 +58,7 @@ struct AreaCodePages: Sendable {
     }
 
     private func add(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             let code = try request.areaCode(request.form, "code")
             guard let code else { throw Explanation.field("code", "is required") }
             var draft = AreaCodeDraft()
@@ -68,13 +68,11 @@ struct AreaCodePages: Sendable {
             var command = try request.command()
             command.expectedVersion = command.expectedVersion ?? 0
             let start = ContinuousClock.now
-            let entry = try await areaCodes.put(code, draft, command).value(request.site, adding: "This area code")
+            let entry = try await request.adding("This area code") { try await areaCodes.put(code, draft, command) }
             return request.redirect(
                 "/area-codes/\(code)",
                 notice: "Area code \(code.written) was added.|" + DecisionWords.make(entry.version, start, request.site)
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
         }
     }
 
@@ -109,7 +107,7 @@ struct AreaCodePages: Sendable {
             "formResidential": edit["residentialDays"], "formBusiness": edit["businessDays"], "edit": edit.model,
         ]
         if let caller = request.caller, request.may(.manageAreaCodes, .common),
-            case .done(let history, _) = await areaCodes.history(of: code, caller: caller)
+            let history = try? await areaCodes.history(of: code, caller: caller)
         {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
             model["chain"] = HistoryModel.chain(history)
@@ -120,7 +118,7 @@ struct AreaCodePages: Sendable {
 
     private func change(_ request: PageRequest) async throws -> Response {
         let code = try code(request)
-        do {
+        return try await request.failing(on: show) {
             var draft = AreaCodeDraft()
             switch request.form["standing"] {
             case "open": draft.status = .open
@@ -138,9 +136,7 @@ struct AreaCodePages: Sendable {
                 draft.agingPolicy = policy
             }
             let start = ContinuousClock.now
-            let entry = try await areaCodes.put(code, draft, mustExist: true, request.command()).value(
-                request.site
-            )
+            let entry = try await areaCodes.put(code, draft, mustExist: true, request.command())
             let text =
                 entry.record.deactivation == nil
                 ? "Your changes were saved." : "The area code closes as soon as every node has confirmed."
@@ -148,8 +144,6 @@ struct AreaCodePages: Sendable {
                 "/area-codes/\(code)",
                 notice: text + "|" + DecisionWords.make(entry.version, start, request.site)
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 }

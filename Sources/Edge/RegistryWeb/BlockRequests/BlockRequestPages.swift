@@ -27,10 +27,10 @@ struct BlockRequestPages: Sendable {
                 )
             },
             answer("refuse", .manageBlocks, "Request denied. The carrier will be notified.") { id, request in
-                await blockRequests.refuse(id, reason: request.form["reason"] ?? "", try request.command())
+                try await blockRequests.refuse(id, reason: request.form["reason"] ?? "", request.command())
             },
             answer("withdraw", .requestBlock, "Request withdrawn.") { id, request in
-                await blockRequests.withdraw(id, try request.command())
+                try await blockRequests.withdraw(id, request.command())
             },
         ]
     }
@@ -38,7 +38,7 @@ struct BlockRequestPages: Sendable {
     /// The sidebar's count of the requests that the visitor has to decide, or an empty string if there are none.
     static func badge(_ request: PageRequest) async -> String {
         guard let caller = request.caller, request.may(.manageBlocks, .common),
-            case .done(let page, _) = await request.site.blockRequests.list(
+            let page = try? await request.site.blockRequests.list(
                 of: nil,
                 isOpen: true,
                 limit: pageSize,
@@ -59,7 +59,7 @@ struct BlockRequestPages: Sendable {
             after: try query.read("cursor", "is no longer valid. Go back to the first page") { BlockRequestID($0) },
             limit: Self.pageSize,
             caller: request.person()
-        ).value(request.site)
+        )
         let form = request.form
         var model: Model = [
             "isAdministrator": isAdministrator, "isOpen": isOpen, "isEmpty": page.items.isEmpty,
@@ -95,7 +95,7 @@ struct BlockRequestPages: Sendable {
     }
 
     private func ask(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
+        try await request.failing(on: list) {
             let form = request.form
             guard let areaCode = try request.areaCode(form) else {
                 throw Explanation.field("areaCode", "is required")
@@ -106,9 +106,7 @@ struct BlockRequestPages: Sendable {
             )
             draft.place = form["place"]
             draft.isWholeCode = form.flag("wholeCode")
-            let entry = try await blockRequests.ask(draft, for: try request.ocn("ocn"), request.command()).value(
-                request.site
-            )
+            let entry = try await blockRequests.ask(draft, for: try request.ocn("ocn"), request.command())
             return request.redirect("/block-requests/\(entry.record.id)", notice: "Block request submitted.")
         }
     }
@@ -121,13 +119,13 @@ struct BlockRequestPages: Sendable {
     /// Shows the block request next to the carrier's utilization in the area code.
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
-        let entry = try await blockRequests.show(try Self.id(request), caller: caller).value(request.site)
+        let entry = try await blockRequests.show(try Self.id(request), caller: caller)
         let record = entry.record
         request.country.follow(record.area.countryCode)
         var query = ReportQuery(grouping: .ocn, limit: 1)
         query.ocn = record.ocn
         query.areaCode = record.area
-        let use = try await reports.utilization(query, caller: caller).value(request.site).items.first
+        let use = try await reports.utilization(query, caller: caller).items.first
         var model = Self.model(entry, request.site)
         let canAnswer = blockRequests.allows(.refuse(reason: "Any reason"), on: entry, caller: caller)
         model["canAnswer"] = canAnswer
@@ -164,12 +162,12 @@ struct BlockRequestPages: Sendable {
         _ operation: Numbering.Operation,
         _ notice: String,
         _ answer:
-            @escaping @Sendable (BlockRequestID, PageRequest) async throws -> Answer<Versioned<BlockRequestRecord>>
+            @escaping @Sendable (BlockRequestID, PageRequest) async throws -> Versioned<BlockRequestRecord>
     ) -> PageRoute {
         PageRoute(.post, "/block-requests/{id}/" + verb, .operation(operation)) { request in
             let id = try Self.id(request)
-            return try await request.failing({ try await show(request, problem: $0) }) {
-                _ = try await answer(id, request).value(request.site)
+            return try await request.failing(on: show) {
+                _ = try await answer(id, request)
                 return request.redirect("/block-requests/\(id)", notice: notice)
             }
         }

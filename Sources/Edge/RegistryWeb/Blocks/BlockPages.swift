@@ -102,7 +102,7 @@ struct BlockPages: Sendable {
     }
 
     private func grant(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             try request.chooseCountry(request.form)
             let prefix = try Self.prefix(request.form["block"] ?? "")
             guard let ocn = try request.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
@@ -113,16 +113,13 @@ struct BlockPages: Sendable {
                 rateCenter: Self.rateCenter(request),
                 request.command()
             )
-            .value(request.site)
             return request.redirect("/blocks/\(prefix)", notice: Self.notice(grant, start, request))
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list(request, problem: explanation)
         }
     }
 
     private func change(_ request: PageRequest) async throws -> Response {
         let prefix = try Self.prefix(try request.parameter("block"))
-        do {
+        return try await request.failing(on: show) {
             // The form has no version, so the change applies to the block's current holder. The confirmation comes from
             // a dry run on the current record, not from the page.
             let change: BlockChange
@@ -140,26 +137,22 @@ struct BlockPages: Sendable {
                 try request.form.read("part", "must be a block inside \(prefix.written), and written like it") {
                     request.country.block($0).flatMap { prefix.encloses($0) ? $0 : nil }
                 } ?? prefix
-            let grant = try await blocks.change(part, change, request.command()).value(request.site)
+            let grant = try await blocks.change(part, change, request.command())
             return request.redirect("/blocks/\(part)", notice: Self.notice(grant, start, request))
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 
     private func route(_ request: PageRequest) async throws -> Response {
         let prefix = try Self.prefix(try request.parameter("block"))
-        do {
+        return try await request.failing(on: show) {
             let start = ContinuousClock.now
             request.country.follow(prefix.numbers.lowerBound.callingCode)
             let number = try RoutingForm.routingNumber(request)
-            let entry = try await blocks.setRouting(of: prefix, to: number, request.command()).value(request.site)
+            let entry = try await blocks.setRouting(of: prefix, to: number, request.command())
             return request.redirect(
                 "/blocks/\(prefix)",
                 notice: "Routing updated.|" + DecisionWords.make(entry.version, start, request.site)
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 
@@ -284,7 +277,7 @@ struct BlockPages: Sendable {
     /// Allocates the selected numbers.
     private func take(_ request: PageRequest) async throws -> Response {
         let prefix = try Self.prefix(try request.parameter("block"))
-        do {
+        return try await request.failing(on: show) {
             let numbers = request.form.all("number").compactMap { TelephoneNumber(e164: $0) }.filter(prefix.contains)
             guard !numbers.isEmpty else {
                 throw Explanation.field("number", "is required. Select at least one available number")
@@ -296,8 +289,6 @@ struct BlockPages: Sendable {
                 plan: request.country.policy.plan(of: prefix.numbers.lowerBound)
             )
             return try await orderPages.page(for: order, back: "/blocks/\(prefix)", request)
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 }

@@ -19,7 +19,6 @@ struct ActivityPages: Sendable {
             limit: Self.pageSize,
             caller: caller
         )
-        .value(site)
         let model: Model = [
             "isAdministrator": caller.role.isForAllCarriers, "ocn": request.query["ocn"] ?? "",
             "isEmpty": page.items.isEmpty, "isFirst": end == nil, "mergerNews": await MergerNews.recent(request),

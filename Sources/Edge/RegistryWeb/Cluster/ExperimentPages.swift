@@ -37,7 +37,7 @@ struct ExperimentPages: Sendable {
         var lines = [experiment.isCut ? "cut" : "joined"]
         if let text = request.query["number"], let number = TelephoneNumber(e164: text) {
             lines += experiment.trace(of: number).map(\.line)
-            let status = await numbers.show(number, consistency: .local, caller: request.caller)
+            let status = try? await numbers.show(number, consistency: .local, caller: request.caller)
             lines.append("copy " + Self.words(status, request.site))
         }
         return Response(
@@ -47,13 +47,13 @@ struct ExperimentPages: Sendable {
         )
     }
 
-    private static func words(_ answer: Answer<NumberStatus>, _ site: Site) -> String {
-        switch answer {
-        case .done(.held(let entry), _):
+    private static func words(_ status: NumberStatus?, _ site: Site) -> String {
+        switch status {
+        case .held(let entry):
             "Its replica says: " + (entry.record.ocn.map { site.carrier($0) } ?? "the registry") + ", "
                 + entry.record.effectiveState(at: site.records.now).rawValue
-        case .done(.available, _): "Its replica says: available"
-        default: "Its replica can't be read"
+        case .available: "Its replica says: available"
+        case nil: "Its replica can't be read"
         }
     }
 
@@ -228,8 +228,8 @@ struct ExperimentPages: Sendable {
                 attempts[index].text = text
             }
             return try await show(request, number: number, attempts: attempts, before: before)
-        } catch let explanation as Explanation {
-            return try await show(request, problem: explanation)
+        } catch {
+            return try await show(request, problem: request.explanation(of: error))
         }
     }
 
@@ -254,7 +254,7 @@ struct ExperimentPages: Sendable {
         let fictional = home == .everywhere ? [try NumberPattern(startsWith: "55501")] : []
         for pattern in fictional + [.any] {
             let query = AvailableQuery(place: home, pattern: pattern, limit: 100)
-            let page = try await freeNumbers.find(query, caller: request.caller).value(request.site)
+            let page = try await freeNumbers.find(query, caller: request.caller)
             if let number = page.items.randomElement() { return number }
         }
         throw Explanation.field("number", "is required because no available number was found")

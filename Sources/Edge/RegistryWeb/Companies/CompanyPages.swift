@@ -33,7 +33,7 @@ struct CompanyPages: Sendable {
         let (site, caller, charter) = (request.site, try request.person(), request.records.knownCharter)
         let own = charter?.company(of: caller)
         let mayAnswer = request.may(.changeMembership, .common)
-        let all = mayAnswer ? try proposals.list(for: caller).value(site).map(\.record) : []
+        let all = mayAnswer ? try proposals.list(for: caller).map(\.record) : []
         let isPending = { (proposal: Proposal) in [.open, .approved].contains(proposal.state(at: request.now)) }
         let (pending, closed) = (all.filter(isPending), all.filter { !isPending($0) }.prefix(Self.closedLimit))
         var model: Model = [
@@ -42,7 +42,7 @@ struct CompanyPages: Sendable {
             "requiresApproval": request.records.tables.policy.requiresApproval,
             "pending": pending.map { self.model($0, own: own, request) },
             "closed": closed.map { self.model($0, own: own, request) }, "hasClosed": !closed.isEmpty,
-            "companies": try companies.list(for: caller).value(site).map { overview -> Model in
+            "companies": try companies.list(for: caller).map { overview -> Model in
                 [
                     "name": overview.company.name, "isOwn": overview.company.name == own,
                     "privateData": overview.sealing.text,
@@ -91,10 +91,9 @@ struct CompanyPages: Sendable {
     }
 
     private func answer(_ request: PageRequest, approves: Bool) async throws -> Response {
-        try await request.failing({ try show(request, problem: $0) }) {
+        try await request.failing(on: show) {
             let id = try request.parameter("id")
-            let proposal = try await proposals.answer(id, approves: approves, request.command()).value(request.site)
-                .record
+            let proposal = try await proposals.answer(id, approves: approves, request.command()).record
             let outcome =
                 switch proposal.state {
                 case .open: "Your company's answer is saved. The proposal still awaits the others."

@@ -33,7 +33,7 @@ struct FieldPages: Sendable {
 
     private func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let (caller, form) = (try request.person(), request.form)
-        let all = try await fields.list(for: caller).value(request.site)
+        let all = try await fields.list(for: caller)
         let isOwn = { (field: CustomField) in !field.isRemoved && fields.owner(of: field, for: caller) == caller.carrier
         }
         let edited = (form["edit"] ?? request.query["edit"]).flatMap(all.filter(isOwn).named)
@@ -58,10 +58,12 @@ struct FieldPages: Sendable {
         return request.page("fields", title: "Custom fields", model, status: problem?.status ?? .ok)
     }
 
-    private func save(_ request: PageRequest) async throws -> Answer<Versioned<FieldCatalog>> {
+    private func save(_ request: PageRequest) async throws -> Versioned<FieldCatalog> {
         let (form, command) = (request.form, try request.command())
         let (choices, help) = (CustomField.choices(in: form["choices"] ?? ""), form["description"] ?? "")
-        if let name = form["edit"] { return await fields.change(.update(name, choices: choices, help: help), command) }
+        if let name = form["edit"] {
+            return try await fields.change(.update(name, choices: choices, help: help), command)
+        }
         let rule = "must be selected from the list"
         let privacy = try form.read("privacy", rule) { FieldPrivacy(rawValue: $0) } ?? command.caller.defaultPrivacy
         let field = CustomField(
@@ -71,16 +73,16 @@ struct FieldPages: Sendable {
             handling: FieldHandling(privacy, survivesPort: form.flag("survivesPort")),
             help: help
         )
-        return await fields.add(field, command)
+        return try await fields.add(field, command)
     }
 
     private func finish(
         _ request: PageRequest,
         _ notice: String,
-        _ change: () async throws -> Answer<Versioned<FieldCatalog>>
+        _ change: () async throws -> Versioned<FieldCatalog>
     ) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
-            _ = try await change().value(request.site)
+        try await request.failing(on: list) {
+            _ = try await change()
             return request.redirect("/fields", notice: notice)
         }
     }

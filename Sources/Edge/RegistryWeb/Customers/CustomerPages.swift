@@ -26,8 +26,8 @@ struct CustomerPages: Sendable {
             PageRoute(.post, "/customers/{id}/remove", .operation(.manageCustomers), handle: remove),
             PageRoute(.post, "/customers/{id}/pin", .operation(.manageCustomers)) { request in
                 let id = try await Self.id(request, customers)
-                return try await request.failing({ try await show(request, problem: $0) }) {
-                    let issued = try await ports.setPIN(ofCustomer: id, nil, request.command()).value(request.site)
+                return try await request.failing(on: show) {
+                    let issued = try await ports.setPIN(ofCustomer: id, nil, request.command())
                     return CustomerPINPage.make(issued, request, back: "/customers/\(id)")
                 }
             },
@@ -47,11 +47,10 @@ struct CustomerPages: Sendable {
     private func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let query = request.query
         let caller = try request.person()
-        let read: Table.Reader = { [site = request.site] cursor, limit, _ in
+        let read: Table.Reader = { cursor, limit, _ in
             let after = cursor.flatMap { CustomerID($0) }
             guard (cursor == nil) == (after == nil) else { throw Explanation.invalidCursor }
             let page = try await customers.list(containing: query["q"], after: after, limit: limit, caller: caller)
-                .value(site)
             return (page.items.map(\.record), page.next?.description)
         }
         if Self.table.isDownload(request) { return try await download(request, read) }
@@ -117,10 +116,10 @@ struct CustomerPages: Sendable {
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let id = try await Self.id(request, customers)
         let caller = try request.person()
-        let entry = try await customers.show(id, caller: caller).value(request.site)
+        let entry = try await customers.show(id, caller: caller)
         var query = HoldingsQuery(limit: Self.shownNumbers)
         query.customer = .id(id)
-        let held = try await numbers.list(query, caller: caller).value(request.site)
+        let held = try await numbers.list(query, caller: caller)
         var model = Self.formModel(request, entry.record)
         model["path"] = "/customers/\(id)"
         model["id"] = id.description
@@ -130,7 +129,7 @@ struct CustomerPages: Sendable {
         model["rows"] = held.items.map { request.site.rowModel($0, now: held.asOf, caller: caller) }
         model["hasNumbers"] = !held.items.isEmpty
         model["hasMore"] = held.next != nil
-        model["total"] = try await numbers.count(query, caller: caller).value(request.site).words("number")
+        model["total"] = try await numbers.count(query, caller: caller).words("number")
         model["numbers"] = "/numbers?customer=\(id)"
         model["people"] = people.models(of: id, request)
         // The invitation form also has an email field, so do not refill it with values submitted from the customer
@@ -160,9 +159,9 @@ struct CustomerPages: Sendable {
     // MARK: - Changing
 
     private func add(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
+        try await request.failing(on: list) {
             if !request.form.flag("namesake") { try await refuseNamesake(request) }
-            let entry = try await customers.add(try Self.draft(request), request.command()).value(request.site)
+            let entry = try await customers.add(try Self.draft(request), request.command())
             return request.redirect("/customers/\(entry.record.id)", notice: "The customer was added.")
         }
     }
@@ -187,16 +186,16 @@ struct CustomerPages: Sendable {
 
     private func change(_ request: PageRequest) async throws -> Response {
         let id = try await Self.id(request, customers)
-        return try await request.failing({ try await show(request, problem: $0) }) {
-            _ = try await customers.change(id, try Self.draft(request), request.command()).value(request.site)
+        return try await request.failing(on: show) {
+            _ = try await customers.change(id, try Self.draft(request), request.command())
             return request.redirect("/customers/\(id)", notice: "Your changes were saved.")
         }
     }
 
     private func remove(_ request: PageRequest) async throws -> Response {
         let id = try await Self.id(request, customers)
-        return try await request.failing({ try await show(request, problem: $0) }) {
-            let entry = try await customers.remove(id, request.command()).value(request.site)
+        return try await request.failing(on: show) {
+            let entry = try await customers.remove(id, request.command())
             return request.redirect("/customers?removed=\(id)", notice: "\(entry.record.name) was removed.")
         }
     }
@@ -225,19 +224,5 @@ struct CustomerPages: Sendable {
         }
         draft.contact = contact
         return draft
-    }
-}
-
-extension PageRequest {
-    /// Runs a form's action and shows any error on the form's page.
-    func failing(
-        _ page: (Explanation) async throws -> Response,
-        _ act: () async throws -> Response
-    ) async throws -> Response {
-        do {
-            return try await act()
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await LocalFallback.allowing { try await page(explanation) }
-        }
     }
 }

@@ -16,11 +16,11 @@ struct CustomerPeoplePages: Sendable {
         [
             PageRoute(.post, Self.root, .operation(.inviteCustomer)) { request in
                 let id = try await CustomerPages.id(request, customers)
-                return try await request.failing({ try await page(request, $0) }) { try await invite(to: id, request) }
+                return try await request.failing(on: page) { try await invite(to: id, request) }
             },
             PageRoute(.post, Self.root + "/{mail}/invite", .operation(.inviteCustomer)) { request in
                 let id = try await CustomerPages.id(request, customers)
-                return try await request.failing({ try await page(request, $0) }) {
+                return try await request.failing(on: page) {
                     try await AccountPages.invited(try mail(request), request, accounts, back: "/customers/\(id)")
                 }
             },
@@ -32,7 +32,7 @@ struct CustomerPeoplePages: Sendable {
     func models(of id: CustomerID, _ request: PageRequest) -> [Model] {
         var query = AccountQuery(limit: .max)
         query.customer = id
-        guard let caller = request.caller, case .done(let page, _) = accounts.list(query, caller: caller) else {
+        guard let caller = request.caller, let page = try? accounts.list(query, caller: caller) else {
             return []
         }
         return page.items.map { entry in
@@ -56,7 +56,7 @@ struct CustomerPeoplePages: Sendable {
         draft.role = .customer
         draft.customer = id
         draft.isDisabled = false
-        _ = try await accounts.make(mail, draft, request.command()).value(request.site)
+        _ = try await accounts.make(mail, draft, request.command())
         return try await AccountPages.invited(mail, request, accounts, back: "/customers/\(id)")
     }
 
@@ -68,10 +68,10 @@ struct CustomerPeoplePages: Sendable {
     ) -> PageRoute {
         PageRoute(.post, Self.root + "/{mail}/" + verb, .operation(.inviteCustomer)) { request in
             let id = try await CustomerPages.id(request, customers)
-            return try await request.failing({ try await page(request, $0) }) {
+            return try await request.failing(on: page) {
                 var draft = AccountDraft()
                 draft.isDisabled = isDisabled
-                _ = try await accounts.change(try mail(request), draft, request.command()).value(request.site)
+                _ = try await accounts.change(try mail(request), draft, request.command())
                 return request.redirect("/customers/\(id)", notice: notice)
             }
         }

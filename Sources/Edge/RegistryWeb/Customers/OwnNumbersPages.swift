@@ -37,7 +37,7 @@ struct OwnNumbersPages: Sendable {
         let overview =
             isLiveFilter
             ? nil
-            : try await ports.overview(of: try Self.customer(request), caller: request.person()).value(request.site)
+            : try await ports.overview(of: try Self.customer(request), caller: request.person())
         let (entries, list) =
             if let reviewed {
                 try await page(of: overview?.ports.first { $0.id == reviewed }?.numbers ?? [], request)
@@ -98,8 +98,8 @@ struct OwnNumbersPages: Sendable {
         return try await Self.table(request).page(
             request,
             isReversible: query.text == nil,
-            read: HoldingsPages(numbers: numbers).reader(query, caller, request.site),
-            count: { try await numbers.count(query, caller: caller).value(request.site) }
+            read: HoldingsPages(numbers: numbers).reader(query, caller),
+            count: { try await numbers.count(query, caller: caller) }
         )
     }
 
@@ -112,9 +112,7 @@ struct OwnNumbersPages: Sendable {
             let shown = rest.prefix(limit)
             var entries: [Versioned<NumberRecord>] = []
             for number in shown {
-                let status = try await numbers.show(number, consistency: .local, caller: request.caller).value(
-                    request.site
-                )
+                let status = try await numbers.show(number, consistency: .local, caller: request.caller)
                 if case .held(let entry) = status { entries.append(entry) }
             }
             return (entries, rest.count > shown.count ? shown.last?.digits : nil)
@@ -128,7 +126,7 @@ struct OwnNumbersPages: Sendable {
         let columns = ["number", "state", "cnam", "location", "port_lock", "porting_to"]
         let first = HoldingsQuery(limit: site.records.limits.pageSize)
         return TableDownload("my-numbers", columns: columns, request).response(from: first) { query in
-            let page = try await numbers.list(query, caller: caller).value(site)
+            let page = try await numbers.list(query, caller: caller)
             let now = site.records.now
             let rows = page.items.map { entry -> [String] in
                 let record = entry.record.settled(at: now)
@@ -153,11 +151,15 @@ struct OwnNumbersPages: Sendable {
     // MARK: - All numbers at once
 
     private func stop(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
+        try await request.failing(on: { try await list($0, problem: $1) }) {
             guard let port = request.form["port"] else { throw Self.portNotFound }
-            let answer = try await ports.stopPorts(of: Self.customer(request), portID: port, request.command())
-            if case .rejected(.notFound) = answer { throw Self.portNotFound }
-            return try await report(try answer.value(request.site), request) { count in
+            let results: [OrderReport.Result]
+            do {
+                results = try await ports.stopPorts(of: Self.customer(request), portID: port, request.command())
+            } catch RequestFailure.rejected(.notFound) {
+                throw Self.portNotFound
+            }
+            return try await report(results, request) { count in
                 count == 0
                     ? "This port had already ended. Your numbers stay with your carrier."
                     : "Stopped the port of \(CustomerOverviewModel.numbers(count))."
@@ -174,9 +176,9 @@ struct OwnNumbersPages: Sendable {
     )
 
     private func setLocks(_ request: PageRequest, to isLocked: Bool) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
-            let answer = try await ports.setLocks(of: Self.customer(request), isLocked: isLocked, request.command())
-            return try await report(try answer.value(request.site), request) { count in
+        try await request.failing(on: { try await list($0, problem: $1) }) {
+            let results = try await ports.setLocks(of: Self.customer(request), isLocked: isLocked, request.command())
+            return try await report(results, request) { count in
                 "Your port lock is now \(isLocked ? "on" : "off") for \(CustomerOverviewModel.numbers(count))."
             }
         }
@@ -211,14 +213,14 @@ struct OwnNumbersPages: Sendable {
 
     private func setPIN(_ request: PageRequest) async throws -> Response {
         let id = try Self.customer(request)
-        return try await request.failing({ try await list(request, problem: $0) }) {
+        return try await request.failing(on: { try await list($0, problem: $1) }) {
             let issued = try await ports.setPIN(ofCustomer: id, try Self.picked(request), request.command())
-            return CustomerPINPage.make(try issued.value(request.site), request, back: "/my-numbers")
+            return CustomerPINPage.make(issued, request, back: "/my-numbers")
         }
     }
 
     private func act(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
+        try await request.failing(on: { try await list($0, problem: $1) }) {
             guard let operation = request.form["operation"].flatMap(Order.Operation.init),
                 Self.operations.contains(operation)
             else { throw Explanation.field("operation", "must be selected from the list") }

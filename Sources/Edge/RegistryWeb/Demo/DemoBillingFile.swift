@@ -16,7 +16,7 @@ enum DemoBillingFile {
         else { return nil }
         let lines = accounts.flatMap { account in account.statuses.map { account.cells + "," + $0 } }
         let query = AvailableQuery(place: try SearchPlace(block: cast.block).resolved(freeNumbers), limit: lines.count)
-        let free = try await freeNumbers.find(query, caller: request.caller).value(request.site).items
+        let free = try await freeNumbers.find(query, caller: request.caller).items
         let rows = zip(free, lines).map { request.site.configuration.international($0) + "," + $1 }
         return (["Phone Number,Account Name,Account No,Billing Email,Status"] + rows).joined(separator: "\n")
     }

@@ -68,8 +68,11 @@ struct DemoPages: Sendable {
     ) async throws -> Response {
         // Logins are rate limited, so don't spend one on the present persona.
         if request.isLoggedIn(as: name) { return request.redirect(target ?? persona.role.home) }
-        let answer = await sessions.beginLogIn(name, password: persona.password, from: request.origin)
-        if case .rejected(.wrongCredentials) = answer {
+        do throws(RequestFailure) {
+            let step = try await sessions.beginLogIn(name, password: persona.password, from: request.origin)
+            return LogInPages.continuing(step, request, target: target)
+        } catch {
+            guard error.refusal == .wrongCredentials else { throw error }
             throw Explanation(
                 .forbidden,
                 "wrong-credentials",
@@ -78,7 +81,6 @@ struct DemoPages: Sendable {
                 advice: "Log in with the new password, or choose another role above."
             )
         }
-        return LogInPages.continuing(try answer.value(request.site), request, target: target)
     }
 
     // MARK: - Getting a number
@@ -91,7 +93,7 @@ struct DemoPages: Sendable {
         let query = AvailableQuery(place: place, limit: Self.choices)
         // Only its holder finds a block's numbers.
         let holder = Caller(role: .carrier, ocn: cast.registrar, actor: "demo checklist")
-        let free = try await freeNumbers.find(query, caller: holder).value(request.site).items
+        let free = try await freeNumbers.find(query, caller: holder).items
         var model: Model = ["carrier": cast.losing.label, "numbers": free.map(request.site.numberModel)]
         if let problem { model["problem"] = AlertModel.make(problem) }
         return request.page("demo-number", title: "Pick a number", model, status: problem?.status ?? .ok)
@@ -104,8 +106,8 @@ struct DemoPages: Sendable {
             let contact = MailAddress("subscriber-\(number.description.suffix(4))@demo.example")
         else { throw Explanation.notFound }
         let subscription = Subscription(number: number, registrar: cast.registrar, contact: contact)
-        do throws(Explanation) {
-            let issued = try await accounts.requestSubscription(subscription, from: request.origin).value(request.site)
+        do {
+            let issued = try await accounts.requestSubscription(subscription, from: request.origin)
             _ = try await accounts.subscribe(
                 subscription,
                 code: issued.code?.text ?? "",
@@ -113,9 +115,9 @@ struct DemoPages: Sendable {
                 changes: .none,
                 id: request.records.identifiers.requestID(),
                 from: request.origin
-            ).value(request.site)
+            )
         } catch {
-            return try await offerNumbers(request, story, problem: error)
+            return try await offerNumbers(request, story, problem: request.explanation(of: error))
         }
         var response = try await logIn(cast.subscriber, .number(number), request, target: "/numbers/\(number)")
         request.save(DemoProgress(number: number, firstLRN: request.site.routes.route(of: number).lrn), in: &response)

@@ -45,8 +45,8 @@ struct DemoStory: Sendable {
         // this node, though, and then a quorum read would only wait for its timeout.
         let asksQuorum = request.records.status.isQuorumReachable && !request.http.uri.path.hasPrefix("/experiment")
         let consistency: Consistency = asksQuorum ? .linearizable : .local
-        let answer = await request.site.numbers.show(number, consistency: consistency, caller: reader)
-        guard case .done(.held(let entry), _) = answer else { return nil }
+        let status = try? await request.site.numbers.show(number, consistency: consistency, caller: reader)
+        guard case .held(let entry) = status else { return nil }
         return entry.record.effectiveState(at: request.now) == .assigned ? entry.record : nil
     }
 

@@ -51,9 +51,9 @@ struct ErasurePages: Sendable {
     }
 
     private func review(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await page(request, problem: $0) }) {
+        try await request.failing(on: { try await page($0, problem: $1) }) {
             let (kind, record, erase) = try await Self.erasure(request, with: dryRun)
-            let report = try await erase { _ in false }.value(request.site)
+            let report = try await erase { _ in false }
             let customer = kind == .customer ? CustomerID(record) : nil
             let known = try customer.flatMap { request.site.customers.known($0, caller: try request.person()) }
             let heading = known.flatMap { $0.isErased ? nil : $0.choice } ?? record
@@ -70,24 +70,20 @@ struct ErasurePages: Sendable {
     }
 
     private func confirm(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await page(request, problem: $0) }) {
+        try await request.failing(on: { try await page($0, problem: $1) }) {
             let erase = try await Self.erasure(request, with: erasures).erase
-            guard let answer = await longErasures.run(for: try request.person(), erase) else {
+            guard let report = try await longErasures.run(for: request.person(), erase) else {
                 return request.redirect("/erase")
             }
-            return request.redirect("/erase", notice: Self.outcome(try answer.value(request.site)))
+            return request.redirect("/erase", notice: Self.outcome(report))
         }
     }
 
-    private func model(of progress: LongErasures.Progress, _ site: Site) -> Model {
+    private func model(of progress: LongErasures.Progress, _ request: PageRequest) throws -> Model {
         switch progress {
         case .searched(let versions): return ["searched": CountWords.grouped(versions)]
-        case .ended(let answer):
-            do {
-                return ["outcome": Self.outcome(try answer.value(site))]
-            } catch {
-                return ["failure": AlertModel.make(error)]
-            }
+        case .ended(.success(let report)): return ["outcome": Self.outcome(report)]
+        case .ended(.failure(let failure)): return ["failure": AlertModel.make(try request.explanation(of: failure))]
         }
     }
 
@@ -104,11 +100,11 @@ struct ErasurePages: Sendable {
         if let review {
             model["review"] = review
         } else {
-            model["long"] = longErasures.progress(for: try request.person()).map { self.model(of: $0, request.site) }
+            model["long"] = try longErasures.progress(for: request.person()).map { try self.model(of: $0, request) }
             model["erasable"] = try await ErasableRecords(erasures: erasures, request: request).model()
             model["isIndexing"] = erasures.holds.isIndexing
             if !erasures.holds.isIndexing,
-                case .done(let held, _) = await erasures.holds.list(caller: try request.person()), !held.isEmpty
+                let held = try? await erasures.holds.list(caller: request.person()), !held.isEmpty
             {
                 model["holds"] =
                     [
@@ -136,18 +132,18 @@ struct ErasurePages: Sendable {
             guard let number = try? request.site.configuration.api.number(text) else {
                 throw Explanation.field("record", "must be a telephone number")
             }
-            return (kind, text, { [command] _ in await erasures.erase(number, command) })
+            return (kind, text, { [command] _ in try await erasures.erase(number, command) })
         case .customer:
             let name = try await ErasableRecords(erasures: erasures, request: request).customer(named: text)
-            return (kind, name.text, { [command] in await erasures.erase(name, command, watcher: $0) })
+            return (kind, name.text, { [command] in try await erasures.erase(name, command, watcher: $0) })
         case .portOrder:
             guard let id = Identifier(uuid: text) else {
                 throw Explanation.field("record", "must be a port order's ID")
             }
-            return (kind, text, { [command] _ in await erasures.erase(portOrder: id, command) })
+            return (kind, text, { [command] _ in try await erasures.erase(portOrder: id, command) })
         case .account:
             guard let mail = MailAddress(text) else { throw Explanation.field("record", "must be an email address") }
-            return (kind, text, { [command] in await erasures.erase(account: mail, command, watcher: $0) })
+            return (kind, text, { [command] in try await erasures.erase(account: mail, command, watcher: $0) })
         }
     }
 

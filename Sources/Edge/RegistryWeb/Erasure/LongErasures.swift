@@ -10,29 +10,32 @@ final class LongErasures: Sendable {
         case ended(Answer<ErasureReport>)
     }
 
-    typealias Erase = @Sendable (@escaping Erasures.SearchWatcher) async -> Answer<ErasureReport>
+    typealias Erase = @Sendable (@escaping Erasures.SearchWatcher) async throws -> ErasureReport
 
     /// Each user's latest long erasure.
     private let latest: Mutex<[String: Progress]> = Mutex([:])
 
     func progress(for caller: Caller) -> Progress? { latest.withLock { $0[caller.actor] } }
 
-    /// Returns an erasure's answer, or `nil` as soon as it turns out to be long.
-    func run(for caller: Caller, _ erase: @escaping Erase) async -> Answer<ErasureReport>? {
+    /// Returns an erasure's report, or `nil` as soon as it turns out to be long.
+    func run(for caller: Caller, _ erase: @escaping Erase) async throws(RequestFailure) -> ErasureReport? {
         let (answers, sink) = AsyncStream<Answer<ErasureReport>>.makeStream()
         // A failure stays, because the user may not have seen it yet.
-        latest.withLock { if case .ended(.done) = $0[caller.actor] { $0[caller.actor] = nil } }
+        latest.withLock { if case .ended(.success) = $0[caller.actor] { $0[caller.actor] = nil } }
         Task {
             let answer = await Reading.withoutClient {
-                await erase { [self] versions in
-                    latest.withLock { $0[caller.actor] = .searched(versions: versions) }
-                    sink.finish()
-                    return true
+                await Answer.of {
+                    try await erase { [self] versions in
+                        latest.withLock { $0[caller.actor] = .searched(versions: versions) }
+                        sink.finish()
+                        return true
+                    }
                 }
             }
             // Once the request has been answered, only the page can show the outcome.
             if case .terminated = sink.yield(answer) { latest.withLock { $0[caller.actor] = .ended(answer) } }
         }
-        return await answers.first { _ in true }
+        let answer = await answers.first { _ in true }
+        return try answer?.get()
     }
 }

@@ -4,7 +4,6 @@ import Numbering
 import Registry
 import RegistryContract
 import RegistryHTTP
-import Replication
 
 /// An error, worded for the console's user.
 package struct Explanation: Error, Sendable {
@@ -77,6 +76,21 @@ package struct Explanation: Error, Sendable {
         }
     }
 
+    /// Explains what a page or a service threw, or returns `nil` if the error is unexpected. `reader` and `zone` are
+    /// for the wording of a refusal.
+    init?(_ error: any Error, site: Site, reader: Caller? = nil, zone: CivilZone? = nil) {
+        switch error {
+        case let explanation as Explanation: self = explanation
+        case let refusal as Refusal: self = Explanation(refusal, site: site, reader: reader, zone: zone)
+        case RequestFailure.rejected(let refusal):
+            self = Explanation(refusal, site: site, reader: reader, zone: zone)
+        case RequestFailure.tooLarge(let count, let limit):
+            self = .field("count", "is \(count), but the limit is \(limit)")
+        case let failure as RequestFailure: self = Explanation(Problem(failure, requestID: nil))
+        default: return nil
+        }
+    }
+
     /// Replaces the title and the detail.
     mutating func say(_ title: String, _ detail: String = "") {
         self.title = title
@@ -90,28 +104,6 @@ package struct Explanation: Error, Sendable {
         detail: "The URL may be mistyped, or the page may no longer exist.",
         advice: "Try the search box above."
     )
-}
-
-extension Answer {
-    /// Returns the value, or throws the explanation of the failure. See `Explanation` for `reader` and `zone`.
-    func value(_ site: Site, reader: Caller? = nil, zone: CivilZone? = nil) throws(Explanation) -> Value {
-        switch self {
-        case .done(let value, _): return value
-        case .rejected(let refusal): throw Explanation(refusal, site: site, reader: reader, zone: zone)
-        case .unknown: throw Explanation(Problem(.unknownOutcome))
-        case .unavailable(let reason): throw Explanation(Problem(untried: reason))
-        case .unreadable: throw Explanation(Problem(.unreadable))
-        }
-    }
-
-    /// Like `value`, for a form that adds a record by expecting version 0. `name` starts a sentence.
-    func value(_ site: Site, adding name: String) throws(Explanation) -> Value {
-        guard case .rejected(.versionMismatch(let current)) = self else { return try value(site) }
-        var explanation = Explanation(.versionMismatch(current: current), site: site)
-        explanation.say("\(name) is already in the registry.", "Open it from the list to change it.")
-        explanation.advice = "Nothing was changed."
-        throw explanation
-    }
 }
 
 extension String {

@@ -74,7 +74,7 @@ enum Confirmation {
         do {
             status = try await preview.observing { try await dryRun.handle(request) }.status
         } catch {
-            status = (error as? Explanation)?.status ?? .internalServerError
+            status = Explanation(error, site: request.site)?.status ?? .internalServerError
         }
         guard status.code < 500 else { return ["The preview failed, so what would be lost is unknown."] }
         // A form that is refused loses nothing, and submitting it shows why.

@@ -42,7 +42,7 @@ struct FindPages: Sendable {
         do {
             var (search, spelling) = try self.search(request)
             search.cursor = query["cursor"].flatMap { AvailableCursor($0) }
-            let page = try await freeNumbers.find(search, caller: request.caller).value(request.site)
+            let page = try await freeNumbers.find(search, caller: request.caller)
             model["runs"] = try await runs(besides: page.items, search, request).map { run -> Model in
                 [
                     "start": run.lowerBound.description, "size": CountWords.counted(search.limit, "number"),
@@ -65,8 +65,8 @@ struct FindPages: Sendable {
             if let next = page.next {
                 model["more"] = "/find?" + joined(query.query(without: ["cursor"]), "cursor=" + next.description)
             }
-        } catch let explanation as Explanation {
-            model["problem"] = Self.model(explanation)
+        } catch {
+            model["problem"] = Self.model(try request.explanation(of: error))
         }
         return request.page("find", title: "Find a number", model, status: refusal?.status ?? .ok)
     }
@@ -93,7 +93,7 @@ struct FindPages: Sendable {
         var (round, runs) = (search, [ClosedRange<TelephoneNumber>]())
         if search.pattern.endsWith.isEmpty { round.pattern = search.pattern.ending(in: search.limit > 10 ? "00" : "0") }
         for _ in 0..<2 {
-            let page = try await freeNumbers.find(round, caller: request.caller).value(request.site)
+            let page = try await freeNumbers.find(round, caller: request.caller)
             (runs, round.cursor) = (runs + page.items.runs, page.next)
             if page.next == nil { break }
         }
@@ -206,7 +206,7 @@ struct FindPages: Sendable {
     /// Allocates the selected numbers, and shows the outcome for each.
     private func allocate(_ request: PageRequest) async throws -> Response {
         let search = request.ofPage(with: Set(Self.filters))
-        return try await request.failing({ try await find(search, refusal: $0) }) {
+        return try await request.failing(on: { try await find(search, refusal: $1) }) {
             var order = try order(search)
             order.ocn = try request.ocn("ocn")
             order.changes = try await request.allocationChanges(

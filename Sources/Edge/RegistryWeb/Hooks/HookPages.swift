@@ -39,7 +39,7 @@ struct HookPages: Sendable {
     // MARK: - The list
 
     private func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
-        let all = try hooks.list(visibleTo: request.person()).value(request.site)
+        let all = try hooks.list(visibleTo: request.person())
         let failing = try await hooks.failing(visibleTo: request.person())
         var model: Model = [
             "isAdministrator": request.caller?.role == .systemAdministrator, "url": request.form["url"] ?? "",
@@ -54,14 +54,12 @@ struct HookPages: Sendable {
     }
 
     private func add(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             guard let text = request.form["url"] else { throw Explanation.field("url", "is required") }
             guard let address = WebAddress(text) else { throw Explanation.field("url", WebAddress.rule) }
             let kinds = request.form.all("kind").compactMap { NumberEvent.Kind(rawValue: $0) }
             let draft = HookDraft(address: address, kinds: kinds, ocn: try request.ocn("ocn") ?? request.caller?.ocn)
-            return secretPage(try await hooks.add(draft, request.command()).value(request.site), request)
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list(request, problem: explanation)
+            return secretPage(try await hooks.add(draft, request.command()), request)
         }
     }
 
@@ -81,9 +79,8 @@ struct HookPages: Sendable {
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let id = try request.parameter("id")
-        let hook = try hooks.show(id, visibleTo: request.person()).value(request.site).record
-        var deliveries: [HookDelivery] = []
-        if case .done(let known, _) = await hooks.deliveries(of: id, for: try request.person()) { deliveries = known }
+        let hook = try hooks.show(id, visibleTo: request.person()).record
+        let deliveries = (try? await hooks.deliveries(of: id, for: request.person())) ?? []
         var model = Self.model(hook, try await hooks.failing(visibleTo: request.person()), request.site)
         model["deliveryNote"] = hooks.note(about: hook) ?? ""
         model["pauseReason"] = hook.pauseReason ?? ""
@@ -111,20 +108,20 @@ struct HookPages: Sendable {
 
     private func change(_ request: PageRequest, _ state: HookState, _ notice: String) async throws -> Response {
         let id = try request.parameter("id")
-        _ = try await hooks.change(id, HookEdit(state: state), request.command()).value(request.site)
+        _ = try await hooks.change(id, HookEdit(state: state), request.command())
         return request.redirect(state == .removed ? "/hooks" : "/hooks/" + id.percentEncoded, notice: notice)
     }
 
     private func renewSecret(_ request: PageRequest) async throws -> Response {
         let id = try request.parameter("id")
-        return secretPage(try await hooks.renewSecret(of: id, request.command()).value(request.site), request)
+        return secretPage(try await hooks.renewSecret(of: id, request.command()), request)
     }
 
-    private func send(_ request: PageRequest, _ send: (String) async throws -> Answer<HookDelivery>) async throws
+    private func send(_ request: PageRequest, _ send: (String) async throws -> HookDelivery) async throws
         -> Response
     {
         let id = try request.parameter("id")
-        let delivery = try await send(id).value(request.site)
+        let delivery = try await send(id)
         let answer = delivery.answer.map { ": " + $0.replacing("|", with: " ") } ?? ""
         return request.redirect(
             "/hooks/" + id.percentEncoded,

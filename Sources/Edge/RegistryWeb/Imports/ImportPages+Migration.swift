@@ -20,7 +20,7 @@ extension ImportPages {
             from: request.form["source"],
             isDryRun: TableForm.isDryRun(request),
             request.command()
-        ).value(request.site)
+        )
         for (index, problem) in report.rows.problems.enumerated() {
             if case .duplicate(let other) = problem.reason {
                 report.rows.problems[index].reason = .duplicate(of: table.records[other].line)

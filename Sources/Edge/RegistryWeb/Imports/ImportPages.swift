@@ -43,10 +43,8 @@ struct ImportPages: Sendable {
         -> Response
     {
         let upload = await TableUpload<List>.latest(request)
-        do {
-            return page(request, upload.model(problem: nil, results: try await run(upload)))
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return page(request, upload.model(problem: explanation, results: nil), status: explanation.status)
+        return try await request.failing(on: { page($0, upload.model(problem: $1, results: nil), status: $1.status) }) {
+            page(request, upload.model(problem: nil, results: try await run(upload)))
         }
     }
 
@@ -68,7 +66,7 @@ struct ImportPages: Sendable {
             parser.rows,
             listsOverwrites: isDryRun,
             command
-        ).value(site)
+        )
         let results = ImportResults(report, unread: parser.problems, of: table, upload)
         try await results.note(.numbers, in: orders)
         let changes = ImportedChanges(report: report, request: request)

@@ -30,7 +30,7 @@ struct MergerPages: Sendable {
             },
             limit: Self.pageSize,
             caller: request.person()
-        ).value(request.site)
+        )
         var model: Model = [
             "rows": page.items.map { Self.model($0.record, request) }, "hasRows": !page.items.isEmpty,
         ]
@@ -43,8 +43,8 @@ struct MergerPages: Sendable {
     }
 
     private func review(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
-            let merger = try await dryRun.start(try Self.scope(request), request.command()).value(request.site).record
+        try await request.failing(on: list) {
+            let merger = try await dryRun.start(try Self.scope(request), request.command()).record
             guard merger.state == .planned else {
                 return request.redirect("/mergers/\(merger.id.uuid)", notice: "This merger is already running.")
             }
@@ -53,8 +53,8 @@ struct MergerPages: Sendable {
     }
 
     private func start(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await list(request, problem: $0) }) {
-            let merger = try await mergers.start(try Self.scope(request), request.command()).value(request.site).record
+        try await request.failing(on: list) {
+            let merger = try await mergers.start(try Self.scope(request), request.command()).record
             return request.redirect("/mergers/\(merger.id.uuid)")
         }
     }
@@ -62,7 +62,7 @@ struct MergerPages: Sendable {
     private func show(_ request: PageRequest) async throws -> Response {
         guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
         let caller = try request.person()
-        let entry = try await mergers.show(id, caller: caller).value(request.site)
+        let entry = try await mergers.show(id, caller: caller)
         var model = Self.model(entry.record, request)
         model["canStop"] = entry.record.state == .running && mergers.allowsStopping(entry, caller: caller)
         return request.page("merger", title: "Carrier merger", model)
@@ -70,11 +70,11 @@ struct MergerPages: Sendable {
 
     private func stop(_ request: PageRequest) async throws -> Response {
         guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
-        let answer = await mergers.stop(id, try request.command())
-        if case .rejected(.field) = answer {
+        do {
+            _ = try await mergers.stop(id, request.command())
+        } catch RequestFailure.rejected(.field) {
             return request.redirect("/mergers/\(id.uuid)", notice: "The merger had already completed.")
         }
-        _ = try answer.value(request.site)
         return request.redirect("/mergers/\(id.uuid)")
     }
 

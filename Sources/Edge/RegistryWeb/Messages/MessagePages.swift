@@ -15,11 +15,12 @@ struct MessagePages: Sendable {
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         var model: Model = ["to": request.form["to"] ?? "", "isVoice": request.form["channel"] == "voice"]
+        let caller = try request.person()
         // If no messaging provider is configured, there are no deliveries to list, and the page says so.
-        let answer = await messages.services(for: try request.person())
+        let answer = await Answer.of { try await messages.services(for: caller) }
         if answer.refusal != .notFound {
-            let services = try answer.value(request.site)
-            let list = try await messages.list(for: try request.person()).value(request.site)
+            let services = try answer.get()
+            let list = try await messages.list(for: caller)
             model["isSending"] = true
             model["services"] = services.map { Self.model($0, request.site) }
             model["rows"] = list.prefix(100).map { Self.model($0, request.site) }
@@ -30,18 +31,16 @@ struct MessagePages: Sendable {
     }
 
     private func test(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: show) {
             let text = request.form["to"] ?? ""
             let address =
                 try text.contains("@")
                 ? request.mailContact("to")
                 : request.telephoneContact("to", isVoice: request.form["channel"] == "voice")
-            let message = try await messages.test(address, for: request.person()).value(request.site)
+            let message = try await messages.test(address, for: request.person())
             let outcome = message.problem.map { "\(message.state): \($0)" } ?? message.state
             let notice = "Test message to \(ContactModel.text(address, request.site)): \(outcome)."
             return request.redirect("/messages", notice: notice)
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 

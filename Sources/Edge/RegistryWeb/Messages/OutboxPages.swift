@@ -11,7 +11,7 @@ struct OutboxPages: Sendable {
     }
 
     private func show(_ request: PageRequest) async throws -> Response {
-        let entries = try messages.outbox(for: request.person()).value(request.site)
+        let entries = try messages.outbox(for: request.person())
         return request.page(
             "outbox",
             title: "Outbox",

@@ -31,7 +31,7 @@ struct HoldingsActionPages: Sendable {
 
     private func act(_ request: PageRequest) async throws -> Response {
         let back = "/numbers?" + request.form.query(without: Self.own)
-        do {
+        return try await request.ofPage(with: HoldingsPages.address).failing(on: list.list) {
             var (order, unread) = try await Self.order(request)
             if case .holdings = order.selection {
                 // Start with a dry run, so that the order's page shows the count and the outcomes first.
@@ -39,8 +39,6 @@ struct HoldingsActionPages: Sendable {
                 return try await orderPages.submit(order, request)
             }
             return try await orderPages.page(for: order, unread: unread, back: back, request)
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await list.list(request.ofPage(with: HoldingsPages.address), problem: explanation)
         }
     }
 

@@ -76,17 +76,14 @@ struct HoldingsPages: Sendable {
             let (entries, list) = try await Self.table(columns, filters).page(
                 request,
                 isReversible: filters.text == nil,
-                read: reader(filters, caller, request.site),
-                count: { try await numbers.count(filters, caller: caller).value(request.site) }
+                read: reader(filters, caller),
+                count: { try await numbers.count(filters, caller: caller) }
             )
             model["list"] = list
             var selection = filters
             selection.limit(toCompanyOf: caller)
             if selection != filters {
-                model["ownTotal"] = try await numbers.count(selection, caller: caller).value(request.site).words(
-                    "number"
-                )
-                .lowercased()
+                model["ownTotal"] = try await numbers.count(selection, caller: caller).words("number").lowercased()
             }
             model["rows"] = entries.map { entry -> Model in
                 var row = request.site.rowModel(entry, now: request.now, caller: caller)
@@ -99,8 +96,8 @@ struct HoldingsPages: Sendable {
             if entries.isEmpty, let text = query["q"], case .id(let id)? = try? await request.customer(named: text) {
                 model["namedCustomer"] = "\(id)"
             }
-        } catch let explanation as Explanation {
-            model["problem"] = AlertModel.make(explanation)
+        } catch {
+            model["problem"] = AlertModel.make(try request.explanation(of: error))
         }
         if let problem { model["problem"] = AlertModel.make(problem) }
         var response = request.page("holdings", title: "Numbers", model, status: problem?.status ?? .ok)
@@ -129,14 +126,13 @@ struct HoldingsPages: Sendable {
         )
     }
 
-    func reader(_ filters: HoldingsQuery, _ caller: Caller, _ site: Site) -> SortedList<Versioned<NumberRecord>>.Reader
-    {
+    func reader(_ filters: HoldingsQuery, _ caller: Caller) -> SortedList<Versioned<NumberRecord>>.Reader {
         { cursor, limit, isReversed in
             var query = filters
             (query.limit, query.isDescending) = (limit, isReversed)
             query.after = cursor.flatMap { HoldingsCursor($0) }
             guard (cursor == nil) == (query.after == nil) else { throw Explanation.invalidCursor }
-            let page = try await numbers.list(query, caller: caller).value(site)
+            let page = try await numbers.list(query, caller: caller)
             return (page.items, page.next?.description)
         }
     }
@@ -176,9 +172,9 @@ struct HoldingsPages: Sendable {
 
     /// Streams every field or the shown columns of the matching numbers, in the format that imports accept.
     private func export(_ request: PageRequest, isWhole: Bool) async throws -> Response {
-        let (site, caller) = (request.site, try request.person())
+        let caller = try request.person()
         let filters = try await Self.filters(request.query, request, limit: 1)
-        let (read, step) = (reader(filters, caller, site), numbers.exportStep(for: filters, caller: caller))
+        let (read, step) = (reader(filters, caller), numbers.exportStep(for: filters, caller: caller))
         // Report a refusal as a page, before the download starts.
         _ = try await read(nil, 1, false)
         let columns = HoldingsColumns(request)

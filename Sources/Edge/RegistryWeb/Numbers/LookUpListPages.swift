@@ -49,8 +49,8 @@ struct LookUpListPages: Sendable {
             }
             if request.form["run"] == "csv" || request.form["format"] != nil { return Self.file(rows, request) }
             return form(request, results: Self.model(rows, request.site, saysSince: since != nil))
-        } catch let explanation as Explanation {
-            return form(request, problem: explanation)
+        } catch {
+            return form(request, problem: try request.explanation(of: error))
         }
     }
 

@@ -11,47 +11,45 @@ struct NumberActionPages: Sendable {
     /// The number page, which is shown again with the error if a form fails.
     let page: NumberPages
 
-    private typealias Change = @Sendable (PageRequest, TelephoneNumber) async throws -> Answer<Versioned<NumberRecord>>
+    private typealias Change = @Sendable (PageRequest, TelephoneNumber) async throws -> Versioned<NumberRecord>
 
     var routes: [PageRoute] {
         [
             route("allocate", .allocateNumber, "The number is yours.", allocate),
             route("reserve", .reserveNumber, "Number reserved.") { request, number in
-                await numbers.reserve(number, for: try request.ocn("ocn"), try request.command())
+                try await numbers.reserve(number, for: request.ocn("ocn"), request.command())
             },
             route("administrative", .setAdministrative, "Number marked as administrative.") { request, number in
-                await numbers.setAdministrative(number, for: try request.ocn("ocn"), try request.command())
+                try await numbers.setAdministrative(number, for: request.ocn("ocn"), request.command())
             },
             route("release", .releaseNumber, "Number released.") { request, number in
-                await numbers.release(number, try request.command())
+                try await numbers.release(number, request.command())
             },
             route("suspend", .suspendNumber, "Number suspended.") { request, number in
-                await numbers.suspend(number, try request.command())
+                try await numbers.suspend(number, request.command())
             },
             route("resume", .resumeNumber, "Service resumed.") { request, number in
-                await numbers.resume(number, try request.command())
+                try await numbers.resume(number, request.command())
             },
             route("reclaim", .reclaimNumber, "Number reclaimed.") { request, number in
-                let known = try await numbers.show(number, consistency: .local, caller: request.caller).value(
-                    request.site
-                )
+                let known = try await numbers.show(number, consistency: .local, caller: request.caller)
                 // A system administrator restores the number to its previous carrier.
                 // The command refuses any other carrier, so a stale record can only cause a refusal.
                 var holder: OCN?
                 if case .held(let entry) = known, request.caller?.ocn == nil { holder = entry.record.ocn }
-                return await numbers.reclaim(number, for: holder, try request.command())
+                return try await numbers.reclaim(number, for: holder, request.command())
             },
             route("intermediate", .setIntermediate, "Number marked as intermediate.") { request, number in
-                await numbers.setIntermediate(number, delegate: try request.ocn("alt_spid"), try request.command())
+                try await numbers.setIntermediate(number, delegate: request.ocn("alt_spid"), request.command())
             },
             route("quarantine", .quarantineNumber, "Number quarantined.") { request, number in
-                await numbers.quarantine(number, try request.command())
+                try await numbers.quarantine(number, request.command())
             },
             route("lock", .lockNumber, "Port lock turned on.") { request, number in
-                await numbers.lock(number, nil, try request.command())
+                try await numbers.lock(number, nil, request.command())
             },
             route("unlock", .unlockNumber, "Port lock turned off.") { request, number in
-                await numbers.unlock(number, nil, try request.command())
+                try await numbers.unlock(number, nil, request.command())
             },
             PageRoute(.post, "/numbers/{number}/invite", .operation(.inviteSubscriber), handle: invite),
         ]
@@ -66,8 +64,8 @@ struct NumberActionPages: Sendable {
         PageRoute(.post, "/numbers/{number}/" + verb, .operation(operation)) { request in
             let number = try request.number()
             let start = ContinuousClock.now
-            do {
-                let entry = try await change(request, number).value(request.site)
+            return try await request.failing(on: page.showRefusal) {
+                let entry = try await change(request, number)
                 // A system administrator allocates numbers to carriers.
                 let other = operation == .allocateNumber && request.caller?.ocn == nil ? entry.record.ocn : nil
                 let text = other.map { "The number was allocated to \(request.site.company($0))".asSentence } ?? done
@@ -77,25 +75,20 @@ struct NumberActionPages: Sendable {
                     notice: text + (operation == .reclaimNumber ? warning : "") + "|"
                         + DecisionWords.make(entry.version, start, request.site)
                 )
-            } catch var explanation as Explanation where !explanation.isUnknown {
-                if explanation.code == "taken" { explanation.takenNumber = number }
-                return try await page.show(request, problem: explanation)
             }
         }
     }
 
-    private func allocate(_ request: PageRequest, _ number: TelephoneNumber) async throws -> Answer<
-        Versioned<NumberRecord>
-    > {
+    private func allocate(_ request: PageRequest, _ number: TelephoneNumber) async throws -> Versioned<NumberRecord> {
         let changes = try await request.allocationChanges(plan: request.country.policy.plan(of: number))
-        return await numbers.allocate(number, to: try request.ocn("ocn"), changes: changes, try request.command())
+        return try await numbers.allocate(number, to: request.ocn("ocn"), changes: changes, request.command())
     }
 
     /// Creates an access code for the subscriber, and shows it if no provider can deliver it.
     private func invite(_ request: PageRequest) async throws -> Response {
         let number = try request.number()
-        do {
-            let issued = try await accounts.inviteSubscriber(of: number, request.command()).value(request.site)
+        return try await request.failing(on: page.show) {
+            let issued = try await accounts.inviteSubscriber(of: number, request.command())
             return request.page(
                 "code",
                 title: "Invitation",
@@ -106,8 +99,6 @@ struct NumberActionPages: Sendable {
                     for: request.site.configuration.national(number)
                 )
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await page.show(request, problem: explanation)
         }
     }
 }

@@ -35,31 +35,17 @@ struct NumberPages: Sendable {
         if let caller = request.caller, numbers.unregistered(number, for: caller) != nil {
             model["portable"] = number.digits
         }
-        switch await numbers.show(number, consistency: consistency, caller: request.caller, from: request.origin) {
-        case .done(.available(let available), _):
-            model.merge(Self.available(available, request)) { _, new in new }
-            if let caller = request.caller { model["hasHistory"] = await numbers.hasHistory(number, for: caller) }
-            return request.page(
-                "number-available",
-                title: request.site.configuration.national(number),
-                model,
-                status: status
+        let found: NumberStatus
+        do throws(RequestFailure) {
+            found = try await numbers.show(
+                number,
+                consistency: consistency,
+                caller: request.caller,
+                from: request.origin
             )
-        case .done(.held(let entry), _):
-            model.merge(NumberModel(request: request, entry: entry, problem: problem).model) { _, new in new }
-            model["openReversal"] = await PortReversalModel.openRequest(for: entry.record, request)
-            let boundary = request.caller?.role == .systemAdministrator ? request.caller?.enforcedBoundary : nil
-            model["otherMember"] = boundary?.otherCompany(of: entry.record.ocn) ?? ""
-            if request.may(.readHistory, entry.record.resource), let caller = request.caller,
-                case .done(let history, _) = await numbers.history(of: number, caller: caller)
-            {
-                model["history"] = HistoryModel.make(ofNumber: history, request, limit: 12)
-                model["hasMoreHistory"] = history.entries.count > 12
-                model["chain"] = HistoryModel.chain(history)
-            }
-            return request.page("number", title: request.site.configuration.national(number), model, status: status)
-        case .rejected(.rateLimited(let until)): throw Explanation(.rateLimited(until: until), site: request.site)
-        case .rejected(let refusal):
+        } catch {
+            guard let refusal = error.refusal else { throw error }
+            if case .rateLimited = refusal { throw error }
             let explanation = Explanation(refusal, site: request.site)
             model["rule"] = ["title": explanation.title, "detail": explanation.detail] as Model
             return request.page(
@@ -68,10 +54,38 @@ struct NumberPages: Sendable {
                 model,
                 status: status
             )
-        case let other:
-            _ = try other.value(request.site)
-            throw Explanation.notFound
         }
+        switch found {
+        case .available(let available):
+            model.merge(Self.available(available, request)) { _, new in new }
+            if let caller = request.caller { model["hasHistory"] = await numbers.hasHistory(number, for: caller) }
+            return request.page(
+                "number-available",
+                title: request.site.configuration.national(number),
+                model,
+                status: status
+            )
+        case .held(let entry):
+            model.merge(NumberModel(request: request, entry: entry, problem: problem).model) { _, new in new }
+            model["openReversal"] = await PortReversalModel.openRequest(for: entry.record, request)
+            let boundary = request.caller?.role == .systemAdministrator ? request.caller?.enforcedBoundary : nil
+            model["otherMember"] = boundary?.otherCompany(of: entry.record.ocn) ?? ""
+            if request.may(.readHistory, entry.record.resource), let caller = request.caller,
+                let history = try? await numbers.history(of: number, caller: caller)
+            {
+                model["history"] = HistoryModel.make(ofNumber: history, request, limit: 12)
+                model["hasMoreHistory"] = history.entries.count > 12
+                model["chain"] = HistoryModel.chain(history)
+            }
+            return request.page("number", title: request.site.configuration.national(number), model, status: status)
+        }
+    }
+
+    /// Renders the page with a form's error, which suggests similar numbers if this one is taken.
+    func showRefusal(_ request: PageRequest, problem: Explanation) async throws -> Response {
+        var problem = problem
+        if problem.code == "taken" { problem.takenNumber = try request.number() }
+        return try await show(request, problem: problem)
     }
 
     private static func available(_ available: AvailableNumber, _ request: PageRequest) -> Model {
@@ -100,7 +114,7 @@ struct NumberPages: Sendable {
     private func update(_ request: PageRequest) async throws -> Response {
         let number = try request.number()
         let start = ContinuousClock.now
-        do {
+        return try await request.failing(on: show) {
             var values: [String: String] = [:]
             let builtIn = NumberField.settableNames.filter { $0 != NumberField.certificate.name }
             for (name, value) in request.form.pairs where builtIn.contains(name) || CustomField.name(inKey: name) != nil
@@ -118,19 +132,17 @@ struct NumberPages: Sendable {
                 changes: changes,
                 certificate: certificate,
                 request.command()
-            ).value(request.site)
+            )
             return request.redirect(
                 "/numbers/\(number)",
                 notice: "Your changes were saved.|" + DecisionWords.make(entry.version, start, request.site)
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 
     private func history(_ request: PageRequest) async throws -> Response {
         let number = try request.number()
-        let history = try await numbers.history(of: number, caller: request.person()).value(request.site)
+        let history = try await numbers.history(of: number, caller: request.person())
         return request.page(
             "history",
             title: "History of " + request.site.configuration.national(number),

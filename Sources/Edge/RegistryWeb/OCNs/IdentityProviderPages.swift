@@ -14,14 +14,14 @@ struct IdentityProviderPages: Sendable {
         [
             PageRoute(.post, Self.path, Self.access) { request in
                 try await change(request, "Saved. Test the connection before users log in with it.") { ocn, command in
-                    await page.identityProviders.put(ocn, try Self.draft(request), command)
+                    try await page.identityProviders.put(ocn, Self.draft(request), command)
                 }
             },
             PageRoute(.post, Self.path + "/remove", Self.access) { request in
                 try await change(request, "Removed. Users now log in with their passwords or passkeys.") {
                     ocn,
                     command in
-                    await page.identityProviders.remove(ocn, command)
+                    try await page.identityProviders.remove(ocn, command)
                 }
             },
             PageRoute(.post, Self.path + "/test", Self.access, handle: test),
@@ -54,26 +54,24 @@ struct IdentityProviderPages: Sendable {
     private func change(
         _ request: PageRequest,
         _ notice: String,
-        _ change: (OCN, RegistryRequest) async throws -> Answer<Versioned<IdentityProviderRecord>>
+        _ change: (OCN, RegistryRequest) async throws -> Versioned<IdentityProviderRecord>
     ) async throws -> Response {
         let ocn = try page.ocn(request)
-        do {
+        return try await request.failing(on: page.show) {
             let start = ContinuousClock.now
-            let entry = try await change(ocn, request.command()).value(request.site)
+            let entry = try await change(ocn, request.command())
             return request.redirect(
                 "/ocns/\(ocn)",
                 notice: notice + "|" + DecisionWords.make(entry.version, start, request.site)
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await page.show(request, problem: explanation)
         }
     }
 
     private func test(_ request: PageRequest) async throws -> Response {
         let ocn = try page.ocn(request)
         let address = request.seen(ProviderRoundTrip.returnPath)
-        let answer = await page.identityProviders.test(ocn, returnAddress: address, caller: try request.person())
-        guard let problem = try answer.value(request.site) else {
+        let problem = try await page.identityProviders.test(ocn, returnAddress: address, caller: request.person())
+        guard let problem else {
             return request.redirect(
                 "/ocns/\(ocn)",
                 notice: "Connection successful. The identity provider recognizes the registry."
@@ -92,10 +90,7 @@ struct IdentityProviderPages: Sendable {
 /// The identity provider's settings, as shown to the users who manage the provider.
 enum IdentityProviderModel {
     static func make(_ providers: IdentityProviders, _ ocn: OCN, _ request: PageRequest) -> Model {
-        var record: IdentityProviderRecord?
-        if let caller = request.caller, case .done(let entry, _) = providers.show(ocn, visibleTo: caller) {
-            record = entry.record
-        }
+        let record = request.caller.flatMap { try? providers.show(ocn, visibleTo: $0).record }
         let seen = request.seen(ProviderRoundTrip.returnPath)
         let addresses = request.site.configuration.api.providerReturnAddresses
         let domains = record?.mailDomains.joined(separator: " ") ?? ""

@@ -11,7 +11,7 @@ struct OCNCertificatePages: Sendable {
             PageRoute(.post, "/ocns/{ocn}/certificates", .operation(.manageCertificates)) { request in
                 let text = request.form.raw("certificate") ?? ""
                 return try await change(request, "Added.") { ocn, command in
-                    await page.certificates.add(text, to: ocn, command)
+                    try await page.certificates.add(text, to: ocn, command)
                 }
             },
             PageRoute(
@@ -21,7 +21,7 @@ struct OCNCertificatePages: Sendable {
             ) { request in
                 let name = try request.parameter("certificate")
                 return try await change(request, "Certificate removed. It will be listed as revoked within minutes.") {
-                    await page.certificates.remove(name, of: $0, $1)
+                    try await page.certificates.remove(name, of: $0, $1)
                 }
             },
         ]
@@ -30,18 +30,16 @@ struct OCNCertificatePages: Sendable {
     private func change(
         _ request: PageRequest,
         _ notice: String,
-        _ change: (OCN, RegistryRequest) async -> Answer<Versioned<CarrierCertificate>>
+        _ change: (OCN, RegistryRequest) async throws -> Versioned<CarrierCertificate>
     ) async throws -> Response {
         let ocn = try page.ocn(request)
-        do {
+        return try await request.failing(on: page.show) {
             let start = ContinuousClock.now
-            let entry = try await change(ocn, request.command()).value(request.site)
+            let entry = try await change(ocn, request.command())
             return request.redirect(
                 "/ocns/\(ocn)",
                 notice: notice + "|" + DecisionWords.make(entry.version, start, request.site)
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await page.show(request, problem: explanation)
         }
     }
 }

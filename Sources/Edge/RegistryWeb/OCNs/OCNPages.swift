@@ -66,7 +66,7 @@ struct OCNPages: Sendable {
     }
 
     private func put(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: list) {
             let code = try request.form.read("ocn", "must be four digits or letters") { OCN(written: $0) }
             var draft = try draft(request)
             let ocn = try code ?? generatedOCN(for: draft, request)
@@ -75,16 +75,13 @@ struct OCNPages: Sendable {
             var command = try request.command()
             // The form that adds a carrier must not overwrite an existing one.
             command.expectedVersion = command.expectedVersion ?? 0
-            let entry = try await ocns.put(ocn, draft, command).value(
-                request.site,
-                adding: "\(FieldWords.label("ocn")) \(ocn)"
-            )
+            let entry = try await request.adding("\(FieldWords.label("ocn")) \(ocn)") {
+                try await ocns.put(ocn, draft, command)
+            }
             return request.redirect(
                 "/ocns/\(ocn)",
                 notice: "The carrier was added.|" + DecisionWords.make(entry.version, start, request.site)
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try list(request, problem: explanation)
         }
     }
 
@@ -175,7 +172,7 @@ struct OCNPages: Sendable {
             model["desk"] = CarrierContactsForm.model(record, request)
         }
         if let caller = request.caller, request.may(.readHistory, .init(ocn: ocn)),
-            case .done(let history, _) = await ocns.history(of: ocn, caller: caller)
+            let history = try? await ocns.history(of: ocn, caller: caller)
         {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
             model["chain"] = HistoryModel.chain(history)
@@ -187,37 +184,35 @@ struct OCNPages: Sendable {
     /// Replaces the carrier's routing.
     private func route(_ request: PageRequest) async throws -> Response {
         let ocn = try ocn(request)
-        do {
+        return try await request.failing(on: show) {
             let start = ContinuousClock.now
             let draft = try RoutingForm.draft(request, after: request.records.tables.ocn(ocn)?.record.routing ?? .none)
-            let entry = try await ocns.put(ocn, draft, mustExist: true, request.command()).value(request.site)
+            let entry = try await ocns.put(ocn, draft, mustExist: true, request.command())
             return request.redirect(
                 "/ocns/\(ocn)",
                 notice: "Routing updated.|" + DecisionWords.make(entry.version, start, request.site),
                 warnings: request.site.routes.warnings(about: draft, of: ocn).map { request.site.readable($0) }
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 
     /// Replaces the carrier's contacts with the rows of the form.
     private func setContacts(_ request: PageRequest) async throws -> Response {
         let ocn = try ocn(request)
-        return try await request.failing({ try await show(request, problem: $0) }) {
+        return try await request.failing(on: show) {
             var draft = OCNDraft()
             draft.contacts = try CarrierContactsForm.contacts(request)
             if request.form.isEdited(CarrierContactsForm.declines) {
                 draft.declinesSubscriberPorts = request.form[CarrierContactsForm.declines] == "yes"
             }
-            _ = try await ocns.put(ocn, draft, mustExist: true, request.command()).value(request.site)
+            _ = try await ocns.put(ocn, draft, mustExist: true, request.command())
             return request.redirect("/ocns/\(ocn)", notice: "The contacts are saved.")
         }
     }
 
     private func change(_ request: PageRequest) async throws -> Response {
         let ocn = try ocn(request)
-        do {
+        return try await request.failing(on: show) {
             var draft = OCNDraft()
             switch request.form["standing"] {
             case "activate": draft.isActive = true
@@ -225,7 +220,7 @@ struct OCNPages: Sendable {
             default: draft = try self.draft(request)
             }
             let start = ContinuousClock.now
-            let entry = try await ocns.put(ocn, draft, mustExist: true, request.command()).value(request.site)
+            let entry = try await ocns.put(ocn, draft, mustExist: true, request.command())
             let text =
                 entry.record.deactivation == nil
                 ? "Your changes were saved." : "Deactivation is waiting for every node to confirm."
@@ -233,8 +228,6 @@ struct OCNPages: Sendable {
                 "/ocns/\(ocn)",
                 notice: text + "|" + DecisionWords.make(entry.version, start, request.site)
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 }

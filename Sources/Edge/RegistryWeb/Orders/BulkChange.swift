@@ -1,8 +1,8 @@
 import Hummingbird
 import Numbering
 import Registry
-import RegistryContract
 import RegistryHTTP
+import Replication
 
 /// Says what a bulk action does: as a whole, and to each number, with old and new values.
 struct BulkChange {
@@ -40,7 +40,7 @@ struct BulkChange {
             _ = try await observing { [trial] in try await orders.place(trial, command, through: queue) }
         } catch {
             // Without the old values, the page would suggest that the job loses nothing.
-            if case OrderError.overloaded = error { throw Explanation(Problem(.overloaded)) }
+            if case RequestFailure.unavailable(.overloaded) = error { throw error }
         }
     }
 

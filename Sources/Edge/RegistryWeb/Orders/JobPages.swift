@@ -34,11 +34,9 @@ struct JobPages: Sendable {
         let (caller, site) = (try request.person(), request.site)
         let table = Self.table(now: site.records.now)
         let read: SortedList<JobSummary>.Reader = { cursor, limit, _ in
-            var page = try await orders.list(after: cursor, limit: limit, withPreviews: false, caller: caller).value(
-                site
-            )
+            var page = try await orders.list(after: cursor, limit: limit, withPreviews: false, caller: caller)
             while page.items.isEmpty, let next = page.next {
-                page = try await orders.list(after: next, limit: limit, withPreviews: false, caller: caller).value(site)
+                page = try await orders.list(after: next, limit: limit, withPreviews: false, caller: caller)
             }
             return (page.items, page.next)
         }

@@ -4,7 +4,6 @@ import Hummingbird
 import NIOCore
 import Numbering
 import Registry
-import RegistryContract
 import RegistryHTTP
 
 /// Runs the bulk orders of other pages, and shows their progress at `/orders/{id}`.
@@ -25,37 +24,18 @@ struct OrderPages: Sendable {
 
     /// Runs an order. Throws if the order as a whole is invalid.
     func run(_ order: Order, _ request: PageRequest) async throws -> OrderReport {
-        do {
-            let command = try request.command()
-            let report = try await orders.place(order, command, through: request.site.configuration.api.orderQueue)
-            await orders.note(order, report, command)
-            return report
-        } catch let error as OrderError {
-            throw Self.explanation(error, request.site)
-        }
-    }
-
-    private static func explanation(_ error: OrderError, _ site: Site) -> Explanation {
-        switch error {
-        case .refused(let refusal): Explanation(refusal, site: site)
-        case .tooLarge(let count, let limit):
-            Explanation.field("count", "is \(count), but the limit is \(limit)")
-        case .unknown: Explanation(Problem(.unknownOutcome))
-        case .overloaded: Explanation(Problem(.overloaded))
-        case .unavailable: Explanation(Problem(.noQuorum))
-        }
+        let command = try request.command()
+        let report = try await orders.place(order, command, through: request.site.configuration.api.orderQueue)
+        await orders.note(order, report, command)
+        return report
     }
 
     func submit(_ order: Order, _ request: PageRequest) async throws -> Response {
-        do {
-            let job = try await orders.submit(order, request.command())
-            return request.redirect(
-                "/orders/" + job.requestID.text.percentEncoded,
-                notice: request.country.reading?.sentence
-            )
-        } catch let error as OrderError {
-            throw Self.explanation(error, request.site)
-        }
+        let job = try await orders.submit(order, request.command())
+        return request.redirect(
+            "/orders/" + job.requestID.text.percentEncoded,
+            notice: request.country.reading?.sentence
+        )
     }
 
     static func row(_ result: OrderReport.Result, isDryRun: Bool, _ site: Site) -> OutcomeRow {
@@ -78,7 +58,7 @@ struct OrderPages: Sendable {
     }
 
     private func show(_ request: PageRequest) async throws -> Response {
-        let job = try await orders.job(try id(request), caller: request.person()).value(request.site)
+        let job = try await orders.job(try id(request), caller: request.person())
         let first = request.query["from"].flatMap { Int($0) }.map { max(0, $0) } ?? 0
         let results = job.step == .listing ? [] : await orders.results(of: job, from: first, limit: 1_000)
         let isTrial = job.step.isTrial
@@ -121,7 +101,7 @@ struct OrderPages: Sendable {
 
     /// Resubmits a dry-run order as a real one.
     private func carryOut(_ request: PageRequest) async throws -> Response {
-        let job = try await orders.job(try id(request), caller: request.person()).value(request.site)
+        let job = try await orders.job(try id(request), caller: request.person())
         guard !job.isForeign else { return request.redirect("/orders/" + job.requestID.text) }
         return try await submit(job.carriedOut, request)
     }
@@ -133,7 +113,7 @@ struct OrderPages: Sendable {
     }
 
     private func cancel(_ request: PageRequest) async throws -> Response {
-        let id = try await orders.cancel(try id(request), caller: request.person()).value(request.site).requestID
+        let id = try await orders.cancel(try id(request), caller: request.person()).requestID
         return request.redirect(
             "/orders/" + id.text.percentEncoded,
             notice: "The order will stop after the current batch."

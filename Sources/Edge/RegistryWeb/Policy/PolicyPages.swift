@@ -18,7 +18,7 @@ struct PolicyPages: Sendable {
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
-        let report = try await policies.show(to: caller).value(request.site)
+        let report = try await policies.show(to: caller)
         var model: Model = [
             "version": "\(report.version)", "isDecided": report.record != nil,
             "canManage": request.may(.managePolicy, .common),
@@ -26,7 +26,7 @@ struct PolicyPages: Sendable {
                 ["heading": section.title, "settings": section.settings.map { row($0, report, request) }]
             },
         ]
-        if report.record != nil, case .done(let history, _) = await policies.history(caller: caller) {
+        if report.record != nil, let history = try? await policies.history(caller: caller) {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
             model["chain"] = HistoryModel.chain(history)
         }
@@ -55,10 +55,10 @@ struct PolicyPages: Sendable {
     }
 
     private func review(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: show) {
             let changes = changes(request)
-            let before = try await policies.show(to: try request.person()).value(request.site)
-            let after = try await dryRun.set(changes, request.command()).value(request.site)
+            let before = try await policies.show(to: try request.person())
+            let after = try await dryRun.set(changes, request.command())
             let rows = PolicySetting.all.filter { changes[$0.name] != nil }.map { setting -> Model in
                 let open = before.differences.first { $0.setting == setting.name && $0.decided == nil }
                 let (old, new) = (setting.value(in: before.policy), setting.value(in: after.policy))
@@ -80,19 +80,15 @@ struct PolicyPages: Sendable {
                     "warning": request.records.warning(aboutApprovalsIn: after.policy) ?? "",
                 ]
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 
     private func save(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: show) {
             let start = ContinuousClock.now
-            let report = try await policies.set(changes(request), request.command()).value(request.site)
+            let report = try await policies.set(changes(request), request.command())
             let decided = DecisionWords.make(report.version, start, request.site)
             return request.redirect("/policy", notice: "Saved. The policy applies on every node.|" + decided)
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await show(request, problem: explanation)
         }
     }
 }

@@ -42,13 +42,11 @@ struct PortReversalPages: Sendable {
             PageRoute(.get, path, .operation(.reversePort)) { request in try await preview(subject(request), request) },
             PageRoute(.post, path, .operation(.reversePort)) { request in
                 let subject = try subject(request)
-                return try await request.failing({ try await preview(subject, request, problem: $0) }) {
+                return try await request.failing(on: { try await preview(subject, $0, problem: $1) }) {
                     guard let cause = request.form["cause"].flatMap({ PortReversalRecord.Cause(rawValue: $0) }) else {
                         throw Explanation.field("cause", "is required")
                     }
-                    let entry = try await reversals.request(subject, cause: cause, request.command()).value(
-                        request.site
-                    )
+                    let entry = try await reversals.request(subject, cause: cause, request.command())
                     return Self.redirect(to: entry.record, request)
                 }
             },
@@ -69,11 +67,10 @@ struct PortReversalPages: Sendable {
         var model: Model = ["back": PortReversalModel.path(of: subject), "action": request.http.uri.path]
         var shown = problem
         let command = RegistryRequest(id: request.records.identifiers.requestID(), caller: caller)
-        do throws(Explanation) {
-            let (answer, impact) = await RouteWatch.counting {
-                await dryRun.request(subject, cause: .other, command)
+        do {
+            let (plan, impact) = try await RouteWatch.counting {
+                try await dryRun.request(subject, cause: .other, command)
             }
-            let plan = try answer.value(request.site)
             model["routes"] = impact.sentences.map { ["text": $0] as Model }
             model["reversal"] = PortReversalModel.details(plan.record, request)
             let port = plan.record.port
@@ -85,8 +82,9 @@ struct PortReversalPages: Sendable {
             let causes = PortReversalRecord.Cause.allCases.map { ($0.rawValue, String($0.sentence.dropLast())) }
             model["causes"] = Choices.model(causes, chosen: request.form["cause"])
         } catch {
-            guard error.status == .conflict else { throw error }
-            shown = problem ?? error
+            let explanation = try request.explanation(of: error)
+            guard explanation.status == .conflict else { throw explanation }
+            shown = problem ?? explanation
         }
         if let shown { model["problem"] = AlertModel.make(shown) }
         return request.page("port-reversal-new", title: "Reverse port", model, status: problem?.status ?? .ok)
@@ -101,7 +99,7 @@ struct PortReversalPages: Sendable {
             },
             limit: Self.pageSize,
             caller: request.person()
-        ).value(request.site)
+        )
         var model: Model = [
             "rows": page.items.map { PortReversalModel.row($0.record, request) }, "isEmpty": page.items.isEmpty,
         ]
@@ -111,7 +109,7 @@ struct PortReversalPages: Sendable {
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
-        let entry = try await reversals.show(try Self.id(request), caller: caller).value(request.site)
+        let entry = try await reversals.show(try Self.id(request), caller: caller)
         var model = PortReversalModel.details(entry.record, request)
         let canAnswer = reversals.allows(.decline, on: entry, caller: caller)
         model["canAnswer"] = canAnswer
@@ -129,8 +127,8 @@ struct PortReversalPages: Sendable {
     private func answerRoute(_ step: AnswerReversal.Step) -> PageRoute {
         PageRoute(.post, "/port-reversals/{id}/" + step.rawValue, .operation(.reversePort)) { request in
             let id = try Self.id(request)
-            return try await request.failing({ try await show(request, problem: $0) }) {
-                let entry = try await reversals.answer(id, step, request.command()).value(request.site)
+            return try await request.failing(on: show) {
+                let entry = try await reversals.answer(id, step, request.command())
                 return Self.redirect(to: entry.record, request)
             }
         }

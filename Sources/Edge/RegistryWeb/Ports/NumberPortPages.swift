@@ -35,7 +35,7 @@ struct NumberPortPages: Sendable {
     /// reopened.
     private func setPIN(_ request: PageRequest) async throws -> Response {
         let number = try request.number()
-        do {
+        return try await request.failing(on: page.show) {
             var chosen: PINText?
             if request.form["mode"] == "set" {
                 do throws(FieldError) {
@@ -44,7 +44,7 @@ struct NumberPortPages: Sendable {
                     throw Explanation(Problem(error))
                 }
             }
-            let issued = try await ports.setPIN(of: number, chosen: chosen, request.command()).value(request.site)
+            let issued = try await ports.setPIN(of: number, chosen: chosen, request.command())
             return request.page(
                 "pin",
                 title: "Porting \(PageCountry.pin)",
@@ -55,14 +55,12 @@ struct NumberPortPages: Sendable {
                     "coolingHours": issued.cooling > 0 ? "\(issued.cooling / 3_600_000)" : "",
                 ]
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try await page.show(request, problem: explanation)
         }
     }
 
     private func clearPIN(_ request: PageRequest) async throws -> Response {
         try await change(request, done: "The \(PageCountry.pin) no longer works.") { number in
-            await ports.clearPIN(of: number, try request.command())
+            try await ports.clearPIN(of: number, request.command())
         }
     }
 
@@ -80,7 +78,14 @@ struct NumberPortPages: Sendable {
                 var routing = PortRouting.Changes.none
                 if operation == .resubmitPort { routing = try await PortRoutingForm(request: request).changes() }
                 let command = try request.command()
-                return await ports.move(of: number, step, details: details, routing: routing, remarks: remarks, command)
+                return try await ports.move(
+                    of: number,
+                    step,
+                    details: details,
+                    routing: routing,
+                    remarks: remarks,
+                    command
+                )
             }
         }
     }
@@ -88,7 +93,7 @@ struct NumberPortPages: Sendable {
     private func setRouting(_ request: PageRequest) async throws -> Response {
         try await change(request, done: "The routing was saved.") { number in
             let changes = try await PortRoutingForm(request: request).changes()
-            return await ports.setRouting(of: number, changes, try request.command())
+            return try await ports.setRouting(of: number, changes, request.command())
         }
     }
 
@@ -111,7 +116,7 @@ struct NumberPortPages: Sendable {
     private func handOver(_ request: PageRequest) async throws -> Response {
         try await change(request) { number in
             guard let ocn = try request.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
-            return await ports.handOver(number, to: ocn, try request.command())
+            return try await ports.handOver(number, to: ocn, request.command())
         }
     }
 
@@ -119,20 +124,19 @@ struct NumberPortPages: Sendable {
     private func change(
         _ request: PageRequest,
         done: String? = nil,
-        _ change: (TelephoneNumber) async throws -> Answer<Versioned<NumberRecord>>
+        _ change: (TelephoneNumber) async throws -> Versioned<NumberRecord>
     ) async throws -> Response {
         let number = try request.number()
         let isOnPortPage = request.form["next"] == SinglePortPages.path(number)
-        do {
+        let show = isOnPortPage ? portPage.show : page.show
+        return try await request.failing(on: show) {
             let zone = ports.calendar(of: number).zone
-            let port = try await change(number).value(request.site, reader: request.caller, zone: zone).record.port
+            let entry = try await request.explaining(reader: request.caller, zone: zone) { try await change(number) }
+            let port = entry.record.port
             return request.redirect(
                 afterPortChange: isOnPortPage ? SinglePortPages.path(number) : "/numbers/\(number)",
                 notice: done ?? port.map { PortWords.result(of: $0, number, request.site) } ?? "The number has no port."
             )
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            if isOnPortPage { return try await portPage.show(request, problem: explanation) }
-            return try await page.show(request, problem: explanation)
         }
     }
 }

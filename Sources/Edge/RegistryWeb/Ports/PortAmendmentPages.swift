@@ -26,11 +26,12 @@ struct PortAmendmentPages: Sendable {
 
     private func singleRoute(_ verb: String, _ operation: Numbering.Operation, _ read: @escaping Reader) -> PageRoute {
         PageRoute(.post, "/numbers/{number}/port/" + verb, .operation(operation)) { request in
-            try await request.failing({ try await single.show(request, problem: $0) }) {
+            try await request.failing(on: single.show) {
                 let (number, step, site) = (try request.number(), try read(request), request.site)
                 let zone = ports.calendar(of: number).zone
-                let answer = await ports.amend(portOf: number, step, try request.command())
-                let port = try answer.value(site, reader: request.caller, zone: zone).record.port
+                let port = try await request.explaining(reader: request.caller, zone: zone) {
+                    try await ports.amend(portOf: number, step, request.command()).record.port
+                }
                 let notice = Self.notice(step) ?? port.map { Self.result(of: step, on: $0, number, zone, site) }
                 return request.redirect(afterPortChange: SinglePortPages.path(number), notice: notice ?? "")
             }
@@ -40,11 +41,12 @@ struct PortAmendmentPages: Sendable {
     private func orderRoute(_ verb: String, _ operation: Numbering.Operation, _ read: @escaping Reader) -> PageRoute {
         PageRoute(.post, "/port-orders/{id}/" + verb, .operation(operation)) { request in
             let id = try PortOrderPages.id(request)
-            return try await request.failing({ try await order.show(request, problem: $0) }) {
+            return try await request.failing(on: order.show) {
                 let step = try read(request)
-                let shown = try await order.portOrders.show(id, caller: request.person()).value(request.site).record
-                let answer = await ports.amend(order: id, step, try request.command())
-                _ = try answer.value(request.site, zone: order.portOrders.zone(of: shown))
+                let shown = try await order.portOrders.show(id, caller: request.person()).record
+                _ = try await request.explaining(zone: order.portOrders.zone(of: shown)) {
+                    try await ports.amend(order: id, step, request.command())
+                }
                 let notice = Self.notice(step) ?? "The numbers port in one minute."
                 return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
             }

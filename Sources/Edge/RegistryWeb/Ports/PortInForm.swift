@@ -65,7 +65,7 @@ struct PortInForm {
         }
         portIn.accounts = Self.accounts(form)
         guard form["due"] != nil else { return }
-        zone = try await orders.zone(of: portIn.draft, request.command()).value(request.site)
+        zone = try await orders.zone(of: portIn.draft, request.command())
         (portIn.draft.dueAt, portIn.localDue) = (try request.dueAt(in: zone), form["due"])
     }
 

@@ -129,16 +129,13 @@ struct PortInModel {
     }
 
     private func problem(of group: PortInPlan.Group) -> Explanation? {
-        do {
-            try PortRoutingForm.checkRows(group.outcome, group.draft.routing, site)
-            _ = try group.outcome.value(site, reader: request.caller, zone: form.zone)
-            return nil
-        } catch {
-            var explanation = error as? Explanation
-            if explanation?.isUnknown == true {
-                explanation?.advice = "Preview the list again to see whether these numbers have a port."
-            }
-            return explanation
+        guard case .failure(let failure) = group.outcome else { return nil }
+        var explanation =
+            PortRoutingForm.rowProblem(failure, group.draft.routing, site)
+            ?? Explanation(failure, site: site, reader: request.caller, zone: form.zone)
+        if explanation?.isUnknown == true {
+            explanation?.advice = "Preview the list again to see whether these numbers have a port."
         }
+        return explanation
     }
 }

@@ -23,12 +23,11 @@ struct PortInPages: Sendable {
 
     private func submit(_ request: PageRequest) async throws -> Response {
         let pins = await PortInPINs(request)
-        return try await request.failing({ await page(request, pins, problem: $0) }) {
+        return try await request.failing(on: { await page($0, pins, problem: $1) }) {
             let (form, command) = (try await PortInForm(request, pins, portOrders), try request.command())
-            var plan = try await portOrders.portIns.check(form.portIn, command).value(
-                request.site,
-                reader: request.caller
-            )
+            var plan = try await request.explaining(reader: request.caller) {
+                try await portOrders.portIns.check(form.portIn, command)
+            }
             let fingerprint = form.fingerprint(request)
             // The preview's button is `checked`, or `rest` to leave out what is not portable.
             let confirms = ["checked", "rest"].contains(request.form["run"])
@@ -36,7 +35,7 @@ struct PortInPages: Sendable {
             let isWhole = form.list.unread.isEmpty && plan.obstacles.isEmpty
             let isSubmitted = confirms && !wasEdited && plan.canBePlaced && (isWhole || form.portIn.draft.leavesOut)
             if isSubmitted {
-                plan = try await portOrders.portIns.place(plan, command).value(request.site)
+                plan = try await portOrders.portIns.place(plan, command)
                 request.site.portQueue.noteChange(by: command.caller)
             }
             let shown = PortInModel(plan: plan, form: form, request: request)

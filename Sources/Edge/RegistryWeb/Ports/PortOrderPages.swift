@@ -50,7 +50,7 @@ struct PortOrderPages: Sendable {
 
     func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
-        let entry = try await portOrders.show(Self.id(request), caller: caller).value(request.site)
+        let entry = try await portOrders.show(Self.id(request), caller: caller)
         let (order, zone) = (entry.record, portOrders.zone(of: entry.record))
         let first = try request.query.read("from", "must be a row number") {
             Int($0).flatMap { (0...1_000_000) ~= $0 ? $0 : nil }
@@ -98,7 +98,7 @@ struct PortOrderPages: Sendable {
 
     private func export(_ request: PageRequest) async throws -> Response {
         let caller = try request.person()
-        let order = try await portOrders.show(Self.id(request), caller: caller).value(request.site).record
+        let order = try await portOrders.show(Self.id(request), caller: caller).record
         let zone = portOrders.zone(of: order)
         let lines = PortOrderNumbersModel(request: request, order: order).lines()
         let customers = await queue.customers(of: lines.map(\.number), caller: caller)
@@ -120,8 +120,8 @@ struct PortOrderPages: Sendable {
 
     private func dismiss(_ request: PageRequest) async throws -> Response {
         let id = try Self.id(request)
-        return try await request.failing({ try await show(request, problem: $0) }) {
-            _ = try await queue.dismiss(.order(id), request.command()).value(request.site)
+        return try await request.failing(on: show) {
+            _ = try await queue.dismiss(.order(id), request.command())
             let notice = "The failed numbers were dismissed, and no longer need attention."
             return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
         }
@@ -129,13 +129,17 @@ struct PortOrderPages: Sendable {
 
     private func setRouting(_ request: PageRequest) async throws -> Response {
         let id = try Self.id(request)
-        return try await request.failing({ try await show(request, problem: $0) }) {
+        return try await request.failing(on: show) {
             let list = try Self.routedRows(request)
-            let plan = await portOrders.plan(of: id, for: try request.command().caller)
+            let command = try request.command()
+            let plan = await portOrders.plan(of: id, for: command.caller)
             let changes = try await PortRoutingForm(request: request).orderChanges(with: list, in: plan)
-            let answer = await portOrders.setRouting(of: id, changes, try request.command())
-            try PortRoutingForm.checkRows(answer, changes, request.site)
-            _ = try answer.value(request.site)
+            do throws(RequestFailure) {
+                _ = try await portOrders.setRouting(of: id, changes, command)
+            } catch {
+                if let problem = PortRoutingForm.rowProblem(error, changes, request.site) { throw problem }
+                throw error
+            }
             let notice = "The routing was saved." + PortRoutingForm.unusedColumns(of: list)
             return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
         }
@@ -150,8 +154,8 @@ struct PortOrderPages: Sendable {
     ) -> PageRoute {
         PageRoute(.post, Self.order + "/" + verb, .operation(operation), formLimit: Self.formLimit) { request in
             let id = try Self.id(request)
-            do {
-                let order = try await portOrders.show(id, caller: request.person()).value(request.site).record
+            return try await request.failing(on: show) {
+                let order = try await portOrders.show(id, caller: request.person()).record
                 let agreesToDate = verb == "approve" || verb == "move"
                 request.country.follow(number: order.numbers.first)
                 let numbers = try Self.picked(request, in: order, mayBeAll: agreesToDate)
@@ -159,15 +163,16 @@ struct PortOrderPages: Sendable {
                     $0.isEmpty ? nil : String($0.prefix(PortDetails.remarksLength))
                 }
                 let zone = portOrders.zone(of: order)
-                let answer = await portOrders.change(
-                    id,
-                    try read(request, zone),
-                    numbers: numbers,
-                    remarks: remarks,
-                    seenReschedulings: agreesToDate ? request.form["reschedulings"].flatMap { UInt32($0) } : nil,
-                    try request.command()
-                )
-                let changed = try answer.value(request.site, zone: zone).record
+                let changed = try await request.explaining(zone: zone) {
+                    try await portOrders.change(
+                        id,
+                        read(request, zone),
+                        numbers: numbers,
+                        remarks: remarks,
+                        seenReschedulings: agreesToDate ? request.form["reschedulings"].flatMap { UInt32($0) } : nil,
+                        request.command()
+                    ).record
+                }
                 let subject = numbers.map { "The port of " + PortOrderModel.count($0.count) } ?? "The order"
                 var notice = "\(subject) was \(done)."
                 if verb == "move" {
@@ -176,8 +181,6 @@ struct PortOrderPages: Sendable {
                     notice += " The port of \(PortOrderModel.count(count)) that didn't match was rejected."
                 }
                 return request.redirect(afterPortChange: "/port-orders/" + id.uuid, notice: notice)
-            } catch let explanation as Explanation where !explanation.isUnknown {
-                return try await show(request, problem: explanation)
             }
         }
     }

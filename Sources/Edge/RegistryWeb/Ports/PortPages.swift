@@ -37,12 +37,12 @@ struct PortPages: Sendable {
                 Int($0).flatMap { (1...9_999) ~= $0 ? $0 : nil }
             }
             query.offset = ((number ?? 1) - 1) * Self.pageSize
-            let page = try await queue.list(query, caller: request.person()).value(request.site)
+            let page = try await queue.list(query, caller: request.person())
             // The badge must show the same count as the tiles, even if the queue changed a moment ago.
             if query.ocn == nil { request.portCounts = page.counts }
             model["list"] = Self.list(page, query, request)
-        } catch let explanation as Explanation {
-            model["problem"] = AlertModel.make(explanation)
+        } catch {
+            model["problem"] = AlertModel.make(try request.explanation(of: error))
         }
         return request.page("ports", title: "Ports", model)
     }
@@ -133,7 +133,7 @@ struct PortPages: Sendable {
 
     private func export(_ request: PageRequest) async throws -> Response {
         let query = try Self.query(request, limit: .max)
-        let page = try await queue.list(query, withVerdicts: false, caller: request.person()).value(request.site)
+        let page = try await queue.list(query, withVerdicts: false, caller: request.person())
         var words = PortQueueModel(request, of: query.ocn ?? request.caller?.ocn)
         let header = [
             "number", "order_id", "reference", "number_count", "direction", "losing_ocn", "losing_carrier",

@@ -158,7 +158,7 @@ extension PageRequest {
     /// through the queue without returning to the list.
     func nextPort(after subject: PortEntry.Subject) async -> String {
         guard let caller, portCounts?.attention ?? 0 > 0,
-            case .done(let page, _) = await site.portQueue.list(
+            let page = try? await site.portQueue.list(
                 .init(view: .attention, limit: 2),
                 withVerdicts: false,
                 caller: caller

@@ -131,23 +131,24 @@ struct PortRoutingForm {
         return all
     }
 
-    /// Throws if the registry refused a value from the list, so that the error appears at the list and not at the
-    /// order's own field.
-    static func checkRows<Value>(_ answer: Answer<Value>, _ sent: PortOrderRouting.Changes, _ site: Site) throws {
-        guard !sent.numbers.isEmpty, case .rejected(.field(let error)) = answer else { return }
+    /// Explains a refusal that is about a value from the list, so that the error appears at the list and not at the
+    /// order's own field. Returns `nil` for any other failure.
+    static func rowProblem(_ failure: RequestFailure, _ sent: PortOrderRouting.Changes, _ site: Site) -> Explanation? {
+        guard !sent.numbers.isEmpty, case .rejected(.field(let error)) = failure else { return nil }
         if error.field == "numberRouting" {
             let value = error.value.isEmpty ? "" : " (\(error.value))"
-            throw Explanation.field("csv", "can't be used: their routing \(error.rule)\(value)")
+            return .field("csv", "can't be used: their routing \(error.rule)\(value)")
         }
         if error.field == NumberField.customer.name, error.value != sent.common.changes.customer?.text {
-            throw Explanation.field("csv", "can't be used: the customer “\(error.value)” \(site.readable(error.rule))")
+            return .field("csv", "can't be used: the customer “\(error.value)” \(site.readable(error.rule))")
         }
         if error.field == NumberField.routingNumber.name, error.value != sent.common.routingNumber?.description {
-            throw Explanation.field(
+            return .field(
                 "csv",
                 "can't be used: \(site.readable(PageCountry.terms("each LRN " + error.rule))); correct or delete that column"
             )
         }
+        return nil
     }
 
     /// A sentence, after a space, that names the columns that were not read. It is empty if there are none.

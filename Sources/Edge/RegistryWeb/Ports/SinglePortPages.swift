@@ -22,7 +22,7 @@ struct SinglePortPages: Sendable {
     func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let (number, caller) = (try request.number(), try request.person())
         let path = Self.path(number)
-        guard case .held(let entry) = try await numbers.show(number, caller: caller).value(request.site),
+        guard case .held(let entry) = try await numbers.show(number, caller: caller),
             var shown = PortModel(request, entry, next: path)
         else { throw problem ?? Explanation.notFound }
         let port = shown.port
@@ -101,9 +101,9 @@ struct SinglePortPages: Sendable {
     }
 
     private func dismiss(_ request: PageRequest) async throws -> Response {
-        try await request.failing({ try await show(request, problem: $0) }) {
+        try await request.failing(on: show) {
             let number = try request.number()
-            _ = try await queue.dismiss(.number(number), request.command()).value(request.site)
+            _ = try await queue.dismiss(.number(number), request.command())
             return request.redirect(afterPortChange: Self.path(number), notice: "The port was dismissed.")
         }
     }

@@ -24,7 +24,7 @@ struct DisconnectionPages: Sendable {
             DisconnectionCursor($0)
         }
         // Read a page before streaming a file, while a refusal can still be shown as a page.
-        let page = try await reports.disconnections(query, caller: caller).value(site)
+        let page = try await reports.disconnections(query, caller: caller)
         if values["format"] != nil { return file(query, caller, request) }
         let filters = values.query(without: ["cursor"])
         let model: Model = [
@@ -44,8 +44,8 @@ struct DisconnectionPages: Sendable {
 
     private func file(_ query: DisconnectionQuery, _ caller: Caller, _ request: PageRequest) -> Response {
         let download = TableDownload("disconnected", columns: ["number", "date", "ocn", "isReassigned"], request)
-        return download.response(from: query) { [reports, site = request.site] query in
-            let page = try await reports.disconnections(query, caller: caller).value(site)
+        return download.response(from: query) { [reports] query in
+            let page = try await reports.disconnections(query, caller: caller)
             var next = query
             next.after = page.next
             let rows = page.items.map { row in

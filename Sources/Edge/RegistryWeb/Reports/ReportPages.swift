@@ -73,13 +73,13 @@ struct ReportPages: Sendable {
         let caller = try request.person()
         let site = request.site
         // Count the first rows before streaming, while a refusal can still be shown as a page.
-        let first = try await reports.utilization(query, caller: caller).value(site)
+        let first = try await reports.utilization(query, caller: caller)
         let columns = [
             query.grouping.rawValue, "name", "assigned", "intermediate", "reserved", "aging", "administrative",
             "available", "capacity", "utilizationPercent", "monthlyGrowth", "monthsToExhaust",
         ]
         return TableDownload("utilization", columns: columns, request).response(from: query) { [reports] query in
-            let page = query.after == nil ? first : try await reports.utilization(query, caller: caller).value(site)
+            let page = query.after == nil ? first : try await reports.utilization(query, caller: caller)
             var next = query
             next.after = page.next
             let rows = page.items.filter(Self.isUsed).map { Self.fields($0, query.grouping, site) }
@@ -120,9 +120,12 @@ struct ReportPages: Sendable {
         // Most carriers use few area codes, so most rows are empty. Read a limited number of extra batches to fill the
         // page.
         for batch in 0... {
-            let answer = await reports.utilization(query, caller: try request.person())
-            if case .unavailable(.overloaded) = answer { break }
-            let page = try answer.value(request.site)
+            let page: Report
+            do {
+                page = try await reports.utilization(query, caller: request.person())
+            } catch RequestFailure.unavailable(.overloaded) {
+                break
+            }
             rows += page.items.filter(Self.isUsed)
             asOf = min(asOf, page.asOf)
             guard batch < Self.furtherPages, rows.count < 40, let next = page.next else {

@@ -79,7 +79,7 @@ struct SiteSearch: Sendable {
     private func ports(_ text: String, _ request: PageRequest) async -> [Result] {
         let query = PortQueueQuery(view: .all, text: text, limit: Self.shown + 1)
         guard let caller = request.caller,
-            case .done(let page, _) = await portQueue.list(query, withVerdicts: false, caller: caller)
+            let page = try? await portQueue.list(query, withVerdicts: false, caller: caller)
         else {
             return []
         }
@@ -137,7 +137,7 @@ struct SiteSearch: Sendable {
         var query = HoldingsQuery(limit: Self.shown + 1)
         query.text = SearchText(text)
         guard query.text != nil, let caller = request.caller, PageRoute.admits(caller, .operation(.listHoldings)),
-            case .done(let page, _) = await numbers.list(query, caller: caller)
+            let page = try? await numbers.list(query, caller: caller)
         else { return .complete([]) }
         let results = page.items.map(\.record).map { record in
             Result(

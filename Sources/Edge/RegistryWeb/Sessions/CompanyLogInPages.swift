@@ -35,8 +35,8 @@ struct CompanyLogInPages: Sendable {
         do {
             guard let mail = MailAddress(text) else { throw Explanation.field("mail", MailAddress.rule) }
             return try await lead(request, mail)
-        } catch let explanation as Explanation {
-            return Self.form(request, mail: text, problem: explanation)
+        } catch {
+            return Self.form(request, mail: text, problem: try request.explanation(of: error))
         }
     }
 
@@ -44,8 +44,7 @@ struct CompanyLogInPages: Sendable {
     func lead(_ request: PageRequest, _ mail: MailAddress) async throws -> Response {
         let secret = request.records.identifiers.gusi().uuid
         let way = ProviderRoundTrip(secret: secret, returnAddress: request.seen(ProviderRoundTrip.returnPath))
-        let answer = await sessions.providerAddress(for: mail, way, from: request.origin)
-        switch try answer.value(request.site) {
+        switch try await sessions.providerAddress(for: mail, way, from: request.origin) {
         case nil:
             throw Explanation(
                 .unprocessableContent,
@@ -92,12 +91,12 @@ struct CompanyLogInPages: Sendable {
                 secret: String(parts[0]),
                 returnAddress: request.seen(ProviderRoundTrip.returnPath)
             )
-            switch try await sessions.logIn(by: answer, way, from: request.origin).value(request.site) {
+            switch try await sessions.logIn(by: answer, way, from: request.origin) {
             case .success(let session): response = LogInPages.opened(session, request, target: parts[1].percentDecoded)
             case .failure(let refusal): throw Self.explanation(refusal, request.site)
             }
-        } catch let explanation as Explanation {
-            response = Self.form(request, problem: explanation)
+        } catch {
+            response = Self.form(request, problem: try request.explanation(of: error))
         }
         // Delete the login cookie, so that the identity provider's response can be used only once.
         request.set(&response, Cookies.company, "", seconds: 0)

@@ -44,18 +44,29 @@ struct LogInPages: Sendable {
             guard let password = request.form.raw("password"), !password.isEmpty else {
                 throw Explanation.field("password", "is required")
             }
-            var answer = await sessions.beginLogIn(name, password: password, from: request.origin)
-            // Spaces around a password are usually a copy-and-paste mistake, but they can be part of the password.
-            // Retry without the spaces only if the exact text fails.
-            if case .rejected(.wrongCredentials) = answer, let trimmed = request.form["password"], trimmed != password {
-                answer = await sessions.beginLogIn(name, password: trimmed, from: request.origin)
-            }
-            if case .rejected(.identityProviderNeeded) = answer, case .account(let mail) = name {
+            do throws(RequestFailure) {
+                let step = try await begin(name, password: password, request)
+                return Self.continuing(step, request, target: request.form["next"])
+            } catch {
+                guard error.refusal == .identityProviderNeeded, case .account(let mail) = name else { throw error }
                 return try await company.lead(request, mail)
             }
-            return Self.continuing(try answer.value(request.site), request, target: request.form["next"])
-        } catch let explanation as Explanation {
-            return Self.form(request, name: text, problem: explanation)
+        } catch {
+            return Self.form(request, name: text, problem: try request.explanation(of: error))
+        }
+    }
+
+    private func begin(_ name: LogInName, password: String, _ request: PageRequest) async throws(RequestFailure)
+        -> LogInStep
+    {
+        do throws(RequestFailure) {
+            return try await sessions.beginLogIn(name, password: password, from: request.origin)
+        } catch {
+            // Spaces around a password are usually a copy-and-paste mistake, but they can be part of the password.
+            // Retry without the spaces only if the exact text fails.
+            guard error.refusal == .wrongCredentials, let trimmed = request.form["password"], trimmed != password
+            else { throw error }
+            return try await sessions.beginLogIn(name, password: trimmed, from: request.origin)
         }
     }
 
@@ -90,13 +101,13 @@ struct LogInPages: Sendable {
 
     private func logOut(_ request: PageRequest) async throws -> Response {
         if let session = request.session {
-            _ = try await sessions.end(session, request.command()).value(request.site)
+            _ = try await sessions.end(session, request.command())
         }
         return ended(request, "You are logged out.")
     }
 
     private func logOutEverywhere(_ request: PageRequest) async throws -> Response {
-        try await sessions.endAll(request.command()).value(request.site)
+        try await sessions.endAll(request.command())
         return ended(request, "You are logged out of all sessions.")
     }
 

@@ -49,29 +49,33 @@ struct PasskeyPages: Sendable {
     private func logIn(_ request: PageRequest) async throws -> Response {
         let step = request.cookies[Cookies.step].flatMap { request.form.flag("step") ? $0 : nil }
         do {
-            let answer: Answer<NewSession>
+            let session: NewSession
             let isAdding = step != nil && request.form["key"] != nil
             if let step, isAdding {
                 let (passkey, code) = (try Self.newPasskey(request), request.form["recoveryCode"])
-                answer = await sessions.finishLogIn(step, adding: passkey, recoveryCode: code, from: request.origin)
+                session = try await sessions.finishLogIn(
+                    step,
+                    adding: passkey,
+                    recoveryCode: code,
+                    from: request.origin
+                )
             } else if let step {
-                answer = await sessions.finishLogIn(step, with: try Self.answer(request), from: request.origin)
+                session = try await sessions.finishLogIn(step, with: Self.answer(request), from: request.origin)
             } else {
-                answer = await sessions.logIn(
-                    with: try Self.answer(request),
+                session = try await sessions.logIn(
+                    with: Self.answer(request),
                     challengedBy: request.formToken,
                     from: request.origin
                 )
             }
-            if case .rejected(.wrongCredentials) = answer { throw Self.notGood }
-            let session = try answer.value(request.site)
             var response = LogInPages.opened(session, request)
             if isAdding { response = await showingRecoveryCode(instead: response, session, request) }
             request.set(&response, Cookies.step, "", seconds: 0)
             return response
-        } catch let explanation as Explanation where step != nil {
-            return try await secondStep(request, problem: explanation)
-        } catch let explanation as Explanation {
+        } catch {
+            let isWrong = (error as? RequestFailure) == .rejected(.wrongCredentials)
+            let explanation = try isWrong ? Self.notGood : request.explanation(of: error)
+            if step != nil { return try await secondStep(request, problem: explanation) }
             return LogInPages.form(request, problem: explanation)
         }
     }
@@ -83,7 +87,7 @@ struct PasskeyPages: Sendable {
         _ request: PageRequest
     ) async -> Response {
         let command = RegistryRequest(id: request.records.identifiers.requestID(), caller: session.caller)
-        guard case .done(let code?, _) = await sessions.newRecoveryCode(command) else { return redirect }
+        guard let code = try? await sessions.newRecoveryCode(command) else { return redirect }
         var response = Self.page(showing: code, next: redirect.headers[.location] ?? "/", request)
         response.headers[fields: .setCookie] = redirect.headers[fields: .setCookie]
         return response
@@ -118,30 +122,28 @@ struct PasskeyPages: Sendable {
     // MARK: - Managing passkeys
 
     private func add(_ request: PageRequest) async throws -> Response {
-        do {
+        try await request.failing(on: profile.page) {
             let passkey = try Self.newPasskey(request)
-            let answer = await sessions.add(passkey, challengedBy: request.formToken, try request.command())
-            if case .rejected(.wrongCredentials) = answer { throw Self.notGood }
-            _ = try answer.value(request.site)
+            do {
+                _ = try await sessions.add(passkey, challengedBy: request.formToken, request.command())
+            } catch RequestFailure.rejected(.wrongCredentials) {
+                throw Self.notGood
+            }
             return request.redirect("/me", notice: "Passkey added. You can now log in with this passkey.")
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try profile.page(request, problem: explanation)
         }
     }
 
     private func remove(_ request: PageRequest) async throws -> Response {
         guard let id = Hexadecimal.decode(try request.parameter("id")) else { throw Explanation.notFound }
-        do {
-            _ = try await sessions.removePasskey(id, request.command()).value(request.site)
+        return try await request.failing(on: profile.page) {
+            _ = try await sessions.removePasskey(id, request.command())
             return request.redirect("/me", notice: "Passkey removed.")
-        } catch let explanation as Explanation where !explanation.isUnknown {
-            return try profile.page(request, problem: explanation)
         }
     }
 
     private func newRecoveryCode(_ request: PageRequest) async throws -> Response {
         Self.page(
-            showing: try await sessions.newRecoveryCode(request.command()).value(request.site),
+            showing: try await sessions.newRecoveryCode(request.command()),
             next: "/me",
             request
         )

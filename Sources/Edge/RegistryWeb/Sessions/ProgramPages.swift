@@ -30,7 +30,7 @@ struct ProgramPages: Sendable {
             request.command(),
             in: request.session,
             from: request.origin
-        ).value(request.site)
+        )
         // Redirect only to the loopback address, so that the person who created the login link can choose only the TCP
         // port and not the host.
         let address = "http://127.0.0.1:\(port)/?code=" + code.text

@@ -26,12 +26,8 @@ struct DashboardPages: Sendable {
 
     private func staff(_ caller: Caller, _ request: PageRequest) async throws -> Response {
         var request = request
-        let urgent = try await queue.list(.init(view: .attention, limit: Self.rowLimit), caller: caller).value(
-            request.site
-        )
-        let coming = try await queue.list(.init(view: .scheduled, limit: Self.rowLimit), caller: caller).value(
-            request.site
-        )
+        let urgent = try await queue.list(.init(view: .attention, limit: Self.rowLimit), caller: caller)
+        let coming = try await queue.list(.init(view: .scheduled, limit: Self.rowLimit), caller: caller)
         request.portCounts = urgent.counts
         var rows = PortQueueModel(request, of: caller.ocn)
         func section(_ page: PortQueuePage) -> Model {
@@ -58,7 +54,7 @@ struct DashboardPages: Sendable {
     /// The size of the caller's inventory, or of the whole registry.
     private func totals(_ caller: Caller, _ request: PageRequest) async -> [Model] {
         var totals: [(name: String, href: String, total: ListTotal)] = []
-        if case .done(let total, _) = await numbers.count(HoldingsQuery(limit: 1), caller: caller) {
+        if let total = try? await numbers.count(HoldingsQuery(limit: 1), caller: caller) {
             totals.append(("Numbers", "/numbers", total))
         }
         totals.append(("Blocks", "/blocks", await blocks.count(BlockQuery(ocn: caller.carrier, limit: 1))))
@@ -77,7 +73,7 @@ struct DashboardPages: Sendable {
 
     /// The block requests that await an administrator, oldest first, or `nil` if there are none.
     private func openBlockRequests(_ caller: Caller, _ request: PageRequest) async -> Model? {
-        guard case .done(let page, _) = await blockRequests.list(of: nil, isOpen: true, limit: 200, caller: caller),
+        guard let page = try? await blockRequests.list(of: nil, isOpen: true, limit: 200, caller: caller),
             !page.items.isEmpty
         else { return nil }
         let oldest = page.items.map(\.record).sorted { $0.createdAt < $1.createdAt }.prefix(Self.rowLimit)
@@ -116,7 +112,7 @@ struct DashboardPages: Sendable {
         }
         alerts += companies.unconfirmedCredentials(caller, request)
         if let text = companies.sealingAlert(caller, request) { alerts.append((text, "/companies", "View companies")) }
-        if case .done(let listed, _) = hooks.list(visibleTo: caller) {
+        if let listed = try? hooks.list(visibleTo: caller) {
             let all = listed.map(\.record)
             if caller.ocn != nil, all.contains(where: { $0.state == .gone }) {
                 alerts.append(("A webhook was turned off because its URL is gone.", "/hooks", "View webhooks"))

@@ -53,8 +53,8 @@ struct PageResponder: HTTPResponder {
                     try await RouteWatch().observing { try await route.handle(request) }
                 }
             return response.body.contentLength == nil ? try guarding(response, of: request) : response
-        } catch let explanation as Explanation {
-            return request.errorPage(explanation)
+        } catch {
+            return request.errorPage(try request.explanation(of: error))
         }
     }
 

@@ -53,7 +53,7 @@ struct CompanyModelTests {
             var draft = AccountDraft()
             (draft.name, draft.role, draft.ocn) = ("Manager", .ocnManager, ocn)
             let mail = SharedCluster.mail("manager@\(company.name).example")
-            _ = try await company.registry.accounts.make(mail, draft, company.request).done()
+            _ = try await company.registry.accounts.make(mail, draft, company.request)
         }
     }
 
@@ -75,7 +75,7 @@ struct CompanyModelTests {
             )
         }
         for ocn in charter.companies.filter({ $0.name != rival }).flatMap(\.carriers) {
-            let provider = try? node.registry.identityProviders.show(ocn, visibleTo: node.caller).done()
+            let provider = try? node.registry.identityProviders.show(ocn, visibleTo: node.caller)
             facts.insert("carrier \(ocn) \(provider?.version ?? 0) \(tables.ocn(ocn)?.version ?? 0)")
         }
         return facts

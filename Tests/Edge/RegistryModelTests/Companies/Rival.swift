@@ -122,7 +122,7 @@ final class Rival {
         let (node, name) = (pick(["1", "2", "3", "4"]), pick(["alpha", "beta", "gamma", "delta"]))
         let join = cluster.applicant(name, mail: "a\(trace.count)@r.example")
         tokens.append(join.token)
-        let proposals = (try? cluster.alpha.registry.proposals.list(for: cluster.alpha.caller).done()) ?? []
+        let proposals = (try? cluster.alpha.registry.proposals.list(for: cluster.alpha.caller)) ?? []
         let proposal = pick(proposals.prefix(3).map(\.record.id) + ["00000000"])
         let addition: Fields = [
             "change": "add", "node": "4", "store": "00000000000000ff", "peer": "r.example:1",

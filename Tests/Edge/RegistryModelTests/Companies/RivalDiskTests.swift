@@ -96,7 +96,7 @@ struct RivalDiskTests {
     private func vote(on request: Request, in estate: Estate) async throws {
         let author = estate.cluster.companies[estate.partner.node]
         let reply = try await estate.servers[estate.victim.node].respond(to: request, token: author.token)
-        let open = try author.registry.proposals.list(for: author.caller).done().first { $0.record.state == .open }
+        let open = try author.registry.proposals.list(for: author.caller).first { $0.record.state == .open }
         guard let id = open?.record.id else {
             estate.faults.insert("No proposal: \(request.line) -> \(reply.text)")
             return

@@ -20,7 +20,7 @@ struct RunOnceTests {
         let before = writes()
         async let first = cluster.beta.registry.proposals.answer(id, approves: true, cluster.beta.request)
         async let second = cluster.gamma.registry.proposals.answer(id, approves: true, cluster.gamma.request)
-        _ = try await (first.done(), second.done())
+        _ = try await (first, second)
         try await expectDone(id, change, in: cluster)
         #expect(writes() == before + 1)
     }
@@ -36,7 +36,7 @@ struct RunOnceTests {
                 cluster.beta.registers.prepare(
                     Array(repeating: .unharmed, count: survived) + [.unknown(isWritten: isWritten)]
                 )
-                _ = try await cluster.beta.registry.proposals.answer(id, approves: true, cluster.beta.request).done()
+                _ = try await cluster.beta.registry.proposals.answer(id, approves: true, cluster.beta.request)
                 try await expectDone(id, change, in: cluster)
                 #expect(writes() == before + 1, "after \(survived) writes")
             }
@@ -56,7 +56,7 @@ struct RunOnceTests {
             cluster.fixture.clock.advance(seconds: 31)
             for company in [cluster.alpha, cluster.gamma] { await company.registry.runDueWork() }
         }
-        let proposal = try await cluster.alpha.registry.proposals.show(id, to: cluster.alpha.caller).done().record
+        let proposal = try await cluster.alpha.registry.proposals.show(id, to: cluster.alpha.caller).record
         // The admitted node never starts.
         #expect(proposal.state == (change == .admit ? .approved : .done), "\(proposal.failure ?? "")")
     }
@@ -72,29 +72,29 @@ struct RunOnceTests {
         var writes = keyWrites
         switch change {
         case .addKey:
-            _ = await registry.apiKeys.make(APIKeyDraft(name: "x", role: .systemAdministrator, ocn: nil), request)
+            _ = try? await registry.apiKeys.make(APIKeyDraft(name: "x", role: .systemAdministrator, ocn: nil), request)
         case .updateKey:
-            _ = await registry.apiKeys.change(theirKey, name: "y", scopes: [.showNumber], expiresAt: nil, request)
-        case .revokeKey: _ = await registry.apiKeys.revoke(theirKey, request)
+            _ = try? await registry.apiKeys.change(theirKey, name: "y", scopes: [.showNumber], expiresAt: nil, request)
+        case .revokeKey: _ = try? await registry.apiKeys.revoke(theirKey, request)
         case .addAccount:
             let mail = SharedCluster.mail("new@alpha.example")
             (draft.name, draft.role) = ("New", .systemAdministrator)
-            _ = await registry.accounts.make(mail, draft, request)
+            _ = try? await registry.accounts.make(mail, draft, request)
             writes = version(RegisterKeys.key(mail))
         case .disableAccount:
             draft.isDisabled = true
-            _ = await registry.accounts.change(cluster.gamma.mail, draft, request)
+            _ = try? await registry.accounts.change(cluster.gamma.mail, draft, request)
             writes = version(RegisterKeys.key(cluster.gamma.mail))
         case .identityProvider:
             var provider = IdentityProviderDraft()
             provider.mailDomains = ["beta.example"]
-            _ = await registry.identityProviders.put(RegistryFixture.telnyx, provider, request)
+            _ = try? await registry.identityProviders.put(RegistryFixture.telnyx, provider, request)
             writes = version(RegisterKeys.key(identityProviderOf: RegistryFixture.telnyx))
         case .policy:
-            _ = await registry.policies.set(["requireApproval": "false"], request)
+            _ = try? await registry.policies.set(["requireApproval": "false"], request)
             writes = version(RegisterKeys.policy)
         case .carriers:
-            _ = await registry.companies.update(
+            _ = try? await registry.companies.update(
                 MemberCompany(name: "gamma", carriers: [RegistryFixture.defunct]),
                 request
             )
@@ -107,14 +107,14 @@ struct RunOnceTests {
             writes = epoch
         case .admit:
             let join = cluster.applicant("epsilon").request
-            _ = await registry.proposals.admit(join, fingerprint: join.fingerprint, replacing: nil, request)
+            _ = try? await registry.proposals.admit(join, fingerprint: join.fingerprint, replacing: nil, request)
             writes = epoch
         }
-        let open = try registry.proposals.list(for: request.caller).done().filter { $0.record.state == .open }
+        let open = try registry.proposals.list(for: request.caller).filter { $0.record.state == .open }
         let id = try #require(open.first?.record.id)
         let delta = cluster.companies[3]
         #expect(
-            try await delta.registry.proposals.answer(id, approves: true, delta.request).done().record.state == .open
+            try await delta.registry.proposals.answer(id, approves: true, delta.request).record.state == .open
         )
         return (id, writes)
     }

@@ -1,0 +1,27 @@
+import Paxos
+import Replication
+
+/// Writes registers that hold no record, such as jobs, claims and the marks of sent messages.
+extension Records {
+    /// Replaces a register's content, unless `next` returns `nil`. Returns the version that the register then has.
+    /// `next` runs on every attempt. See `Change` for `remembered`.
+    @discardableResult
+    func update(_ key: RegisterKey, remembered: UInt64? = nil, _ next: @escaping @Sendable (Version?) -> [UInt8]?)
+        async throws(RequestFailure) -> (version: Version?, isWritten: Bool)
+    {
+        let change = Change(remembered: remembered, next: next)
+        let outcome = await registers.propose(key, change, timeout: limits.commandTimeout)
+        if case .chosen(let accepted) = outcome { return (accepted.version, true) }
+        return (try outcome.version(), false)
+    }
+
+    /// Writes a register unless it exists, and returns its version, which may be another node's.
+    func writeOnce(_ key: RegisterKey, _ content: [UInt8], remembered: UInt64? = nil) async throws(RequestFailure)
+        -> Version
+    {
+        guard let version = try await update(key, remembered: remembered, { $0 == nil ? content : nil }).version else {
+            throw .unknown
+        }
+        return version
+    }
+}
