@@ -37,8 +37,7 @@ struct BenchHTTP: AsyncParsableCommand {
                 FileHandle.standardOutput.write(Data("http://127.0.0.1:\(port)\n".utf8))
             }
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.unavailable.code
+            throw ExitStatus.unavailable.error("\(error)")
         }
     }
 }

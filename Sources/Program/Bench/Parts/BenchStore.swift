@@ -56,8 +56,7 @@ struct BenchStore: ParsableCommand {
             MeasuredTable(columns: ["batch", "batches", "records_per_second", "p50_ms", "p99_ms"], rows: rows)
                 .write(as: format)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
     }
 }

@@ -70,8 +70,7 @@ struct BenchTransport: AsyncParsableCommand {
                 rows: rows
             ).write(as: format)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
     }
 }

@@ -45,8 +45,7 @@ struct BenchFill: ParsableCommand {
             Terminal.say("\(sample.records) records written in \(bar.elapsed.plainText).")
         } catch {
             bar.end()
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
     }
 }

@@ -72,8 +72,7 @@ final class SampleNode {
             let start = try await node.start()
             try await measure(node, start)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
     }
 

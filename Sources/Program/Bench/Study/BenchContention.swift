@@ -42,8 +42,7 @@ struct BenchContention: ParsableCommand {
                 }
             }
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
         MeasuredTable(columns: ["nodes", "work", "per_second", "p50_ms", "p99_ms"], rows: rows).write(as: study.format)
     }

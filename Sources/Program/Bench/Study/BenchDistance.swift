@@ -34,8 +34,7 @@ struct BenchDistance: ParsableCommand {
         do {
             results = try DistanceStudy.run(map, numbers: numbers, seed: study.seed)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
         let leader = map.bestLeader
         let rows = map.names.indices.map { site in

@@ -152,8 +152,7 @@ struct CustomerActionOptions: ParsableArguments {
             guard !failures.isEmpty else { return }
             let outcomes = Set(failures.map { $0.outcome })
             guard outcomes != [.rejected] else {
-                Terminal.complain("the change was rejected for \(OwnCustomer.numbers(failures.count))")
-                throw ExitStatus.refused.code
+                throw ExitStatus.refused.error("the change was rejected for \(OwnCustomer.numbers(failures.count))")
             }
             Terminal.complain("some numbers could not be confirmed; it is safe to run the command again")
             throw outcomes.contains(.unknown) ? ExitStatus.unknown.code : ExitStatus.unavailable.code
@@ -168,8 +167,7 @@ private struct OwnCustomer {
 
     init(_ client: RegistryClient) async throws {
         guard let id = try await client.v1.sessions.whoAmI().identity.customer else {
-            Terminal.complain("this command is for a customer's users; log in with a customer account")
-            throw ExitStatus.notAllowed.code
+            throw ExitStatus.notAllowed.error("this command is for a customer's users; log in with a customer account")
         }
         self.id = id
         overview = try await client.v1.customers.ports(id)

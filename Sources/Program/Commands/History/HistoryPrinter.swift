@@ -42,8 +42,7 @@ struct HistoryPrinter {
         }
         guard options.verify else { return }
         guard history.verified == true else {
-            Terminal.complain(history.flaw ?? "the history could not be verified")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error(history.flaw ?? "the history could not be verified")
         }
         Terminal.say("The hash chain is intact.")
     }

@@ -87,8 +87,7 @@ struct LoginCommand: AsyncParsableCommand {
                 }
                 try LoginCommand.remember(opened, client.configuration)
             } catch let error as BrowserLogIn.NoAnswer {
-                Terminal.complain("\(error)")
-                throw ExitStatus.refused.code
+                throw ExitStatus.refused.error("\(error)")
             }
         }
     }
@@ -127,8 +126,7 @@ struct LoginCommand: AsyncParsableCommand {
         do {
             options.apiKey = try client.apiKey ?? SecretInput.read("API key")
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.usage.code
+            throw ExitStatus.usage.error("\(error)")
         }
         try await options.run { client in
             let role = try await client.v1.sessions.whoAmI().identity[text: \.role]

@@ -89,8 +89,7 @@ struct MergerStart: AsyncParsableCommand {
 
     private static func refuseIfBlocked(_ plan: Model<API.Merger>) throws {
         guard plan.conflicts.contains(where: \.blocking) else { return }
-        Terminal.complain("The merger cannot start until the blocking conflicts are resolved.")
-        throw ExitStatus.refused.code
+        throw ExitStatus.refused.error("The merger cannot start until the blocking conflicts are resolved.")
     }
 }
 

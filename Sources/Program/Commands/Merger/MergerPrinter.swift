@@ -29,12 +29,10 @@ struct MergerPrinter {
         bar.end()
         show(merger)
         guard merger.state != .stopped else {
-            Terminal.complain("The merger was stopped before it had moved everything.")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("The merger was stopped before it had moved everything.")
         }
         guard let remaining = merger.remaining, Self.kinds.contains(where: { $0.count(remaining) > 0 }) else { return }
-        Terminal.complain("\(merger.from) still has records. Repeat the merger with --dry-run to see why.")
-        throw ExitStatus.refused.code
+        throw ExitStatus.refused.error("\(merger.from) still has records. Repeat the merger with --dry-run to see why.")
     }
 
     private static let kinds: [(name: String, count: @Sendable (Model<API.MergerTotals>) -> Int)] = [

@@ -44,8 +44,9 @@ struct OrderPrinter {
             Terminal.say("Check the search. Other orders may also have taken numbers at the same time.")
         }
         if outcomes.contains(.unknown) {
-            Terminal.complain("The outcome is unknown for some numbers. Retry with --request-id \(report.id)")
-            throw ExitStatus.unknown.code
+            throw ExitStatus.unknown.error(
+                "The outcome is unknown for some numbers. Retry with --request-id \(report.id)"
+            )
         }
         if outcomes.contains(.unavailable) { throw ExitStatus.unavailable.code }
         if done < wanted { throw ExitStatus.refused.code }

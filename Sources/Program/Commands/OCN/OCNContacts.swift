@@ -74,8 +74,9 @@ struct OCNContacts: AsyncParsableCommand {
     func run() async throws {
         try await client.run { client in
             guard let contacts = try await client.v1.carriers.show(ocn).contacts else {
-                Terminal.complain("only the carrier itself and system administrators can see its contacts")
-                throw ExitStatus.notAllowed.code
+                throw ExitStatus.notAllowed.error(
+                    "only the carrier itself and system administrators can see its contacts"
+                )
             }
             RecordPrinter("mail", columns: ["name", "mail", "telephone"], output).show(list: contacts.map(\.json))
             if !output.quiet, contacts.allSatisfy({ MailAddress($0.mail) == nil }) {

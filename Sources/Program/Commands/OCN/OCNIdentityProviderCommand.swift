@@ -190,8 +190,7 @@ struct OCNIdentityProviderTest: AsyncParsableCommand {
     func run() async throws {
         try await client.run { client in
             if let problem = try await client.v1.identityProviders.test(ocn).problem {
-                Terminal.complain(problem)
-                throw ExitCode.failure
+                throw ExitStatus.refused.error(problem)
             }
             StandardOutput.write(line: "The provider is reachable and recognizes the registry.")
         }

@@ -176,8 +176,7 @@ package struct ClientOptions: ParsableArguments, Sendable {
             source = try self.source(environment)
             configuration = try self.configuration(source, environment)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.usage.code
+            throw ExitStatus.usage.error("\(error)")
         }
         if configuration.country == nil { configuration.onNationalNumber = ClusterPlans.nameHomeCountry }
         change(&configuration)
@@ -185,8 +184,7 @@ package struct ClientOptions: ParsableArguments, Sendable {
         do {
             client = try RegistryClient(configuration)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.usage.code
+            throw ExitStatus.usage.error("\(error)")
         }
         if let notice = source.notice { Terminal.say(notice) }
         let result: Result<Void, any Error>

@@ -17,8 +17,7 @@ package struct Confirmation: ParsableArguments {
     func ask(_ question: String, unless dryRun: DryRunOptions?) throws {
         guard !yes, !(dryRun?.isOn ?? false) else { return }
         guard isatty(STDIN_FILENO) == 1 else {
-            Terminal.complain("\(question) Standard input is not a terminal, so pass --yes to confirm.")
-            throw ExitStatus.usage.code
+            throw ExitStatus.usage.error("\(question) Standard input is not a terminal, so pass --yes to confirm.")
         }
         Terminal.show("\(question) [y/N] ")
         guard let answer = readLine()?.lowercased(), answer == "y" || answer == "yes" else {

@@ -43,4 +43,10 @@ package enum ExitStatus: Int32 {
     }
 
     package var code: ExitCode { ExitCode(rawValue) }
+
+    /// Prints why the command failed, and returns the error that ends it with this status.
+    package func error(_ text: String) -> ExitCode {
+        Terminal.complain(text)
+        return code
+    }
 }

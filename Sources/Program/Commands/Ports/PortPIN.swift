@@ -98,8 +98,7 @@ struct PortPIN: AsyncParsableCommand {
         do {
             return try SecretInput.read("PIN", file: file)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.usage.code
+            throw ExitStatus.usage.error("\(error)")
         }
     }
 }

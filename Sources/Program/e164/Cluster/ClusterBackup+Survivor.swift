@@ -17,8 +17,7 @@ extension ClusterBackup {
                 bar.show(count: Int(count), countHere: Int(count), fraction: Double(count) / Double(atMost))
             }
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
         let report = backup.report
         try show(

@@ -71,8 +71,7 @@ struct ClusterBackup: AsyncParsableCommand {
             if report.job.state == .done { StandardOutput.write(line: report.file ?? "") }
         }
         guard report.job.state == .done else {
-            Terminal.complain("The backup failed: \(report.problem ?? "the node has no record of it")")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("The backup failed: \(report.problem ?? "the node has no record of it")")
         }
         let count = { (value: Int) in ProgressText.grouped(value) }
         Terminal.say(

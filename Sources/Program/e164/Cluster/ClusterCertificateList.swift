@@ -41,8 +41,7 @@ struct ClusterCertificateList: AsyncParsableCommand {
             do {
                 try show(ClusterCertificates(in: directory).list().map { Self.row($0, now: Date()) })
             } catch let error as ConfigurationError {
-                Terminal.complain("\(error)")
-                throw ExitStatus.refused.code
+                throw ExitStatus.refused.error("\(error)")
             }
         } else {
             try await client.run { client in try await ask(client) }

@@ -117,8 +117,7 @@ struct ClusterCertificateRenew: AsyncParsableCommand {
             return steps + [(lines(try certificates.renewNodes(files, adding: hosts, now: now), now), [advice])]
         } catch {
             for line in isDryRun ? [] : steps.flatMap({ $0.files + $0.advice }) { Terminal.say(line) }
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
     }
 

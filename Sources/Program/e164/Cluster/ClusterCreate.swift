@@ -74,8 +74,7 @@ struct ClusterCreate: ParsableCommand {
             Terminal.say("API key, also shown only once:")
             print(created.firstKey)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitCode(1)
+            throw ExitStatus.refused.error("\(error)")
         }
     }
 }

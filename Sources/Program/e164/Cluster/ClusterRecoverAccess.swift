@@ -33,8 +33,7 @@ struct ClusterRecoverAccess: AsyncParsableCommand {
         do {
             recovery = try SignedRecovery(directory: directory)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("\(error)")
         }
         try await client.run { configuration in
             configuration.apiKey = nil

@@ -140,8 +140,7 @@ struct ClusterRestore: ParsableCommand {
             Terminal.say("New system administrator API key, shown only once:")
             print(created.firstKey)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitCode(1)
+            throw ExitStatus.refused.error("\(error)")
         }
     }
 

@@ -90,12 +90,12 @@ struct ClusterStatus: AsyncParsableCommand {
             throw ExitStatus(ClientError.refused(problem)).code
         }
         guard views.contains(where: \.hasAnswered) else {
-            Terminal.complain("No node responded. Specify nodes with --node, or log in with 'e164 login --node URL'.")
-            throw ExitStatus.unavailable.code
+            throw ExitStatus.unavailable.error(
+                "No node responded. Specify nodes with --node, or log in with 'e164 login --node URL'."
+            )
         }
         guard views.contains(where: \.takesChanges) else {
-            Terminal.complain("No reachable node can accept writes right now.")
-            throw ExitStatus.unavailable.code
+            throw ExitStatus.unavailable.error("No reachable node can accept writes right now.")
         }
     }
 }

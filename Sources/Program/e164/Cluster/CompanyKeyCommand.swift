@@ -52,8 +52,7 @@ struct CompanyKeyCommand: ParsableCommand {
             let changed = try file.provide(addingKey: new, losing: lost)
             Terminal.say(changed.isEmpty ? "Nothing was changed." : "Wrote \(changed.joined(separator: ", ")).")
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitCode(1)
+            throw ExitStatus.refused.error("\(error)")
         }
         Terminal.say(file.reminder)
         Terminal.say(

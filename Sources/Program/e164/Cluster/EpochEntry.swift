@@ -13,13 +13,12 @@ extension RegistryClient {
         let membership = try await v1.cluster.changeMembership { $0 = change }
         let epoch = membership.epoch
         guard await isInEffect(membership, within: .seconds(60)) else {
-            Terminal.complain(
+            throw ExitStatus.unavailable.error(
                 """
                 The membership change (epoch \(epoch)) is committed, but has not yet taken effect on a majority of \
                 the nodes. Don't stop any node until `e164 cluster status` shows that epoch on a majority.
                 """
             )
-            throw ExitStatus.unavailable.code
         }
         return epoch
     }

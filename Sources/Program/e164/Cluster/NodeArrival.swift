@@ -57,8 +57,7 @@ struct NodeArrival {
         }
         let members = status.members.map(\.id)
         if let replaced, !members.contains(replaced) {
-            Terminal.complain("Node \(replaced) is not a member of the cluster. Nothing was changed.")
-            throw ExitStatus.refused.code
+            throw ExitStatus.refused.error("Node \(replaced) is not a member of the cluster. Nothing was changed.")
         }
         let node = try options.place.node(options.host, number: largest + 1)
         let addition = ClusterFiles.Addition(node: node)

@@ -21,8 +21,7 @@ struct DemoLogins: ParsableCommand {
         do {
             print(try DemoCluster(directory: data).logins())
         } catch let error as DemoError {
-            Terminal.complain(error.description)
-            throw ExitCode(1)
+            throw ExitStatus.refused.error(error.description)
         }
     }
 }

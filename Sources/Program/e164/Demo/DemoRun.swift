@@ -79,8 +79,7 @@ struct DemoRun: AsyncParsableCommand {
             demo.stopAll()
             Terminal.say("Stopped. Start the demo again to resume with the same data.")
         } catch let error as DemoError {
-            Terminal.complain(error.description)
-            throw ExitCode(1)
+            throw ExitStatus.refused.error(error.description)
         }
     }
 }

@@ -29,8 +29,7 @@ struct DemoStartNode: AsyncParsableCommand {
             let pid = try await demo.startNode(node)
             print("node \(node) is running again, process \(pid)")
         } catch let error as DemoError {
-            Terminal.complain(error.description)
-            throw ExitCode(1)
+            throw ExitStatus.refused.error(error.description)
         }
     }
 }

@@ -82,8 +82,7 @@ struct DoctorCommand: AsyncParsableCommand {
         write(findings, node, tail)
         let count = findings.count { $0.verdict == .wrong }
         guard count > 0 else { return Terminal.say("No problems found.") }
-        Terminal.complain(count == 1 ? "1 problem found" : "\(count) problems found")
-        throw ExitStatus.refused.code
+        throw ExitStatus.refused.error(count == 1 ? "1 problem found" : "\(count) problems found")
     }
 
     /// Examines the present members, whichever nodes the client was given.

@@ -47,8 +47,7 @@ struct NodeCommand: AsyncParsableCommand {
                 try NodeService.check(configuration: check)
                 return Terminal.say("\(check) is valid.")
             } catch {
-                Terminal.complain("\(error)")
-                throw ExitStatus.refused.code
+                throw ExitStatus.refused.error("\(error)")
             }
         }
         guard let config else { return }
@@ -58,8 +57,7 @@ struct NodeCommand: AsyncParsableCommand {
             throw ExitCode(69)
         } catch {
             // Print startup errors directly, so that the usage text isn't appended.
-            Terminal.complain("\(error)")
-            throw ExitCode(69)
+            throw ExitStatus.unavailable.error("\(error)")
         }
     }
 }

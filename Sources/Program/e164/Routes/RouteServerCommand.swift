@@ -95,8 +95,7 @@ struct RouteServerCommand: AsyncParsableCommand {
         do {
             try await RouteService.run(settings)
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitCode(69)
+            throw ExitStatus.unavailable.error("\(error)")
         }
     }
 
@@ -124,8 +123,7 @@ struct RouteServerCommand: AsyncParsableCommand {
                 maximumStaleness: maxStaleness
             )
         } catch {
-            Terminal.complain("\(error)")
-            throw ExitStatus.usage.code
+            throw ExitStatus.usage.error("\(error)")
         }
     }
 }

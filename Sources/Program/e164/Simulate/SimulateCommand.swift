@@ -129,8 +129,7 @@ struct SimulateCommand: ParsableCommand {
         do {
             history = try RecordedHistory(String(contentsOfFile: path, encoding: .utf8))
         } catch {
-            Terminal.complain("\(path): \(error)")
-            throw ExitCode(ExitStatus.usage.rawValue)
+            throw ExitStatus.usage.error("\(path): \(error)")
         }
         let violations = history.violations
         for (register, operation) in violations {
@@ -152,8 +151,7 @@ struct SimulateCommand: ParsableCommand {
         if rewrite {
             try played.write(to: file, atomically: true, encoding: .utf8)
         } else if played != expected {
-            Terminal.complain("The transcript differs from \(path). Use --rewrite to update the file.")
-            throw ExitCode(1)
+            throw ExitStatus.refused.error("The transcript differs from \(path). Use --rewrite to update the file.")
         }
     }
 }
