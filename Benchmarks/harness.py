@@ -15,6 +15,7 @@ import socket
 import statistics
 import subprocess
 import sys
+import threading
 import time
 import urllib.error
 import urllib.request
@@ -27,15 +28,17 @@ SQL = ROOT / "Benchmarks" / "sysbench"
 DOCUMENT = ROOT / "docs" / "operating" / "PERFORMANCE.md"
 # What a script writes into the document stands between its own mark and the next end.
 MARK, END = "<!-- Benchmarks/{} --write -->\n", "<!-- end -->\n"
-# Records in one request. etcd's largest transaction has 128 operations.
-BULK = {"e164": 1000, "etcd": 100, "Galera": 1000, "indexed Galera": 1000}
+# Records in one request.
+BULK = {"e164": 1000, "etcd": 1000, "Galera": 1000, "indexed Galera": 1000}
 # Which records the load generators send (wrk/records.lua). The first kind is what carriers send, and the default.
 RECORDS = {
     "typical": "numbers scattered over ten area codes, with a caller name, line type and ZIP code",
     "scattered": "numbers scattered over ten area codes, without fields",
     "consecutive": "consecutive numbers without fields",
 }
-# The scripts of wrk and sysbench load the modules that they share from here.
+# What grpc_load.c is compiled against.
+GRPC_PACKAGES = ["libnghttp2-dev", "libluajit-5.1-dev"]
+# The load generators' scripts load the modules that they share from here.
 LUA_ENVIRONMENT = {**os.environ, "LUA_PATH": f"{LUA}/?.lua;;"}
 # Rows of the tables: name, connections, how many records per request, how many of 100 requests read.
 # The first one leaves what the last one reads.
@@ -188,20 +191,26 @@ def disk(folder):
 
 
 def wrk_threads(connections: int) -> int:
-    return min(2, connections)
+    # wrk drops the connections that don't divide evenly among its threads.
+    return 1 if connections % 2 else 2
 
 
 def wrk(script, url, connections, seconds, *arguments):
-    # Otherwise the kernel writes back what a build or an installation left in memory, and the nodes' syncs wait for that.
-    os.sync()
     command = ["wrk", f"-t{wrk_threads(connections)}", f"-c{connections}", f"-d{seconds}s", "--latency", "--timeout", "10s", "-s",
                str(LUA / script), url, "--", *map(str, arguments)]
+    return run_generator(command, seconds)
+
+
+def run_generator(command: list[str], seconds: int) -> dict:
+    """Returns the report that a load generator's script prints."""
+    # Otherwise the kernel writes back what a build or an installation left in memory, and the nodes' syncs wait for that.
+    os.sync()
     output = subprocess.run(command, capture_output=True, text=True, timeout=seconds + 60, env=LUA_ENVIRONMENT)
     if output.stderr:
         say(output.stderr.strip())
     lines = [line for line in output.stdout.splitlines() if line.startswith("{")]
     if not lines:
-        sys.exit(f"wrk failed: {output.stdout} {output.stderr}")
+        sys.exit(f"{command[0]} failed: {output.stdout} {output.stderr}")
     return json.loads(lines[-1])
 
 
@@ -227,20 +236,28 @@ class Cluster:
         self.records = "consecutive"
         self.position = 0
 
+    def threads(self, connections: int) -> int:
+        """How many of the load generator's threads take numbers."""
+        return wrk_threads(connections)
+
+    def generate(self, script: str, url: str, connections: int, seconds: int, *arguments: object) -> dict:
+        return wrk(script, url, connections, seconds, *arguments)
+
     def send(self, script: str, url: str, connections: int, batch: int, seconds: int, reads: int, known: int, *more: str) -> dict:
-        """Runs a wrk script that is built on wrk/writes.lua, with numbers that no earlier run has used."""
-        result = wrk(script, url, connections, seconds, self.records, self.position, wrk_threads(connections), batch, reads, known, *more)
+        """Runs a script that is built on wrk/writes.lua, with numbers that no earlier run has used."""
+        threads = self.threads(connections)
+        result = self.generate(script, url, connections, seconds, self.records, self.position, threads, batch, reads, known, *more)
         self.position = result.pop("position")
         return result
 
     def send_everywhere(self, script: str, connections: int, seconds: int, *more: str) -> dict:
         """Divides the connections among all nodes. Returns the total rate, and the p99 of the slowest node."""
         each = max(1, connections // len(self.api))
-        threads = wrk_threads(each)
+        threads = self.threads(each)
 
         def load(place: int) -> dict:
             first, stride = self.position + place * threads, len(self.api) * threads
-            return wrk(script, self.api[place], each, seconds, self.records, first, stride, 1, 0, 0, *more)
+            return self.generate(script, self.api[place], each, seconds, self.records, first, stride, 1, 0, 0, *more)
 
         with concurrent.futures.ThreadPoolExecutor(len(self.api)) as pool:
             results = list(pool.map(load, range(len(self.api))))
@@ -262,7 +279,8 @@ class Cluster:
                 sys.exit("WRONG: the nodes did not catch up")
             time.sleep(0.05)
         tail = last_busy - ended
-        return {**result, "perSecond": round(result["perSecond"] * seconds / (seconds + tail)), "tailSeconds": tail}
+        operations = result["perSecond"] * seconds
+        return {**result, "perSecond": round(operations / (seconds + tail)), "operations": operations, "tailSeconds": tail}
 
     def has_backlog(self) -> bool:
         return False
@@ -271,9 +289,23 @@ class Cluster:
         log = open(self.directory / f"{name}.log", "ab")
         self.processes.append(subprocess.Popen(command, stdout=log, stderr=log, start_new_session=True))
 
+    def freeze(self) -> None:
+        """Keeps the nodes' background work out of another cluster's measurement, and leaves it for this cluster's next one."""
+        for process in self.processes:
+            process.send_signal(signal.SIGSTOP)
+
+    def thaw(self) -> None:
+        for process in self.processes:
+            process.send_signal(signal.SIGCONT)
+        # The nodes find that their connections have timed out, and open new ones.
+        time.sleep(2)
+        for url in self.api:
+            wait_for(url + self.readiness)
+
     def stop(self):
         for process in self.processes:
             process.send_signal(signal.SIGTERM)
+            process.send_signal(signal.SIGCONT)
         for process in self.processes:
             try:
                 process.wait(20)
@@ -293,6 +325,7 @@ class Cluster:
 
 class E164(Cluster):
     name = "e164"
+    readiness = "/readyz"
 
     def __init__(self, directory, binary, nodes=3, existing=None):
         """`existing`: addresses and key of a cluster that lies in `directory`/cluster already."""
@@ -315,7 +348,7 @@ class E164(Cluster):
         for number in range(1, len(self.api) + 1):
             self.spawn_node(number)
         for url in self.api:
-            wait_for(url + "/readyz", 120)
+            wait_for(url + self.readiness, 120)
         for code in AREA_CODES:
             post(self.api[0] + "/v1/area-codes", self.key,
                  {"areaCode": code, "kind": "geographic", "status": "open"})
@@ -370,7 +403,9 @@ class E164(Cluster):
 
 
 class Etcd(Cluster):
+    """The first etcd on the PATH. Its load arrives by gRPC, and only questions about its status use the slower JSON gateway."""
     name = "etcd"
+    readiness = "/health"
 
     def __init__(self, directory, certificates, nodes=3):
         super().__init__(directory)
@@ -378,6 +413,7 @@ class Etcd(Cluster):
         self.ports = free_ports(2 * nodes)
         # Behind a relay, these differ from the ports that peers connect to.
         self.listen_ports = self.ports[:nodes]
+        self.compiling = threading.Lock()
         self.api = [f"http://127.0.0.1:{port}" for port in self.ports[nodes:]]
 
     def start(self):
@@ -391,19 +427,46 @@ class Etcd(Cluster):
                 "--listen-client-urls", self.api[i], "--advertise-client-urls", self.api[i],
                 "--peer-client-cert-auth", "--peer-trusted-ca-file", f"{own}/ca.pem",
                 "--peer-cert-file", f"{own}/node.pem", "--peer-key-file", f"{own}/node.key",
-                "--quota-backend-bytes", str(6 << 30), "--log-level", "error",
+                "--quota-backend-bytes", str(6 << 30), "--max-txn-ops", str(BULK["etcd"]), "--log-level", "error",
             ], f"etcd-{i}")
         for url in self.api:
-            wait_for(url + "/health")
+            wait_for(url + self.readiness)
+
+    def status(self, url: str) -> dict:
+        with urllib.request.urlopen(url + "/v3/maintenance/status", b"{}", timeout=30) as answer:
+            return json.load(answer)
 
     def leader(self):
         """The leader's address: the best case for etcd."""
         for url in self.api:
-            request = urllib.request.Request(url + "/v3/maintenance/status", b"{}")
-            status = json.load(urllib.request.urlopen(request, timeout=5))
+            status = self.status(url)
             if status["leader"] == status["header"]["member_id"]:
                 return url
         return self.api[0]
+
+    def has_backlog(self) -> bool:
+        """Whether any node has yet to apply a committed change."""
+        statuses = [self.status(url) for url in self.api]
+        return len({status[index] for status in statuses for index in ("raftIndex", "raftAppliedIndex")}) > 1
+
+    def generator(self) -> pathlib.Path:
+        """Compiles grpc_load.c on first use."""
+        program = self.directory / "grpc_load"
+        with self.compiling:
+            if not program.exists():
+                subprocess.run(["cc", "-O2", "-I/usr/include/luajit-2.1", "-o", program, ROOT / "Benchmarks" / "grpc_load.c",
+                                "-lnghttp2", "-lluajit-5.1"], check=True)
+        return program
+
+    def threads(self, connections: int) -> int:
+        return 1
+
+    def generate(self, script: str, url: str, connections: int, seconds: int, *arguments: object) -> dict:
+        """Keeps `connections` calls in flight, in the way that is fastest for etcd."""
+        # Many small calls are 20 to 50% faster as streams of one connection. The four bulk calls do better with one each.
+        sockets = connections if connections <= 4 else 1
+        words = [self.generator(), LUA / script, url.rpartition(":")[2], sockets, connections, seconds, *arguments]
+        return run_generator([str(word) for word in words], seconds)
 
     def run(self, connections, batch, seconds, reads=0, known=0):
         return self.send("etcd.lua", self.leader(), connections, batch, seconds, reads, known)
@@ -502,6 +565,16 @@ class Galera(Cluster):
 
         return {"perSecond": round(events * batch / total), "p50": quantile(0.5), "p99": quantile(0.99),
                 "accepted": events * batch, "refused": 0, "errors": 0}
+
+    def freeze(self) -> None:
+        """Does nothing, because Galera's nodes would expel each other."""
+
+    def thaw(self) -> None:
+        pass
+
+    def has_backlog(self) -> bool:
+        """Whether any node has yet to apply a change that another has committed."""
+        return len({self.query(i, "show status like 'wsrep_last_committed'") for i in range(3)}) > 1
 
     def check(self, accepted):
         """How many rows each node has, when it has all that was acknowledged before."""

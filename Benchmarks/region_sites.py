@@ -1,12 +1,12 @@
 """Times single writes from each of three sites, for Benchmarks/regions."""
 
-import base64
 import functools
 import statistics
 import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 
+from etcd_client import EtcdClient
 from region_client import Client, timed
 from relay import Relay
 
@@ -47,14 +47,10 @@ def move_leader(client: Client, site: int) -> None:
 
 def etcd(client: Client, relay: Relay) -> Iterator[list[float]]:
     """Yields the medians with the leader at each site in turn."""
+    connections = [EtcdClient(url) for url in client.urls]
 
     def create(number: str, site: int) -> None:
-        key, value = (base64.b64encode(text.encode()).decode() for text in (number, '{"ocn":"1000"}'))
-        transaction = {
-            "compare": [{"key": key, "result": "EQUAL", "target": "CREATE", "create_revision": "0"}],
-            "success": [{"requestPut": {"key": key, "value": value}}],
-        }
-        if not client.send("/v3/kv/txn", transaction, site).get("succeeded"):
+        if not connections[site].create(number.encode(), b'{"ocn":"1000"}'):
             sys.exit(f"WRONG: etcd did not create {number}")
 
     spread(relay)

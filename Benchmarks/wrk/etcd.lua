@@ -1,50 +1,46 @@
--- wrk script: the same workload for etcd's JSON gateway. Arguments: those of writes.lua.
+-- grpc_load script: the same workload for etcd. Arguments: those of writes.lua.
 -- Creates a key if it is absent. The key is the number, and the value is the JSON body that e164 receives.
 require("writes")
+local grpc = require("grpc")
 
-local alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
-local headers = { ["Content-Type"] = "application/json" }
+-- Field numbers from etcd's rpc.proto.
+local Compare = { target = 2, key = 3, create_revision = 5 }
+local PutRequest = { key = 1, value = 2 }
+local RangeRequest = { key = 1 }
+local RangeResponse = { count = 4 }
+local RequestOp = { request_put = 2 }
+local TxnRequest = { compare = 1, success = 2 }
+local TxnResponse = { succeeded = 2 }
+local CREATE = 1
 
--- Adds spaces up to a multiple of three characters, so that the result needs no padding. A number has twelve.
-local function base64(text)
-    return ((text .. string.rep(" ", -#text % 3)):gsub("...", function(three)
-        local a, b, c = three:byte(1, 3)
-        local n = a * 65536 + b * 256 + c
-        local function digit(shift)
-            local index = math.floor(n / shift) % 64 + 1
-            return alphabet:sub(index, index)
-        end
-        return digit(262144) .. digit(4096) .. digit(64) .. digit(1)
-    end))
-end
+-- Compare's default test is equality, and an absent key has the revision 0.
+local is_absent = grpc.integer(Compare.target, CREATE) .. grpc.integer(Compare.create_revision, 0)
 
 function init(args)
     start(args)
-    values = {}
-    for i, body in ipairs(records.bodies) do values[i] = base64(body) end
 end
 
 function request()
-    if is_read() then
-        return wrk.format("POST", "/v3/kv/range", headers, '{"key":"' .. base64(records.known(known)) .. '"}')
-    end
-    local compare, put = {}, {}
+    -- A read is linearizable unless it asks for less.
+    if is_read() then return "/etcdserverpb.KV/Range", grpc.bytes(RangeRequest.key, records.known(known)) end
+    local fields = {}
     for i = 1, batch do
         local number, body = take()
-        local key = base64(number)
-        compare[i] = '{"key":"' .. key .. '","result":"EQUAL","target":"CREATE","create_revision":"0"}'
-        put[i] = '{"requestPut":{"key":"' .. key .. '","value":"' .. values[body] .. '"}}'
+        local put = grpc.bytes(PutRequest.key, number) .. grpc.bytes(PutRequest.value, records.bodies[body])
+        fields[i] = grpc.bytes(TxnRequest.compare, is_absent .. grpc.bytes(Compare.key, number))
+            .. grpc.bytes(TxnRequest.success, grpc.bytes(RequestOp.request_put, put))
     end
-    local body = '{"compare":[' .. table.concat(compare, ",") .. '],"success":[' .. table.concat(put, ",") .. "]}"
-    return wrk.format("POST", "/v3/kv/txn", headers, body)
+    return "/etcdserverpb.KV/Txn", table.concat(fields)
 end
 
-function response(status, _, body)
-    if status == 200 and body:find('"count":"1"', 1, true) then
-        read = read + 1
-    elseif status == 200 and body:find('"succeeded":true', 1, true) then
+function response(status, _, message)
+    if status ~= 0 then
+        count_refusal(status, message)
+    elseif grpc.read_integer(message, TxnResponse.succeeded) == 1 then
         accepted = accepted + batch
+    elseif grpc.read_integer(message, RangeResponse.count) == 1 then
+        read = read + 1
     else
-        count_refusal(status, body)
+        count_refusal(status, "a new key existed, or a known key didn't")
     end
 end

@@ -1,4 +1,4 @@
--- What the wrk scripts for e164 and etcd share: their first six arguments, their counters and their report.
+-- What the load scripts for e164 and etcd share: their first six arguments, their counters and their report.
 -- Arguments: workload, first position, threads, records per request, the percentage of requests that are linearizable
 -- reads, and how many records the first run left for reading.
 records = require("records")
