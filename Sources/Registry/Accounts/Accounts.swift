@@ -22,7 +22,7 @@ public struct AccountDraft: Hashable, Sendable {
 
 /// Manages user accounts (of carriers, customers and the registry), subscribers' logins and contacts, invitations, and
 /// passwords.
-public final class Accounts: Sendable {
+public struct Accounts: Sendable {
     let records: Records
     let customers: Customers
     let numbers: Numbers
@@ -32,22 +32,6 @@ public final class Accounts: Sendable {
     let subscriptions = PendingSubscriptions()
 
     /// Creates the service. `dryRunNumbers` performs dry runs of allocations.
-    init(
-        records: Records,
-        customers: Customers,
-        numbers: Numbers,
-        dryRunNumbers: Numbers,
-        secrets: Secrets,
-        messenger: any Messenger
-    ) {
-        self.records = records
-        self.customers = customers
-        self.numbers = numbers
-        self.dryRunNumbers = dryRunNumbers
-        self.secrets = secrets
-        self.messenger = messenger
-    }
-
     /// Creates an account. Before logging in, the account's user must accept an invitation and set a password.
     @discardableResult
     public func make(

@@ -24,20 +24,6 @@ public struct BootstrapAccount: Hashable, Sendable {
         return (password, BootstrapAccount(mail: mail, passwordHash: hash.stored))
     }
 
-    private init(mail: MailAddress, passwordHash: [UInt8]) {
-        self.mail = mail
-        self.passwordHash = passwordHash
-    }
-
-    /// Parses the format that `description` produces.
-    public init?(_ text: some StringProtocol) {
-        let parts = text.split(separator: " ", omittingEmptySubsequences: false)
-        guard parts.count == 2, let mail = MailAddress(parts[0]), PasswordHash(stored: Array(parts[1].utf8)) != nil
-        else { return nil }
-        self.mail = mail
-        passwordHash = Array(parts[1].utf8)
-    }
-
     /// Returns the first version of the account's record.
     func record(at time: Timestamp, node: UInt16, requestID: RequestID) -> AccountRecord {
         var record = AccountRecord(
@@ -58,6 +44,17 @@ public struct BootstrapAccount: Hashable, Sendable {
         )
         record.password = passwordHash
         return record
+    }
+}
+
+extension BootstrapAccount {
+    /// Parses the format that `description` produces.
+    public init?(_ text: some StringProtocol) {
+        let parts = text.split(separator: " ", omittingEmptySubsequences: false)
+        guard parts.count == 2, let mail = MailAddress(parts[0]), PasswordHash(stored: Array(parts[1].utf8)) != nil
+        else { return nil }
+        self.mail = mail
+        passwordHash = Array(parts[1].utf8)
     }
 }
 

@@ -2,15 +2,10 @@ import Numbering
 import Wire
 
 /// Manages area codes: their locations and whether they are open for allocation.
-public final class AreaCodes: Sendable {
+public struct AreaCodes: Sendable {
     let records: Records
     let deactivations: Deactivations
     var policy: NumberingPolicy { records.tables.policy.numbering }
-
-    init(records: Records, deactivations: Deactivations) {
-        self.records = records
-        self.deactivations = deactivations
-    }
 
     /// Adds an area code or updates it from a draft. If the change starts a two-phase deactivation, this method waits
     /// for the deactivation to finish, as `OCNs.put` does.

@@ -17,19 +17,13 @@ public struct BlockRequestDraft: Hashable, Sendable {
 }
 
 /// Manages carriers' block requests and the registry's responses.
-public final class BlockRequests: Sendable {
+public struct BlockRequests: Sendable {
     let records: Records
     let blocks: Blocks
     let messenger: any Messenger
 
     /// The maximum number of open block requests per carrier.
     private static let openLimit = 20
-
-    init(records: Records, blocks: Blocks, messenger: any Messenger) {
-        self.records = records
-        self.blocks = blocks
-        self.messenger = messenger
-    }
 
     /// Requests a block for `ocn`, or for the caller's carrier if `ocn` is `nil`, and notifies system administrators.
     public func ask(

@@ -4,14 +4,9 @@ import Replication
 import Wire
 
 /// The registry's change feed.
-public final class Changes: Sendable {
+public struct Changes: Sendable {
     let records: Records
     let numbers: Numbers
-
-    init(records: Records, numbers: Numbers) {
-        self.records = records
-        self.numbers = numbers
-    }
 
     /// Where to start following the change feed.
     public enum Start: Hashable, Sendable {

@@ -1,17 +1,11 @@
 import Numbering
 
 /// Cluster membership, health and replica consistency.
-public final class Cluster: Sendable {
+public struct Cluster: Sendable {
     let records: Records
     /// Runs anti-entropy checks.
     public let audit: any ClusterAudit
     let backup: any ClusterBackup
-
-    init(records: Records, audit: any ClusterAudit, backup: any ClusterBackup) {
-        self.records = records
-        self.audit = audit
-        self.backup = backup
-    }
 
     /// Starts an anti-entropy run.
     public func startAudit(caller: Caller) throws(RequestFailure) -> AuditReport? {

@@ -4,14 +4,9 @@ import Replication
 import Wire
 
 /// Keeps a record of each node: the program that it runs, and a summary of its configuration file.
-public final class Nodes: Sendable {
+public struct Nodes: Sendable {
     let records: Records
-    private let scheduler: Scheduler
-
-    init(records: Records, scheduler: Scheduler) {
-        self.records = records
-        self.scheduler = scheduler
-    }
+    let scheduler: Scheduler
 
     /// Reports on this node's background tasks, once `Registry.work` has started them.
     public func backgroundWork() async -> [WorkReport] { await scheduler.reports() }

@@ -3,16 +3,12 @@ import Paxos
 import Wire
 
 /// Manages the numbering plans.
-public final class Countries: Sendable {
+public struct Countries: Sendable {
     /// A plan in force. The built-in plan has version 0 and no time.
     public typealias Entry = Versioned<(plan: NumberingPlan, updatedAt: Timestamp?)>
 
-    private let records: Records
+    let records: Records
     public var policy: NumberingPolicy { records.tables.policy.numbering }
-
-    init(records: Records) {
-        self.records = records
-    }
 
     /// Adds a country's plan, or replaces it.
     public func put(_ document: PlanValue, _ request: RegistryRequest) async throws(RequestFailure) -> Entry {

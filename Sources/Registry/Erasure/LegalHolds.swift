@@ -4,14 +4,9 @@ import Replication
 import Wire
 
 /// Finds the numbers under a legal hold in the local replica.
-package final class LegalHolds: Sendable {
+package struct LegalHolds: Sendable {
     let records: Records
     let backfill: IndexBackfill
-
-    init(records: Records, backfill: IndexBackfill) {
-        self.records = records
-        self.backfill = backfill
-    }
 
     /// Whether this node is still indexing an earlier release's holds and removed customers, so that their lists must wait.
     package var isIndexing: Bool { backfill.isBehind }

@@ -15,12 +15,11 @@ public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
         case pool = "p"
     }
 
-    init(areaCode: UInt16, phase: Phase, position: TelephoneNumber) {
-        self.areaCode = areaCode
-        self.phase = phase
-        self.position = position
-    }
+    /// The cursor as text, such as `"212-p-12125550123"`.
+    public var description: String { "\(areaCode)-\(phase.rawValue)-\(position.digits)" }
+}
 
+extension AvailableCursor {
     /// Parses the format that `description` produces.
     public init?(_ text: some StringProtocol) {
         let parts = text.split(separator: "-", omittingEmptySubsequences: false)
@@ -30,7 +29,4 @@ public struct AvailableCursor: Hashable, Sendable, CustomStringConvertible {
         else { return nil }
         self.init(areaCode: areaCode, phase: phase, position: position)
     }
-
-    /// The cursor as text, such as `"212-p-12125550123"`.
-    public var description: String { "\(areaCode)-\(phase.rawValue)-\(position.digits)" }
 }

@@ -2,14 +2,9 @@ import Numbering
 import Wire
 
 /// Manages carriers, identified by operating company number (OCN), and whether they may allocate numbers.
-public final class OCNs: Sendable {
+public struct OCNs: Sendable {
     let records: Records
     let deactivations: Deactivations
-
-    init(records: Records, deactivations: Deactivations) {
-        self.records = records
-        self.deactivations = deactivations
-    }
 
     /// Adds an OCN or updates it from a draft.
     ///

@@ -49,25 +49,6 @@ public struct JobSummary: Equatable, Sendable {
     static let reasonLimit = 50
     private static let tag = "job-summary 1"
 
-    init(_ id: RequestID, kind: String, by caller: Caller, at now: Timestamp) {
-        self.id = id
-        self.kind = kind
-        actor = caller.actor
-        owner = Self.owner(caller)
-        createdAt = now
-        updatedAt = now
-    }
-
-    init(_ job: OrderJob) {
-        self.init(job.requestID, kind: job.operation.rawValue, by: job.caller, at: job.createdAt)
-        (updatedAt, company) = (job.updatedAt, job.company)
-        carrier = job.isForeign ? job.caller.ocn : nil
-        fields = job.changes.texts.map(\.name)
-        (step, isBackground, isDryRun) = (job.step, true, job.isDryRun)
-        (total, position) = (job.total, job.position)
-        (done, rejected) = (job.isDryRun ? job.counts.possible : job.counts.done, job.counts.rejected)
-    }
-
     static func owner(_ caller: Caller) -> String { hash("jobs of \(caller.principal)", bytes: 8) }
 
     /// The key of a summary that is a record of its own.
@@ -91,6 +72,27 @@ public struct JobSummary: Equatable, Sendable {
         lines.add("requests", requests)
         return Array((Self.tag + "\n" + lines.text).utf8)
     }
+}
+
+extension JobSummary {
+    init(_ id: RequestID, kind: String, by caller: Caller, at now: Timestamp) {
+        self.id = id
+        self.kind = kind
+        actor = caller.actor
+        owner = Self.owner(caller)
+        createdAt = now
+        updatedAt = now
+    }
+
+    init(_ job: OrderJob) {
+        self.init(job.requestID, kind: job.operation.rawValue, by: job.caller, at: job.createdAt)
+        (updatedAt, company) = (job.updatedAt, job.company)
+        carrier = job.isForeign ? job.caller.ocn : nil
+        fields = job.changes.texts.map(\.name)
+        (step, isBackground, isDryRun) = (job.step, true, job.isDryRun)
+        (total, position) = (job.total, job.position)
+        (done, rejected) = (job.isDryRun ? job.counts.possible : job.counts.done, job.counts.rejected)
+    }
 
     /// Decodes a summary or summarizes a job. Returns `nil` if the content is erased or this node cannot read it.
     init?(content: [UInt8]) {
@@ -104,8 +106,8 @@ public struct JobSummary: Equatable, Sendable {
             let id = RequestID(job[0]), let step = OrderJob.Step(rawValue: job[4]), let created = Timestamp(job[5]),
             let updated = Timestamp(job[6]), let counts = lines["counts"]?.compactMap({ Int($0) }), counts.count >= 3
         else { return nil }
-        self.init(id: id, kind: job[1], actor: job[2], owner: job[3], createdAt: created)
-        (self.step, updatedAt) = (step, updated)
+        self.init(id: id, kind: job[1], actor: job[2], createdAt: created, updatedAt: updated, owner: job[3])
+        self.step = step
         (total, position, done, rejected) = (counts[0], counts[0], counts[1], counts[2])
         remaining = lines["remaining"]?.first.flatMap { Int($0) }
         released = lines["released"]?.first.flatMap { Int($0) } ?? 0
@@ -115,14 +117,5 @@ public struct JobSummary: Equatable, Sendable {
         if let sealed = lines["sealed"], sealed.count >= 3 {
             (company, position, isDryRun, isBackground) = (sealed[0], Int(sealed[1]) ?? 0, sealed[2] == "true", true)
         }
-    }
-
-    private init(id: RequestID, kind: String, actor: String, owner: String, createdAt: Timestamp) {
-        self.id = id
-        self.kind = kind
-        self.actor = actor
-        self.owner = owner
-        self.createdAt = createdAt
-        updatedAt = createdAt
     }
 }

@@ -122,57 +122,6 @@ public struct OrderJob: Equatable, Sendable {
     /// cancellation.
     static let partSize = 1_000
 
-    init(_ order: Order, _ request: RegistryRequest, selection: Selection, total: Int, node: UInt16, now: Timestamp) {
-        requestID = request.id
-        caller = request.caller
-        operation = order.operation
-        self.selection = selection
-        ocn = order.ocn
-        carriers = order.carriers
-        changes = order.changes
-        locks = order.locks
-        isDryRun = order.isDryRun
-        isAllOrNothing = order.isAllOrNothing
-        createdAt = now
-        step =
-            if case .holdings = selection { .listing } else { Self.firstStep(order.isDryRun || order.isAllOrNothing) }
-        self.total = total
-        self.node = node
-        updatedAt = now
-    }
-
-    init(
-        requestID: RequestID,
-        caller: Caller,
-        operation: Order.Operation,
-        selection: Selection,
-        ocn: OCN?,
-        changes: NumberChanges,
-        locks: NumberLocks?,
-        isDryRun: Bool,
-        isAllOrNothing: Bool,
-        createdAt: Timestamp,
-        step: Step,
-        total: Int,
-        node: UInt16,
-        updatedAt: Timestamp
-    ) {
-        self.requestID = requestID
-        self.caller = caller
-        self.operation = operation
-        self.selection = selection
-        self.ocn = ocn
-        self.changes = changes
-        self.locks = locks
-        self.isDryRun = isDryRun
-        self.isAllOrNothing = isAllOrNothing
-        self.createdAt = createdAt
-        self.step = step
-        self.total = total
-        self.node = node
-        self.updatedAt = updatedAt
-    }
-
     /// Returns the first step that iterates over the numbers.
     static func firstStep(_ isTrial: Bool) -> Step { isTrial ? .checking : .working }
 
@@ -251,5 +200,26 @@ public struct OrderJob: Equatable, Sendable {
     func numbers(from first: Int, count: Int) -> [TelephoneNumber] {
         guard case .range(let start) = selection else { return [] }
         return (first..<min(first + count, total)).compactMap { start.advanced(by: $0) }
+    }
+}
+
+extension OrderJob {
+    init(_ order: Order, _ request: RegistryRequest, selection: Selection, total: Int, node: UInt16, now: Timestamp) {
+        requestID = request.id
+        caller = request.caller
+        operation = order.operation
+        self.selection = selection
+        ocn = order.ocn
+        carriers = order.carriers
+        changes = order.changes
+        locks = order.locks
+        isDryRun = order.isDryRun
+        isAllOrNothing = order.isAllOrNothing
+        createdAt = now
+        step =
+            if case .holdings = selection { .listing } else { Self.firstStep(order.isDryRun || order.isAllOrNothing) }
+        self.total = total
+        self.node = node
+        updatedAt = now
     }
 }

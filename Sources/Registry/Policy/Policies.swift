@@ -17,8 +17,8 @@ public struct PolicyReport: Sendable {
 }
 
 /// Shows and changes the cluster's policy.
-public final class Policies: Sendable {
-    private let records: Records
+public struct Policies: Sendable {
+    let records: Records
 
     /// How often, and how far apart, the first change looks for the file of a node that has just started.
     private static let retries = (attempts: 30, pause: Duration.milliseconds(100))
@@ -30,10 +30,6 @@ public final class Policies: Sendable {
             rule: "needs \(Charter.fewestForApprovals) member companies"
         )
     )
-
-    init(records: Records) {
-        self.records = records
-    }
 
     /// The policy as this node knows it, for status reports.
     public var report: PolicyReport {

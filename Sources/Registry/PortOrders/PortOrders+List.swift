@@ -23,10 +23,10 @@ public struct PortOrdersQuery: Hashable, Sendable {
 public struct PortOrdersCursor: Hashable, Sendable, CustomStringConvertible {
     let row: [UInt8]
 
-    init(row: [UInt8]) {
-        self.row = row
-    }
+    public var description: String { Hexadecimal.encode(row) }
+}
 
+extension PortOrdersCursor {
     /// Parses the format that `description` produces.
     public init?(_ text: String) {
         guard text.utf8.count <= 128, let row = Hexadecimal.decode(text), RegistryIndex.portOrder(of: row) != nil else {
@@ -34,8 +34,6 @@ public struct PortOrdersCursor: Hashable, Sendable, CustomStringConvertible {
         }
         self.row = row
     }
-
-    public var description: String { Hexadecimal.encode(row) }
 }
 
 extension PortOrders {

@@ -3,16 +3,11 @@ import Replication
 import Wire
 
 /// Reverses mistaken ports, once both carriers agree or a system administrator decides.
-public final class PortReversals: Sendable {
+public struct PortReversals: Sendable {
     let records: Records
     let ports: Ports
 
     var mergers: CarrierMergers { CarrierMergers(records: records) }
-
-    init(records: Records, ports: Ports) {
-        self.records = records
-        self.ports = ports
-    }
 
     // MARK: - Asking and answering
 

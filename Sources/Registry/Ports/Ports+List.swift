@@ -34,10 +34,10 @@ public struct PortsQuery: Hashable, Sendable {
 public struct PortsCursor: Hashable, Sendable, CustomStringConvertible {
     let row: [UInt8]
 
-    init(row: [UInt8]) {
-        self.row = row
-    }
+    public var description: String { Hexadecimal.encode(row) }
+}
 
+extension PortsCursor {
     /// Parses the format that `description` produces.
     public init?(_ text: String) {
         guard text.utf8.count <= 128, let row = Hexadecimal.decode(text), RegistryIndex.portNumber(of: row) != nil
@@ -46,8 +46,6 @@ public struct PortsCursor: Hashable, Sendable, CustomStringConvertible {
         }
         self.row = row
     }
-
-    public var description: String { Hexadecimal.encode(row) }
 }
 
 extension Caller {

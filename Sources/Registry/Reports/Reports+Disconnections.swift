@@ -40,11 +40,10 @@ public struct DisconnectionCursor: Hashable, Sendable, CustomStringConvertible {
     /// The index row.
     fileprivate var row: [UInt8]
 
-    fileprivate init(isPast: Bool, row: [UInt8]) {
-        self.isPast = isPast
-        self.row = row
-    }
+    public var description: String { (isPast ? "p" : "a") + Hexadecimal.encode(row) }
+}
 
+extension DisconnectionCursor {
     /// Parses the format that `description` produces.
     public init?(_ text: String) {
         guard let kind = text.first, "ap".contains(kind), let row = Hexadecimal.decode(text.dropFirst()),
@@ -52,8 +51,6 @@ public struct DisconnectionCursor: Hashable, Sendable, CustomStringConvertible {
         else { return nil }
         self.init(isPast: kind == "p", row: row)
     }
-
-    public var description: String { (isPast ? "p" : "a") + Hexadecimal.encode(row) }
 }
 
 extension Reports {

@@ -3,18 +3,12 @@ import Replication
 import Wire
 
 /// Produces number utilization and disconnection reports.
-public final class Reports: Sendable {
+public struct Reports: Sendable {
     private typealias Report = Page<UtilizationRow, String>
 
     let records: Records
     let blocks: Blocks
     package let counts: KeptCounts
-
-    init(records: Records, blocks: Blocks, counts: KeptCounts) {
-        self.records = records
-        self.blocks = blocks
-        self.counts = counts
-    }
 
     /// Reports utilization by carrier, area code or block, exactly as the local replica has it.
     public func utilization(
