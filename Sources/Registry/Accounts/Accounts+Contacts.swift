@@ -35,11 +35,8 @@ extension Accounts {
             throw .rejected(.field(FieldError(field: address.kind.rawValue, value: "", rule: rule)))
         }
         // Rate-limit the messages that each contact address receives, no matter how many phone numbers the caller has.
-        if let until = secrets.refuseOften(.code, .number(number), origin)
-            ?? secrets.refuseOften("code to \(address)")
-        {
-            throw .rejected(.rateLimited(until: until))
-        }
+        try secrets.refuseOften(.code, .number(number), origin)
+        try secrets.refuseOften("code to \(address)")
         let code = AccessCode(identifiers: records.identifiers)
         let hash = try await secrets.hasher.hash(code.secret)
         let set = SetContact(context: records.context(request), number: number, address: address, hash: hash)
@@ -64,9 +61,7 @@ extension Accounts {
         from origin: RequestOrigin
     ) async throws(RequestFailure) -> Versioned<SubscriberContacts> {
         try refuse(records.earlyDenial(of: .verifyContact, number, caller))
-        if let until = secrets.refuseOften(.code, .number(number), origin) {
-            throw .rejected(.rateLimited(until: until))
-        }
+        try secrets.refuseOften(.code, .number(number), origin)
         let start = ContinuousClock.now
         let key = RegisterKeys.key(number)
         let compared = try await records.read(key, as: NumberRecord.self)?.contacts.claim?.code.hash

@@ -51,7 +51,7 @@ extension Accounts {
         from origin: RequestOrigin
     ) async throws(RequestFailure) {
         guard canSendReset(to: name, contact) else { throw .rejected(.codeUndeliverable) }
-        if let until = secrets.refuseOften(.code, name, origin) { throw .rejected(.rateLimited(until: until)) }
+        try secrets.refuseOften(.code, name, origin)
         let start = ContinuousClock.now
         // The request runs in the user's name, so a stranger's ID must not be one that the user might choose.
         let derived = id.flatMap { RequestID(Identifier(hashing: "reset \(contact?.rawValue ?? "") \($0)").uuid) }
@@ -68,18 +68,14 @@ extension Accounts {
     private func issueReset(of name: LogInName, to contact: ContactKind?, id: RequestID) async throws(RequestFailure)
         -> IssuedCode
     {
-        switch name {
-        case .account(let mail):
-            let caller = Caller(role: .carrier, actor: mail.text, account: mail)
-            return try await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
+        try await issue(.passwordReset, for: RegistryRequest(id: id, caller: name.claimant)) { issue in
+            switch name {
+            case .account(let mail):
                 let command = Command<AccountRecord>(key: RegisterKeys.key(mail)) { current, version in
                     issue.spoken(by: current?.caller).decide(current: current, version: version)
                 }
                 return try await records.run(sponsored(command, by: nil)).map { Issued($0, by: issue) }
-            }
-        case .number(let number):
-            let caller = Caller(role: .subscriber, actor: number.description, number: number)
-            return try await issue(.passwordReset, for: RegistryRequest(id: id, caller: caller)) { issue in
+            case .number(let number):
                 var issue = issue
                 issue.contact = contact
                 let command = issue

@@ -15,7 +15,7 @@ extension Accounts {
         from origin: RequestOrigin
     ) async throws(RequestFailure) {
         try refuse(PasswordRule.refusal(of: password, for: name))
-        if let until = secrets.refuseOften(.code, name, origin) { throw .rejected(.rateLimited(until: until)) }
+        try secrets.refuseOften(.code, name, origin)
         // A malformed code is treated as a wrong code.
         let shown = AccessCode(text)?.secret ?? ""
         try await setPassword(of: name, proof: .accessCode, shown: shown, to: password, caller: nil)
@@ -35,7 +35,7 @@ extension Accounts {
         let resource = AuthorizationTable.Resource(ocn: caller.ocn, number: caller.number, account: caller.account)
         try records.authorize(.setPassword, caller: caller, resource: resource)
         try refuse(PasswordRule.refusal(of: password, for: name))
-        if let until = secrets.refuseOften(.logIn, name, origin) { throw .rejected(.rateLimited(until: until)) }
+        try secrets.refuseOften(.logIn, name, origin)
         try await setPassword(of: name, proof: .password, shown: present, to: password, caller: caller)
     }
 
@@ -63,18 +63,11 @@ extension Accounts {
         switch name {
         case .account(let mail):
             try await setPassword(RegisterKeys.key(mail), proof, shown, to: password) { (record: AccountRecord?) in
-                (
-                    caller ?? record?.caller ?? Caller(role: .carrier, actor: mail.text, account: mail),
-                    record.map { [$0.recipient] } ?? []
-                )
+                (caller ?? record?.caller ?? name.claimant, record.map { [$0.recipient] } ?? [])
             }
         case .number(let number):
             try await setPassword(RegisterKeys.key(number), proof, shown, to: password) { (record: NumberRecord?) in
-                (
-                    caller ?? record?.subscriber
-                        ?? Caller(role: .subscriber, actor: number.description, number: number),
-                    record?.recipients ?? []
-                )
+                (caller ?? record?.subscriber ?? name.claimant, record?.recipients ?? [])
             }
         }
     }

@@ -77,9 +77,7 @@ extension Accounts {
     public func requestSubscription(_ subscription: Subscription, from origin: RequestOrigin)
         async throws(RequestFailure) -> IssuedCode
     {
-        if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
-            throw .rejected(.rateLimited(until: until))
-        }
+        try secrets.refuseOften(.code, .account(subscription.contact), origin)
         if let company = try await records.custody().otherCompany(of: subscription.registrar) {
             throw .rejected(.otherCompany(company))
         }
@@ -112,9 +110,7 @@ extension Accounts {
     ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let name = LogInName.number(subscription.number)
         try refuse(PasswordRule.refusal(of: password, for: name))
-        if let until = secrets.refuseOften(.code, .account(subscription.contact), origin) {
-            throw .rejected(.rateLimited(until: until))
-        }
+        try secrets.refuseOften(.code, .account(subscription.contact), origin)
         let start = ContinuousClock.now
         let compared = subscriptions.hash(for: subscription.key, at: records.now)
         let isRight = try await secrets.hasher.matches(AccessCode(text)?.secret ?? "", compared)

@@ -71,7 +71,7 @@ public struct Accounts: Sendable {
     /// account outside that carrier.
     private func adviseHolder(of mail: MailAddress, invitedBy caller: Caller) {
         guard !records.isDryRun, let ocn = caller.carrier, let account = records.tables.account(mail)?.record,
-            account.ocn != ocn, secrets.refuseOften("advice to \(mail.text)") == nil
+            account.ocn != ocn, (try? secrets.refuseOften("advice to \(mail.text)")) != nil
         else { return }
         let carrier = records.tables.ocn(ocn)?.record.company ?? ocn.description
         messenger.send(.addressInUse(carrier: carrier), to: account.recipient)

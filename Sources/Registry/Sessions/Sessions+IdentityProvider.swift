@@ -46,7 +46,7 @@ extension Sessions {
         _ trip: ProviderRoundTrip,
         from origin: RequestOrigin
     ) async throws(RequestFailure) -> Result<String, ProviderProblem>? {
-        if let until = secrets.refuseOften(.logIn, from: origin) { throw .rejected(.rateLimited(until: until)) }
+        try secrets.refuseOften(.logIn, from: origin)
         guard let provider = identityProviders.provider(for: mail) else { return nil }
         if let problem = try await otherCompany(of: provider) { return .failure(problem) }
         let slot = trip.slots(at: records.now)[0]
@@ -64,7 +64,7 @@ extension Sessions {
         _ trip: ProviderRoundTrip,
         from origin: RequestOrigin
     ) async throws(RequestFailure) -> Result<NewSession, ProviderRefusal> {
-        if let until = secrets.refuseOften(.logIn, from: origin) { throw .rejected(.rateLimited(until: until)) }
+        try secrets.refuseOften(.logIn, from: origin)
         guard let ocn = ProviderRoundTrip.ocn(ofState: answer.state),
             let slot = trip.slots(at: records.now).first(where: { trip.state(ocn, $0) == answer.state }),
             let provider = records.tables.identityProvider(of: ocn)?.record, let issuer = provider.issuer

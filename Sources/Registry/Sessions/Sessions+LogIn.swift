@@ -41,26 +41,18 @@ extension Sessions {
         password: String,
         from origin: RequestOrigin
     ) async throws(RequestFailure) -> LogInStep {
-        if let until = secrets.refuseOften(.logIn, name, origin) { throw .rejected(.rateLimited(until: until)) }
+        try secrets.refuseOften(.logIn, name, origin)
         // The attempt could not be counted, and its refusal would look like that of a wrong password.
         if !records.isTimeCertain, records.knownCharter != nil { throw .rejected(.clockOff) }
         switch name {
         case .account(let mail):
-            return try await logIn(
-                RegisterKeys.key(mail),
-                nobody: Caller(role: .carrier, actor: mail.text, account: mail),
-                password,
-                origin
-            ) { (record: AccountRecord) in
+            return try await logIn(RegisterKeys.key(mail), nobody: name.claimant, password, origin) {
+                (record: AccountRecord) in
                 LogInHolder(caller: record.caller, holder: .account(mail), recipients: [record.recipient])
             }
         case .number(let number):
-            return try await logIn(
-                RegisterKeys.key(number),
-                nobody: Caller(role: .subscriber, actor: number.description, number: number),
-                password,
-                origin
-            ) { (record: NumberRecord) in
+            return try await logIn(RegisterKeys.key(number), nobody: name.claimant, password, origin) {
+                (record: NumberRecord) in
                 LogInHolder(
                     caller: record.subscriber,
                     holder: .number(number, gusi: record.gusi),
@@ -152,4 +144,14 @@ struct LogInHolder {
 
 extension AccountRecord {
     var recipient: MessageRecipient { .mail(mail, name: name) }
+}
+
+extension LogInName {
+    /// The caller for a request in this name, as far as it is known without the user's record.
+    var claimant: Caller {
+        switch self {
+        case .account(let mail): Caller(role: .carrier, actor: mail.text, account: mail)
+        case .number(let number): Caller(role: .subscriber, actor: number.description, number: number)
+        }
+    }
 }

@@ -12,7 +12,7 @@ extension Sessions {
         challengedBy secret: String,
         from origin: RequestOrigin
     ) async throws(RequestFailure) -> NewSession {
-        if let until = secrets.refuseOften(.logIn, from: origin) { throw .rejected(.rateLimited(until: until)) }
+        try secrets.refuseOften(.logIn, from: origin)
         // The local tables may lag briefly. The lag is acceptable because users do not log in with a passkey
         // immediately after creating it.
         guard let known = records.tables.accounts.all(in: .withPasskey(answer.id)).first else {
@@ -154,8 +154,7 @@ extension Sessions {
     /// Ends an intermediate login step, so that the step's token cannot be used again.
     func end(_ step: SessionRecord) async {
         guard case .account(let mail) = step.holder else { return }
-        let caller = Caller(role: .carrier, actor: mail.text, account: mail)
-        _ = try? await end(step.id, records.ownRequest(of: caller))
+        _ = try? await end(step.id, records.ownRequest(of: LogInName.account(mail).claimant))
     }
 }
 

@@ -43,7 +43,7 @@ extension Sessions {
     public func logIn(code: String, verifier: String, from origin: RequestOrigin) async throws(RequestFailure)
         -> NewSession
     {
-        if let until = secrets.refuseOften(.logIn, from: origin) { throw .rejected(.rateLimited(until: until)) }
+        try secrets.refuseOften(.logIn, from: origin)
         let challenge = URLSafeBase64.encode(SHA256.hash(data: Array(verifier.utf8)))
         guard (43...128).contains(verifier.utf8.count),
             let (step, mail) = await step(code, .program(challenge: challenge))
