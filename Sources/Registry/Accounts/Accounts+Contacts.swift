@@ -32,7 +32,7 @@ extension Accounts {
         let recipient = MessageRecipient(address)
         guard messenger.reaches(recipient) else {
             let rule = "cannot be reached; this node is not configured to send that kind of message"
-            throw .rejected(.field(FieldError(field: address.kind.rawValue, value: "", rule: rule)))
+            throw .invalid(address.kind.rawValue, rule: rule)
         }
         // Rate-limit the messages that each contact address receives, no matter how many phone numbers the caller has.
         try secrets.refuseOften(.code, .number(number), origin)

@@ -21,7 +21,7 @@ public struct AreaCodes: Sendable {
         if case .some(.some(let text)) = draft.timeZone {
             try records.authorize(.manageAreaCodes, caller: request.caller, resource: .common)
             guard let zone = TimeZones.checked(text) else {
-                throw .rejected(.field(FieldError(field: "timeZone", value: text, rule: TimeZones.rule)))
+                throw .invalid("timeZone", value: text, rule: TimeZones.rule)
             }
             draft.timeZone = zone
         }

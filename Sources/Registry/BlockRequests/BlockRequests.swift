@@ -38,22 +38,14 @@ public struct BlockRequests: Sendable {
         // The count is local, so concurrent requests can exceed the limit, which only keeps the queue short.
         if await open(of: ocn).count(where: { $0.record.id != id }) >= Self.openLimit {
             let rule = "cannot be requested yet; this carrier already has \(Self.openLimit) open requests"
-            throw .rejected(.field(FieldError(field: "areaCode", value: draft.areaCode.written, rule: rule)))
+            throw .invalid("areaCode", value: draft.areaCode.written, rule: rule)
         }
         let areaCode = draft.areaCode
         guard let plan = await records.plan(code: areaCode.countryCode) else {
             throw .rejected(.rule(.noPlan(areaCode.countryCode)))
         }
         if !plan.has(.coCodes), draft.isWholeCode {
-            throw .rejected(
-                .field(
-                    FieldError(
-                        field: "wholeCode",
-                        value: "",
-                        rule: "applies only under +1; state the size in the purpose"
-                    )
-                )
-            )
+            throw .invalid("wholeCode", rule: "applies only under +1; state the size in the purpose")
         }
         let area = await records.areaCode(areaCode)
         var ask = RequestBlock(

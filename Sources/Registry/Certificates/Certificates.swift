@@ -42,17 +42,12 @@ public final class Certificates: Sendable {
         let context = records.context(request)
         try records.authorize(.manageCertificates, caller: request.caller, resource: .init(ocn: ocn))
         guard await records.ocn(ocn) != nil else { throw .rejected(.ocnUnknown(ocn)) }
-        let certificate: NumberCertificate
-        do throws(FieldError) {
-            certificate = try checker.check(text, for: ocn, at: context.now)
-        } catch {
-            throw .rejected(.field(error))
-        }
+        let certificate = try await requesting { try checker.check(text, for: ocn, at: context.now) }
         // The count is local, so concurrent requests can exceed the limit, which only keeps the table small.
         let used = list(of: ocn).filter { $0.record.certificate.notAfter >= context.now }
         guard used.count < Self.greatestCount || used.contains(where: { $0.record.certificate == certificate }) else {
             let rule = "would exceed the limit of \(Self.greatestCount) certificates; remove a certificate first"
-            throw .rejected(.field(FieldError(field: "certificate", value: "", rule: rule)))
+            throw .invalid("certificate", rule: rule)
         }
         guard let key = RegisterKeys.key(certificate: certificate.fingerprintText, of: ocn) else { throw .unreadable }
         return try await records.run(key, AddCertificate(context: context, ocn: ocn, certificate: certificate).decide)

@@ -158,7 +158,7 @@ package struct Admissions: Sendable {
         // A node that was removed before it became a voter must not come back through its old admission.
         guard !cluster.memberships.contains(where: { $0.members.contains { $0.store == join.store } }) else {
             let rule = "was admitted before. For another node, run `e164 cluster join` again"
-            throw .rejected(.field(FieldError(field: "request", value: "", rule: rule)))
+            throw .invalid("request", rule: rule)
         }
         do { _ = try membership.applying(.add(member)) } catch { throw .rejected(Refusal(error)) }
         return member

@@ -52,7 +52,7 @@ public final class Customers: Sendable {
             let other = await ids(by: reference, id.ocn).first(where: { $0 != id })
         {
             let rule = "must be unique; customer \(other) already has this reference"
-            throw .rejected(.field(FieldError(field: "reference", value: reference, rule: rule)))
+            throw .invalid("reference", value: reference, rule: rule)
         }
         let put = PutCustomer(context: records.context(request), id: id, draft: draft, mustExist: mustExist)
         let entry = try await records.run(RegisterKeys.key(id), put.decide)

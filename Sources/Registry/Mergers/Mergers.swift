@@ -55,20 +55,12 @@ public final class Mergers: Sendable {
         // Any other range would move numbers without their block. On a lagging node, the survey reports it as not held.
         for block in scope.blocks {
             guard let other = records.tables.blocks.overlapping(block).first else { continue }
-            throw .rejected(
-                .field(
-                    FieldError(
-                        field: "blocks",
-                        value: block.written,
-                        rule: "must be whole blocks, such as \(other.written)"
-                    )
-                )
-            )
+            throw .invalid("blocks", value: block.written, rule: "must be whole blocks, such as \(other.written)")
         }
         func answer(besides other: Versioned<MergerRecord>) throws(RequestFailure) -> Versioned<MergerRecord> {
             if other.record.scope == scope { return Versioned(other.record, version: other.version, isReplay: true) }
             let rule = "must wait until merger \(other.record.id.uuid) has completed"
-            throw .rejected(.field(FieldError(field: "from", value: "\(scope.source)", rule: rule)))
+            throw .invalid("from", value: "\(scope.source)", rule: rule)
         }
         let rival: Versioned<MergerRecord>?
         do { rival = try await CarrierMergers(records: records).rival(of: scope) } catch {

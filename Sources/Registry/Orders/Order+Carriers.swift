@@ -25,7 +25,7 @@ extension Order {
         else { return self }
         guard !own.isEmpty || selection.followsRelease else {
             let rule = "is required, because your company has no carrier of its own"
-            throw .rejected(.field(FieldError(field: "ocn", value: "", rule: rule)))
+            throw .invalid("ocn", rule: rule)
         }
         var order = self
         order.carriers = Set(own)

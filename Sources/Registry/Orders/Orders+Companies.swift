@@ -11,9 +11,7 @@ extension Orders {
         }
         job.company = holders[0].company
         guard job.content.count + JobSummary(job).content.count <= SealedJob.byteLimit else {
-            throw .rejected(
-                .field(FieldError(field: "fields", value: "", rule: "are too long for one job; set fewer at a time"))
-            )
+            throw .invalid("fields", rule: "are too long for one job; set fewer at a time")
         }
     }
 

@@ -49,7 +49,7 @@ extension Orders {
         guard case .id(let id) = query.customer else { return }
         // A removed customer can still be selected. A carrier learns nothing about the customers of others.
         guard job.caller.carrier ?? id.ocn == id.ocn, await latest(RegisterKeys.key(id)) != nil else {
-            throw .rejected(.field(FieldError(field: "customer", value: "\(id)", rule: "is not the ID of a customer")))
+            throw .invalid("customer", value: "\(id)", rule: "is not the ID of a customer")
         }
         job.selectedCustomer = id
     }
@@ -95,7 +95,7 @@ extension Orders {
             (selection, total) = (.range(first: block.numbers.lowerBound), block.size)
         case .matching(let query, _) where query.isConsecutive:
             let rule = "must be at most \(AvailableQuery.longestRun) numbers, and cannot be ordered as a background job"
-            throw .rejected(.field(FieldError(field: "consecutive", value: "", rule: rule)))
+            throw .invalid("consecutive", rule: rule)
         case .matching(var query, let count):
             query.cursor = nil
             query.ocn = nil
@@ -108,9 +108,7 @@ extension Orders {
             query.isByNumber = true
             if request.caller.role == .systemAdministrator, let ocn = order.ocn {
                 guard query.ocn ?? ocn == ocn else {
-                    throw .rejected(
-                        .field(FieldError(field: "ocn", value: "\(ocn)", rule: "must be the same as where.ocn"))
-                    )
+                    throw .invalid("ocn", value: "\(ocn)", rule: "must be the same as where.ocn")
                 }
                 query.ocn = ocn
             }
@@ -120,15 +118,7 @@ extension Orders {
         }
         guard total <= records.limits.jobSize else { throw .tooLarge(count: total, limit: records.limits.jobSize) }
         if case .range(let first) = selection, first.advanced(by: total - 1) == nil {
-            throw .rejected(
-                .field(
-                    FieldError(
-                        field: "range",
-                        value: "\(first)",
-                        rule: "must not extend past the highest valid telephone number"
-                    )
-                )
-            )
+            throw .invalid("range", value: "\(first)", rule: "must not extend past the highest valid telephone number")
         }
         switch order.operation {
         case .allocate: _ = try holder(order, request)
@@ -219,7 +209,7 @@ extension Orders {
         let found = await foreignJobs(for: caller).filter { $0.job.requestID == id }
         guard found.count > 1 else { return found.first?.key ?? own }
         let rule = "belongs to several running jobs; use the ID that the list of jobs shows"
-        throw .rejected(.field(FieldError(field: "id", value: id.text, rule: rule)))
+        throw .invalid("id", value: id.text, rule: rule)
     }
 
     /// An API key may view or cancel a job only if the key's scopes include the job's operation.

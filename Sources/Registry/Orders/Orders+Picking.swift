@@ -111,7 +111,7 @@ extension Orders {
         }
         guard let report else {
             let rule = "is more numbers in a row than the search found. Order fewer numbers, or widen the search"
-            throw .rejected(.field(FieldError(field: "count", value: "\(count)", rule: rule)))
+            throw .invalid("count", value: "\(count)", rule: rule)
         }
         return report
     }

@@ -52,9 +52,7 @@ public final class Orders: Sendable {
             let numbers = (range.lowerBound.value...range.upperBound.value).compactMap { TelephoneNumber(value: $0) }
             return try await carryOut(order, numbers, request)
         case .holdings:
-            throw .rejected(
-                .field(FieldError(field: "job", value: "", rule: "must be true when selecting numbers by filter"))
-            )
+            throw .invalid("job", rule: "must be true when selecting numbers by filter")
         case .matching(let query, let count) where query.isConsecutive:
             return try await orderRun(order, query, count: count, request)
         case .matching(let query, let count):

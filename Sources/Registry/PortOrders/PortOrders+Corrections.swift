@@ -63,7 +63,7 @@ extension PortOrders {
         let open = await records.registers.reading { PortOrderCorrections(of: original, except: own, in: $0) }
         guard !open.uncorrected.isEmpty else {
             let rule = "must name an order with rejected, expired or stopped numbers that were not resubmitted"
-            throw .rejected(.field(FieldError(field: "corrects", value: id.uuid, rule: rule)))
+            throw .invalid("corrects", value: id.uuid, rule: rule)
         }
         draft.numbers = open.uncorrected
         return draft
@@ -82,7 +82,7 @@ extension PortOrders {
             guard error == .rejected(.notFound) else { throw error }
         }
         let rule = "must be the ID of a port order of the same gaining carrier"
-        throw .rejected(.field(FieldError(field: "corrects", value: id.uuid, rule: rule)))
+        throw .invalid("corrects", value: id.uuid, rule: rule)
     }
 
     /// Returns the time zone of the numbers that a draft orders, in which its due date is meant. The draft's own due

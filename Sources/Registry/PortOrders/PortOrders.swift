@@ -144,7 +144,7 @@ public final class PortOrders: Sendable {
         let countries = Set(place.numbers.map { numbering.plan(of: $0)?.code ?? 1 })
         guard countries.count <= 1 else {
             let rule = "must all be in one country, because each has its own deadlines; place one order for each"
-            throw .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
+            throw .invalid("numbers", rule: rule)
         }
         var plan: Plan = (PortOrderReport(order: nil, numbers: [], obstacles: [:], losing: nil), place)
         if var inherited = earlier?.routing(forCorrecting: place.numbers) {
@@ -224,7 +224,7 @@ public final class PortOrders: Sendable {
             order.content(over: nil).count > PortOrderRecord.byteLimit
         {
             let rule = "span too many ranges for one order; split them into several orders with the same due date"
-            throw .rejected(.field(FieldError(field: "numbers", value: "\(place.numbers.count)", rule: rule)))
+            throw .invalid("numbers", value: "\(place.numbers.count)", rule: rule)
         }
         let entry = try await records.run(key, place.decide)
         // Other nodes continue binding the numbers to the order if this node fails or loses its quorum.

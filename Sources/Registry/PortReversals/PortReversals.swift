@@ -75,9 +75,7 @@ public struct PortReversals: Sendable {
         if let own = known.first(where: { entry(in: $0) != nil }) { return try await join(own) }
         let (port, numbers) = try await completedPort(subject, caller: caller)
         guard portedAt ?? port.portedAt == port.portedAt else {
-            throw .rejected(
-                .field(FieldError(field: "number", value: "", rule: "has been ported again since the proposal"))
-            )
+            throw .invalid("number", rule: "has been ported again since the proposal")
         }
         // A request that an earlier release stored has an ID of another kind.
         if let open = known.first(where: { $0.record.port == port && $0.record.isOpen(at: records.now) }) {

@@ -144,7 +144,7 @@ extension Ports {
         let isComplete = try await scanNumbers(of: id, caller) { all.append($0.number) }
         if isComplete { return all }
         let rule = "exceed the limit of \(records.limits.customerNumbersPerRequest) per action; select fewer at a time"
-        throw .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
+        throw .invalid("numbers", rule: rule)
     }
 
     /// Visits the customer's numbers up to the limit of one request, including those that a merger has moved to another

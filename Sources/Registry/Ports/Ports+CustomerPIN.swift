@@ -87,7 +87,7 @@ extension Ports {
             found += page.items.map(\.record.number)
             guard found.count <= limit else {
                 let rule = "must be specified because the customer has more numbers than the limit of \(limit)"
-                throw .rejected(.field(FieldError(field: "numbers", value: "", rule: rule)))
+                throw .invalid("numbers", rule: rule)
             }
             guard let next = page.next else { return found }
             query.after = next

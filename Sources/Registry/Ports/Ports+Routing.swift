@@ -107,11 +107,7 @@ extension Ports {
                 ?? routed[lrn]?.lazy.compactMap { rule.refusal(for: gaining, routing: $0) }.first
             try refuse(refusal)
         }
-        do throws(Refusal) {
-            return try await numbers.customers.naming(changes, at: gaining, for: caller)
-        } catch {
-            throw .rejected(error)
-        }
+        return try await requesting { try await numbers.customers.naming(changes, at: gaining, for: caller) }
     }
 }
 

@@ -142,12 +142,7 @@ public final class Ports: Sendable {
         remarks typed: String? = nil,
         _ request: RegistryRequest
     ) async throws(RequestFailure) -> Versioned<NumberRecord> {
-        let remarks: String?
-        do throws(FieldError) {
-            remarks = try PortDetails.text(typed, "remarks", atMost: PortDetails.remarksLength)
-        } catch {
-            throw .rejected(.field(error))
-        }
+        let remarks = try await requesting { try PortDetails.text(typed, "remarks", atMost: PortDetails.remarksLength) }
         // The local record only chooses where to try first. An order refuses a number that has left it, and a number's
         // record refuses the step if the number is in an order.
         let order = orderBook.localNumber(RegisterKeys.key(number), at: records.now)?.boundOrder

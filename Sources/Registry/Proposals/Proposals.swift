@@ -40,7 +40,7 @@ package struct Proposals: Sendable {
         try refuse(denial(of: request.caller))
         guard join.hasFingerprint(fingerprint) else {
             let rule = "doesn't match the request. Check it with the joining company, or ask for the file again"
-            throw .rejected(.field(FieldError(field: "fingerprint", value: fingerprint, rule: rule)))
+            throw .invalid("fingerprint", value: fingerprint, rule: rule)
         }
         guard let charter = try await records.charter() else { throw .rejected(Refusal(.notShared)) }
         let change = ProposedChange.admit(join, replacing: replaced)

@@ -47,14 +47,14 @@ extension Records {
         }
         guard let change else {
             let rule = "belongs to another member company, which must do this itself"
-            throw .rejected(.field(FieldError(field: "account", value: "", rule: rule)))
+            throw .invalid("account", rule: rule)
         }
         if case .updateIdentityProvider(let ocn, let edit) = change, case .some(.some) = edit.clientSecret,
             let owner = tables.companies.keys?.holder(of: ocn)
         {
             let rule =
                 "can't be in a proposal, which every company can read; leave it out, and let \(owner.company) set it"
-            throw .rejected(.field(FieldError(field: "clientSecret", value: "", rule: rule)))
+            throw .invalid("clientSecret", rule: rule)
         }
         var preview = Self.preview(from: current?.record, to: next, isHidden: isHidden) + notes
         if current == nil, let holder = (next as? APIKeyRecord)?.caller, let owner = boundary.otherCompany(of: holder) {

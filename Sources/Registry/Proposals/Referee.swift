@@ -44,9 +44,7 @@ struct Referee: Sendable {
             } catch {
                 // A resolved fork leaves nothing by which to recognize a retry.
                 guard error.refusal == .notFound else { throw error }
-                throw .rejected(
-                    .field(FieldError(field: "fork", value: "", rule: "is resolved already; check the record"))
-                )
+                throw .invalid("fork", rule: "is resolved already; check the record")
             }
         }
     }
@@ -68,7 +66,7 @@ struct Referee: Sendable {
         case .resume where current?.state == .quarantined: _ = try await numbers.resume(number, request)
         case .release where current?.state == .quarantined: _ = try await numbers.release(number, request)
         case .resume, .release:
-            throw .rejected(.field(FieldError(field: "number", value: "", rule: "is no longer quarantined")))
+            throw .invalid("number", rule: "is no longer quarantined")
         }
     }
 
@@ -78,6 +76,6 @@ struct Referee: Sendable {
 
     private func check(_ name: String, isWith company: String?, _ holder: OCN?) throws(RequestFailure) {
         guard let present = records.knownCharter?.company(of: holder), present != company else { return }
-        throw .rejected(.field(FieldError(field: name, value: "", rule: "has gone to \(present) since the proposal")))
+        throw .invalid(name, rule: "has gone to \(present) since the proposal")
     }
 }

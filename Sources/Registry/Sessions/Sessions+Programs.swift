@@ -24,11 +24,7 @@ extension Sessions {
             throw .rejected(.denied(.otherAccount))
         }
         guard challenge.utf8.count == 43 else {
-            throw .rejected(
-                .field(
-                    FieldError(field: "challenge", value: challenge, rule: "must be a base64url-encoded SHA-256 hash")
-                )
-            )
+            throw .invalid("challenge", value: challenge, rule: "must be a base64url-encoded SHA-256 hash")
         }
         let record = try await records.read(RegisterKeys.key(mail), as: AccountRecord.self)
         guard let record, record.admitsLogIn(at: records.now) else { throw .rejected(.disabled) }
