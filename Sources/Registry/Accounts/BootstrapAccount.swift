@@ -17,9 +17,7 @@ public struct BootstrapAccount: Hashable, Sendable {
         cost: ScryptCost = .standard,
         identifiers: IdentifierSource = .system
     ) -> (password: String, account: BootstrapAccount) {
-        let digits = Array(Base32.encode(identifiers.bytes(10)).uppercased())
-        let groups = stride(from: 0, to: digits.count, by: 4).map { String(digits[$0..<min($0 + 4, digits.count)]) }
-        let password = groups.joined(separator: "-")
+        let password = Base32.grouped(identifiers.bytes(10))
         let hash = PasswordHash(password, salt: identifiers.bytes(PasswordHash.saltLength), cost: cost)
         return (password, BootstrapAccount(mail: mail, passwordHash: hash.stored))
     }

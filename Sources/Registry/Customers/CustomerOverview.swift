@@ -1,4 +1,3 @@
-import Crypto
 import Numbering
 
 /// The summary that helps a customer protect its numbers: how many numbers it has, how many are locked, and which are
@@ -48,7 +47,7 @@ public struct PendingPort: Sendable {
 
     static func id(of port: NumberPort, _ customer: CustomerID) -> String {
         let text = "pending port \(customer) \(port.order?.uuid ?? port.gaining.description)"
-        return Hexadecimal.encode(Array(SHA256.hash(data: Array(text.utf8)).prefix(6)))
+        return Hexadecimal.hash(text, bytes: 6)
     }
 
     mutating func add(_ number: TelephoneNumber, _ port: NumberPort) {

@@ -1,4 +1,3 @@
-import Crypto
 import Numbering
 
 /// Index rows that let a sign-up check whether an email address already has a number.
@@ -11,6 +10,6 @@ extension RegistryIndex {
 
     /// Returns the row prefix for an email address. The address is hashed so that the index never contains it.
     static func numbers(byContact mail: MailAddress) -> [UInt8] {
-        IndexPrefix.numberByContact.row(Hexadecimal.encode(Array(SHA256.hash(data: Array(mail.text.utf8)).prefix(8))))
+        IndexPrefix.numberByContact.row(Hexadecimal.hash(mail.text, bytes: 8))
     }
 }

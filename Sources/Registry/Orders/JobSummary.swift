@@ -1,4 +1,3 @@
-import Crypto
 import Numbering
 import Replication
 
@@ -49,13 +48,11 @@ public struct JobSummary: Equatable, Sendable {
     static let reasonLimit = 50
     private static let tag = "job-summary 1"
 
-    static func owner(_ caller: Caller) -> String { hash("jobs of \(caller.principal)", bytes: 8) }
+    static func owner(_ caller: Caller) -> String { Hexadecimal.hash("jobs of \(caller.principal)", bytes: 8) }
 
     /// The key of a summary that is a record of its own.
-    var key: RegisterKey { RegisterKey(OrderJob.keyPrefix + Self.hash("summary \(owner) \(kind) \(id)", bytes: 16)) }
-
-    static func hash(_ text: String, bytes: Int) -> String {
-        Hexadecimal.encode(Array(SHA256.hash(data: Array(text.utf8)).prefix(bytes)))
+    var key: RegisterKey {
+        RegisterKey(OrderJob.keyPrefix + Hexadecimal.hash("summary \(owner) \(kind) \(id)", bytes: 16))
     }
 
     var isEndedPreview: Bool { isDryRun && step.isEnd }

@@ -1,4 +1,3 @@
-import Crypto
 import Numbering
 import Replication
 
@@ -16,8 +15,7 @@ extension OrderJob {
 
     /// Returns the key of a job. `owner` is a `Caller.principal`.
     static func key(_ id: RequestID, owner: String) -> RegisterKey {
-        let hash = SHA256.hash(data: Array("job \(owner) \(id)".utf8))
-        return RegisterKey(keyPrefix + Hexadecimal.encode(Array(hash.prefix(16))))
+        RegisterKey(keyPrefix + Hexadecimal.hash("job \(owner) \(id)", bytes: 16))
     }
 
     var content: [UInt8] {

@@ -1,4 +1,3 @@
-import Crypto
 import Numbering
 import Replication
 import Wire
@@ -28,7 +27,7 @@ package struct OrderPlan: Equatable {
     }
 
     static func key(_ name: String) -> RegisterKey {
-        RegisterKey("q" + Hexadecimal.encode(Array(SHA256.hash(data: Array("order \(name)".utf8)).prefix(16))))
+        RegisterKey("q" + Hexadecimal.hash("order \(name)", bytes: 16))
     }
 
     package init(digest: UInt32, numbers: [TelephoneNumber]) {

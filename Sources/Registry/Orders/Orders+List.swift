@@ -80,7 +80,7 @@ extension Orders {
         chunk.released = report.releasedBy == chunk.id ? report.released.count : 0
         chunk.reasons = Array(reasons.prefix(JobSummary.reasonLimit))
         chunk.total = report.changed + report.unchanged + chunk.rejected
-        chunk.requests = [JobSummary.hash("\(request.id) \(chunk.total)", bytes: 4)]
+        chunk.requests = [Hexadecimal.hash("\(request.id) \(chunk.total)", bytes: 4)]
         await write(chunk) { [chunk] known in
             guard !known.requests.contains(chunk.requests[0]) else { return known }
             var sum = known

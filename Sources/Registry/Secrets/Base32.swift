@@ -17,4 +17,9 @@ enum Base32 {
         if count > 0 { text.append(alphabet[Int(pending << (5 - count) & 31)]) }
         return String(decoding: text, as: UTF8.self)
     }
+
+    /// Encodes bytes for people to read and type: in uppercase, and in groups of four characters.
+    static func grouped(_ bytes: some Sequence<UInt8>) -> String {
+        Array(encode(bytes).uppercased()).parts(of: 4).map { String($0) }.joined(separator: "-")
+    }
 }

@@ -1,3 +1,5 @@
+import Crypto
+
 /// Encodes bytes as lowercase hexadecimal, two digits per byte.
 package enum Hexadecimal {
     package static func encode(_ bytes: some Collection<UInt8>) -> String {
@@ -9,6 +11,11 @@ package enum Hexadecimal {
             text.append(digits[Int(byte & 15)])
         }
         return String(decoding: text, as: UTF8.self)
+    }
+
+    /// Encodes the first bytes of a text's SHA-256 hash.
+    static func hash(_ text: String, bytes: Int) -> String {
+        encode(Array(SHA256.hash(data: Array(text.utf8)).prefix(bytes)))
     }
 
     /// Decodes hexadecimal text. Returns `nil` unless it consists of an even number of hexadecimal digits.

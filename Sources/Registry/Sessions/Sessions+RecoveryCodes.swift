@@ -11,10 +11,7 @@ extension Sessions {
         guard let mail = request.caller.account else { throw .rejected(.denied(.otherAccount)) }
         // An older node would keep the code when it removes the user's passkeys.
         try refuse(records.upgradeNeeded(for: .third))
-        let letters = Array(Base32.encode(records.identifiers.bytes(15)).uppercased())
-        let code = stride(from: 0, to: letters.count, by: 4).map { String(letters[$0...].prefix(4)) }.joined(
-            separator: "-"
-        )
+        let code = Base32.grouped(records.identifiers.bytes(15))
         let set = SetRecoveryCode(context: records.context(request), hash: Self.hash(ofRecoveryCode: code))
         let entry: Versioned<AccountRecord> = try await records.run(RegisterKeys.key(mail), set.decide)
         return entry.record.recoveryCode == set.hash ? code : nil
