@@ -128,17 +128,20 @@ public final class Registry: Sendable {
         orderBook = OrderBook(records: records)
         customers = Customers(records: records, messenger: messenger)
         routes = Routes(records: records, orderBook: orderBook)
-        numbers = Numbers(
-            orderBook: orderBook,
-            customers: customers,
-            routes: routes,
-            quota: quota,
-            counts: counts,
-            backfill: backfill,
-            places: places,
-            certificates: certificates,
-            endedCertificates: ended
-        )
+        let makeNumbers = { [customers, routes] (orderBook: OrderBook) in
+            Numbers(
+                orderBook: orderBook,
+                customers: customers,
+                routes: routes,
+                quota: quota,
+                counts: counts,
+                backfill: backfill,
+                places: places,
+                certificates: certificates,
+                endedCertificates: ended
+            )
+        }
+        numbers = makeNumbers(orderBook)
 
         ports = Ports(records: records, numbers: numbers, routes: routes, secrets: secrets, messenger: messenger)
         portOrders = PortOrders(records: records, ports: ports)
@@ -177,17 +180,7 @@ public final class Registry: Sendable {
             records: records,
             customers: customers,
             numbers: numbers,
-            dryRunNumbers: Numbers(
-                orderBook: OrderBook(records: Records(forDryRunsOf: records)),
-                customers: customers,
-                routes: routes,
-                quota: quota,
-                counts: counts,
-                backfill: backfill,
-                places: places,
-                certificates: certificates,
-                endedCertificates: ended
-            ),
+            dryRunNumbers: makeNumbers(OrderBook(records: Records(forDryRunsOf: records))),
             secrets: secrets,
             messenger: messenger
         )

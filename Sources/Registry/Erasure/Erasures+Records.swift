@@ -43,21 +43,11 @@ extension Erasures {
     /// can safely attempt the erasure at once.
     ///
     /// - Parameters:
-    ///   - key: The record's storage key.
+    ///   - keys: The records' storage keys.
     ///   - request: The erasure request. `scope` must check the caller's permissions.
     ///   - check: Finds legal holds on other records, just before the write.
     ///   - scope: Chooses the erasure rules based on the current record and version, or throws a refusal.
-    /// - Returns: What was erased. If there was nothing to erase, nothing is written.
-    func eraseRecord<Record: StoredRecord>(
-        _ key: RegisterKey,
-        _ request: RegistryRequest,
-        unlessHeld check: HoldCheck?,
-        scope: (Record, Version) async throws -> ErasureScope
-    ) async throws(RequestFailure) -> ErasureReport {
-        try await eraseRecords([key], request, unlessHeld: check, scope: scope)[0].get()
-    }
-
-    /// Erases data from many records together, and returns the answers in the same order.
+    /// - Returns: What was erased from each record, in the same order. If there was nothing to erase, nothing is written.
     func eraseRecords<Record: StoredRecord>(
         _ keys: [RegisterKey],
         _ request: RegistryRequest,

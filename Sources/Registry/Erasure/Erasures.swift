@@ -148,13 +148,13 @@ public final class Erasures: Sendable {
         let users = try await closedAccounts(of: [id])
         let holdCheck = try await checkHolds(naming: [id.code] + users.map(\.mail.text), request)
         let people = try await erase(accounts: users.map(\.mail), unlessHeld: holdCheck, caller, watcher: watcher)
-        var report = try await eraseRecord(
-            key,
+        var report = try await eraseRecords(
+            [key],
             RegistryRequest(id: request.id, caller: caller),
             unlessHeld: holdCheck
         ) {
             try scope(ofCustomer: $0, $1.number)
-        }
+        }[0].get()
         report.subjects.formUnion(people.subjects)
         (report.accounts, report.otherRecords) = (people.accounts, people.otherRecords)
         report.lacksOtherRecords = people.lacksOtherRecords

@@ -31,8 +31,7 @@ extension FreeNumbers {
         let overlays = town.areaCodes.flatMap { code in
             records.tables.areaCode(Self.area(code))?.record.overlay?.split { !$0.isNumber } ?? []
         }
-        var seen: Set<UInt16> = []
-        return (town.areaCodes + overlays.compactMap { UInt16($0) }).filter { seen.insert($0).inserted }
+        return (town.areaCodes + overlays.compactMap { UInt16($0) }).withoutRepeats
     }
 
     /// Returns where each of some numbers belongs. It reads the blocks of each CO code once.

@@ -117,7 +117,7 @@ struct ImportedCustomers {
         guard row.lacksAccount else { return found }
         // A namesake that another row adds must not get the number, now or in a second import.
         if case .success(let id)? = found, id.ocn == request.caller.carrier,
-            records.local(RegisterKeys.key(id), as: CustomerRecord.self)?.record.reference == nil
+            customers.local(id)?.record.reference == nil
         {
             return found
         }

@@ -231,7 +231,7 @@ struct CarrierMergers {
         return found.compactMap(\.self)
     }
 
-    private func local(_ id: Identifier) -> Versioned<MergerRecord>? { records.local(RegisterKeys.key(merger: id)) }
+    func local(_ id: Identifier) -> Versioned<MergerRecord>? { records.local(RegisterKeys.key(merger: id)) }
 }
 
 extension MergerRecord {

@@ -154,16 +154,15 @@ public final class Mergers: Sendable {
     ) async throws(RequestFailure) -> Page<Versioned<MergerRecord>, Identifier> {
         try refuse(denial(of: caller))
         let limit = max(1, min(limit, records.limits.pageSize))
-        let after = last.flatMap(local).map { RegistryIndex.mergerRows(of: $0.record)[0] }
+        let mergers = CarrierMergers(records: records)
+        let after = last.flatMap(mergers.local).map { RegistryIndex.mergerRows(of: $0.record)[0] }
         let rows = await records.registers.scan(index: RegistryIndex.mergers, after: after).first(limit + 1)
-        let items = rows.prefix(limit).compactMap(RegistryIndex.trailingID).compactMap(local).map {
+        let items = rows.prefix(limit).compactMap(RegistryIndex.trailingID).compactMap(mergers.local).map {
             $0.shown(to: caller)
         }
         let next = rows.count > limit ? items.last?.record.id : nil
         return Page(items: items, next: next, asOf: records.now)
     }
-
-    private func local(_ id: Identifier) -> Versioned<MergerRecord>? { records.local(RegisterKeys.key(merger: id)) }
 
     private func denial(of caller: Caller) -> Refusal? {
         records.denial(of: .mergeCarriers, caller: caller, resource: .common)

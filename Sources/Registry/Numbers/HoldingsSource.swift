@@ -45,15 +45,10 @@ enum HoldingsSource {
     var prefix: [UInt8] {
         switch self {
         case .registers: []
-        case .holdings(let ocn, let digits), .everHeld(let ocn, let digits):
-            RegistryIndex.holdings(of: ocn, digits: digits)
-        case .state(let state, let ocn?, let digits): RegistryIndex.holdings(of: ocn, in: state, digits: digits)
-        case .state(let state, nil, let digits): RegistryIndex.numbers(in: state, digits: digits)
         case .words(let ocn, let word): RegistryIndex.words(of: ocn, beginningWith: word)
-        case .wordsWithoutCarrier(let digits): WordIndex.withoutCarrier + digits.utf8
-        case .reference(let ocn, let reference, let digits):
-            RegistryIndex.numbers(of: ocn, by: reference, digits: digits)
-        case .customer(let customer, let digits): RegistryIndex.numbers(of: customer, digits: digits)
+        case .holdings(_, let digits), .everHeld(_, let digits), .state(_, _, let digits),
+            .wordsWithoutCarrier(let digits), .reference(_, _, let digits), .customer(_, let digits):
+            row(at: digits, [])
         }
     }
 

@@ -47,10 +47,8 @@ extension Numbers {
 
     /// Whether a number has a history that the caller may read.
     public func hasHistory(_ number: TelephoneNumber, for caller: Caller) async -> Bool {
-        guard records.registers.local(RegisterKeys.key(number)) != nil,
-            (try? await checkHistoryAccess(to: number, caller)) != nil
-        else { return false }
-        return true
+        guard records.registers.local(RegisterKeys.key(number)) != nil else { return false }
+        return (try? await checkHistoryAccess(to: number, caller)) != nil
     }
 
     /// Checks that the caller may read a number's history. An available number has no holder, so its last holder keeps

@@ -74,10 +74,7 @@ extension Ports {
         _ caller: Caller
     ) async throws(RequestFailure) -> [TelephoneNumber] {
         let limit = records.limits.customerNumbersPerRequest
-        if let numbers {
-            var seen: Set<TelephoneNumber> = []
-            return numbers.filter { seen.insert($0).inserted }
-        }
+        if let numbers { return numbers.withoutRepeats }
         // The list is local, so a number that was just assigned gets no PIN. `SetPIN` checks each number's customer.
         var found: [TelephoneNumber] = []
         var query = HoldingsQuery(limit: records.limits.pageSize)
