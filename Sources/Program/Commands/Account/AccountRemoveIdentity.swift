@@ -23,9 +23,6 @@ struct AccountRemoveIdentity: AsyncParsableCommand {
     @OptionGroup var options: ChangeOptions
 
     func run() async throws {
-        try await options.run { client in
-            let account = try await options.send(client.v1.accounts.forgetIdentity, mail)
-            RecordPrinter("mail", columns: AccountCommand.columns, options.output).show(account)
-        }
+        try await options.run(\.accounts.forgetIdentity, mail, id: "mail")
     }
 }

@@ -21,9 +21,6 @@ struct AccountRemovePasskeys: AsyncParsableCommand {
     @OptionGroup var options: ChangeOptions
 
     func run() async throws {
-        try await options.run { client in
-            let account = try await options.send(client.v1.accounts.removePasskeys, mail)
-            RecordPrinter("mail", columns: AccountCommand.columns, options.output).show(account)
-        }
+        try await options.run(\.accounts.removePasskeys, mail, id: "mail")
     }
 }

@@ -84,13 +84,10 @@ struct AccountUpdate: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await options.run { client in
-            let record = try await options.send(client.v1.accounts.update, mail) {
-                $0.fields.name = name
-                $0.fields[text: \.role] = role
-                $0.fields[json: \.ocn] = ocn == "none" ? .null : .string(ifPresent: ocn)
-            }
-            RecordPrinter("mail", columns: AccountCommand.columns, options.output).show(record)
+        try await options.run(\.accounts.update, mail, id: "mail") {
+            $0.fields.name = name
+            $0.fields[text: \.role] = role
+            $0.fields[json: \.ocn] = ocn == "none" ? .null : .string(ifPresent: ocn)
         }
     }
 }
@@ -110,10 +107,7 @@ struct AccountDisable: AsyncParsableCommand {
 
     func run() async throws {
         let question = "Disable \(mail)? The user will be logged out everywhere, and their API keys will stop working."
-        try await options.run { client in
-            let record = try await options.send(client.v1.accounts.disable, mail, asking: question)
-            RecordPrinter("mail", columns: AccountCommand.columns, options.output).show(record)
-        }
+        try await options.run(\.accounts.disable, mail, id: "mail", asking: question)
     }
 }
 

@@ -82,24 +82,16 @@ struct AreaAdd: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run(change: dryRun.apply) { client in
-            if replacement.replace {
-                try await confirmation.review(
-                    client.v1.areaCodes.create,
-                    (),
-                    id: request.id,
-                    isDryRun: dryRun.isOn
-                ) {
-                    $0[text: \.areaCode] = areaCode
-                    $0.fields = details.members
-                }
-            }
-            let record = try await replacement.adding("Area code \(areaCode)", edit: "e164 area update") {
-                () async throws(ClientError) in
-                try await client.v1.areaCodes.create(version: replacement.version, id: request.id) {
-                    $0[text: \.areaCode] = areaCode
-                    $0.fields = details.members
-                }
-            } show: { () async throws(ClientError) in
+            let record = try await replacement.add(
+                "Area code \(areaCode)",
+                edit: "e164 area update",
+                with: client.v1.areaCodes.create,
+                id: request.id,
+                confirmation
+            ) {
+                $0[text: \.areaCode] = areaCode
+                $0.fields = details.members
+            } show: {
                 try await client.v1.areaCodes.show(areaCode)
             }
             RecordPrinter("areaCode", columns: AreaCommand.columns, output).show(record)

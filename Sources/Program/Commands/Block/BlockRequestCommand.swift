@@ -164,7 +164,7 @@ struct BlockRequestReject: AsyncParsableCommand {
     @OptionGroup var options: ChangeOptions
 
     func run() async throws {
-        try await options.client.run(change: options.dryRun.apply) { client in
+        try await options.run { client in
             let refused = try await client.v1.blockRequests.refuse(
                 id,
                 version: options.ifVersion,

@@ -118,10 +118,7 @@ struct CompanyUpdate: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await options.run { client in
-            let company = try await options.send(client.v1.companies.update, name) { $0.carriers = carriers.ocns }
-            RecordPrinter("name", columns: [], options.output).show(company)
-        }
+        try await options.run(\.companies.update, name, id: "name") { $0.carriers = carriers.ocns }
     }
 }
 

@@ -109,12 +109,9 @@ struct CustomerUpdate: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await options.run { client in
-            let record = try await options.send(client.v1.customers.update, customer) {
-                $0.name = name
-                $0.details = details.model
-            }
-            RecordPrinter("id", columns: CustomerCommand.columns, options.output).show(record)
+        try await options.run(\.customers.update, customer, id: "id") {
+            $0.name = name
+            $0.details = details.model
         }
     }
 }
@@ -141,9 +138,6 @@ struct CustomerRemove: AsyncParsableCommand {
 
     func run() async throws {
         let question = "Remove \(customer)? The customer's users will no longer be able to log in."
-        try await options.run { client in
-            let record = try await options.send(client.v1.customers.remove, customer, asking: question)
-            RecordPrinter("id", columns: CustomerCommand.columns, options.output).show(record)
-        }
+        try await options.run(\.customers.remove, customer, id: "id", asking: question)
     }
 }

@@ -17,15 +17,9 @@ struct EraseHolds: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            try await RecordPrinter("number", columns: ["number", "state", "ocn"], output).list(
-                client.v1.erasure.holds.pages(limit: list.count)
-            )
-        }
+        try await list.run(\.erasure.holds, id: "number", columns: ["number", "state", "ocn"])
     }
 }

@@ -11,10 +11,6 @@ struct FieldCommand: AsyncParsableCommand {
     )
 
     static let columns = ["name", "type", "choices", "privacy", "survivesPort", "ocn", "isRemoved"]
-
-    static func show(_ field: Model<API.Field>, _ options: ChangeOptions) {
-        RecordPrinter("name", columns: columns, options.output).show(field)
-    }
 }
 
 /// The parts of a field that can change.
@@ -65,14 +61,11 @@ struct FieldAdd: AsyncParsableCommand {
     @OptionGroup var options: ChangeOptions
 
     func run() async throws {
-        try await options.run { client in
-            let field = try await options.send(client.v1.fields.create, ()) {
-                ($0.name, $0.survivesPort, $0.about) = (name, survivesPort, details.about)
-                $0.choices = details.choices.map(CustomField.choices(in:))
-                $0[text: \.type] = type
-                $0[text: \.privacy] = privacy
-            }
-            FieldCommand.show(field, options)
+        try await options.run(\.fields.create, (), id: "name") {
+            ($0.name, $0.survivesPort, $0.about) = (name, survivesPort, details.about)
+            $0.choices = details.choices.map(CustomField.choices(in:))
+            $0[text: \.type] = type
+            $0[text: \.privacy] = privacy
         }
     }
 }
@@ -109,11 +102,8 @@ struct FieldUpdate: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await options.run { client in
-            let field = try await options.send(client.v1.fields.update, name) {
-                ($0.choices, $0.about) = (details.choices.map(CustomField.choices(in:)), details.about)
-            }
-            FieldCommand.show(field, options)
+        try await options.run(\.fields.update, name, id: "name") {
+            ($0.choices, $0.about) = (details.choices.map(CustomField.choices(in:)), details.about)
         }
     }
 }
@@ -131,10 +121,7 @@ struct FieldRemove: AsyncParsableCommand {
     @OptionGroup var options: ChangeOptions
 
     func run() async throws {
-        try await options.run { client in
-            let question =
-                "Remove the field \(name)? Numbers keep their values, but imports and exports leave them out."
-            FieldCommand.show(try await options.send(client.v1.fields.remove, name, asking: question), options)
-        }
+        let question = "Remove the field \(name)? Numbers keep their values, but imports and exports leave them out."
+        try await options.run(\.fields.remove, name, id: "name", asking: question)
     }
 }

@@ -119,13 +119,10 @@ struct HookUpdate: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await options.run { client in
-            let record = try await options.send(client.v1.hooks.update, id) {
-                $0.url = url
-                $0[json: \.kinds] = kinds.isEmpty ? nil : .array(kinds.map { .string($0) })
-                $0[text: \.state] = state
-            }
-            RecordPrinter("id", columns: HookCommand.columns, options.output).show(record)
+        try await options.run(\.hooks.update, id, id: "id") {
+            $0.url = url
+            $0[json: \.kinds] = kinds.isEmpty ? nil : .array(kinds.map { .string($0) })
+            $0[text: \.state] = state
         }
     }
 }

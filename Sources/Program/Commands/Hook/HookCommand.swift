@@ -88,10 +88,7 @@ struct HookRemove: AsyncParsableCommand {
     @OptionGroup var options: ChangeOptions
 
     func run() async throws {
-        try await options.run { client in
-            let question = "Remove webhook \(id)? Its URL will no longer receive events."
-            let record = try await options.send(client.v1.hooks.remove, id, asking: question)
-            RecordPrinter("id", columns: HookCommand.columns, options.output).show(record)
-        }
+        let question = "Remove webhook \(id)? Its URL will no longer receive events."
+        try await options.run(\.hooks.remove, id, id: "id", asking: question)
     }
 }

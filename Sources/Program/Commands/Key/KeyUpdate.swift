@@ -44,13 +44,10 @@ struct KeyUpdate: AsyncParsableCommand {
     }
 
     func run() async throws {
-        try await options.run { client in
-            let record = try await options.send(client.v1.apiKeys.update, id) {
-                $0.name = name
-                if !scopes.isEmpty { $0.limits[json: \.scopes] = .array(scopes.map { .string($0) }) }
-                $0.limits[json: \.expiresAt] = expires == "never" ? .null : .string(ifPresent: expires)
-            }
-            RecordPrinter("id", columns: KeyCommand.columns, options.output).show(record)
+        try await options.run(\.apiKeys.update, id, id: "id") {
+            $0.name = name
+            if !scopes.isEmpty { $0.limits[json: \.scopes] = .array(scopes.map { .string($0) }) }
+            $0.limits[json: \.expiresAt] = expires == "never" ? .null : .string(ifPresent: expires)
         }
     }
 }

@@ -35,16 +35,17 @@ struct MergerPrinter {
         throw ExitStatus.refused.error("\(merger.from) still has records. Repeat the merger with --dry-run to see why.")
     }
 
-    private static let kinds: [(name: String, count: @Sendable (Model<API.MergerTotals>) -> Int)] = [
-        ("blocks", { $0.blocks }), ("numbers", { $0.numbers }), ("customers", { $0.customers }),
-        ("customers' users", { $0.users }), ("ports", { $0.ports }), ("port orders", { $0.portOrders }),
+    private static let kinds: [(MergerCounts.Kind, name: String, count: @Sendable (Model<API.MergerTotals>) -> Int)] = [
+        (.blocks, "blocks", { $0.blocks }), (.numbers, "numbers", { $0.numbers }),
+        (.customers, "customers", { $0.customers }), (.users, "customers' users", { $0.users }),
+        (.ports, "ports", { $0.ports }), (.portOrders, "port orders", { $0.portOrders }),
     ]
 
     static func lines(_ merger: Model<API.Merger>) -> [String] {
         let part = merger.blocks.isEmpty ? "" : " (\(merger.blocks.map(\.written).joined(separator: ", ")))"
         var table = TextTable(["records", "planned", "moved", "remaining"])
         let hidesCounts = merger.hidesCounts == true
-        for (name, count) in kinds where !hidesCounts || ["blocks", "numbers"].contains(name) {
+        for (kind, name, count) in kinds where !hidesCounts || kind.isPublic {
             let moved = merger.state == .planned ? "" : "\(count(merger.moved))"
             table.add([name, "\(count(merger.planned))", moved, merger.remaining.map { "\(count($0))" } ?? ""])
         }

@@ -54,11 +54,8 @@ struct NumberUpdate: AsyncParsableCommand {
         let chain = try certificate.map { [JSONValue.Member("certificate", .string(try CertificateFile.read($0)))] }
         let cleared = clear.map { JSONValue.Member($0, .null) }
         let members = try fields.members() + tags.members + reachability.members + cleared + (chain ?? [])
-        try await options.run { client in
-            let record = try await options.send(client.v1.numbers.update, number) {
-                $0 = Model(unchecked: .object(members))
-            }
-            RecordPrinter("number", columns: NumberCommand.columns, options.output).show(record)
+        try await options.run(\.numbers.update, number, id: "number") {
+            $0 = Model(unchecked: .object(members))
         }
     }
 }

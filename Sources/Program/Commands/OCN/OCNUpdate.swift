@@ -90,19 +90,16 @@ struct OCNAdd: AsyncParsableCommand {
         let members = try details.members(company: company, contacts: contacts)
         try await client.run(change: dryRun.apply) { client in
             let ocn = try await code(client)
-            if replacement.replace {
-                try await confirmation.review(client.v1.carriers.create, (), id: request.id, isDryRun: dryRun.isOn) {
-                    $0[text: \.ocn] = ocn
-                    $0.fields = members
-                }
-            }
-            let record = try await replacement.adding("OCN \(ocn)", edit: "e164 ocn update") {
-                () async throws(ClientError) in
-                try await client.v1.carriers.create(version: replacement.version, id: request.id) {
-                    $0[text: \.ocn] = ocn
-                    $0.fields = members
-                }
-            } show: { () async throws(ClientError) in
+            let record = try await replacement.add(
+                "OCN \(ocn)",
+                edit: "e164 ocn update",
+                with: client.v1.carriers.create,
+                id: request.id,
+                confirmation
+            ) {
+                $0[text: \.ocn] = ocn
+                $0.fields = members
+            } show: {
                 try await client.v1.carriers.show(ocn)
             }
             RecordPrinter("ocn", columns: OCNCommand.columns, output).show(record)
@@ -186,12 +183,8 @@ struct OCNUpdate: AsyncParsableCommand {
         changes[text: \.lrn] = lrn ?? oldLRN
         changes.declinesSubscriberPorts = subscriberPorts.map(!)
         guard !areaRouting.isEmpty else { return changes }
-        changes.areaLRNs = try areaRouting.map { text in
-            let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            guard parts.count == 2, !parts[0].isEmpty else {
-                throw ValidationError("'\(text)' is not in the form area=number, such as 917=+19175550000.")
-            }
-            return (String(parts[0]), String(parts[1]))
+        changes.areaLRNs = try areaRouting.map {
+            try FieldOptions.sides($0, form: "area=number, such as 917=+19175550000")
         }
         return changes
     }

@@ -21,6 +21,20 @@ extension ChangeOptions {
         try await client.run(change: dryRun.apply, body)
     }
 
+    /// Sends a change, and prints all fields of the changed record, or only the member `id` with `--quiet`.
+    func run<Path, Input, Output>(
+        _ endpoint: KeyPath<API, Endpoint<Path, Input, Output>>,
+        _ path: Path,
+        id: String,
+        asking question: String? = nil,
+        _ fill: (inout Model<Input>) -> Void = { _ in }
+    ) async throws {
+        try await run { client in
+            let record = try await send(client.v1[dynamicMember: endpoint], path, asking: question, fill)
+            RecordPrinter(id, columns: [], output).show(record)
+        }
+    }
+
     /// Sends a change after the user has reviewed its losses. `Confirmation.review` explains `question`.
     func send<Path, Input, Output>(
         _ call: EndpointCall<Path, Input, Output>,

@@ -20,14 +20,14 @@ struct FieldOptions: ParsableArguments {
 
     /// Parses the assignments into JSON members.
     func members() throws -> [JSONValue.Member] {
-        try assignments.map(Self.sides).map { JSONValue.Member($0.name, .string($0.value)) }
+        try assignments.map { try Self.sides($0) }.map { JSONValue.Member($0.name, .string($0.value)) }
     }
 
-    /// Splits the value of a `--set` option.
-    static func sides(_ text: String) throws -> (name: String, value: String) {
+    /// Splits the value of an option such as `--set`. `form` describes it in the error.
+    static func sides(_ text: String, form: String = "field=value") throws -> (name: String, value: String) {
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2, !parts[0].isEmpty else {
-            throw ValidationError("'\(text)' is not in the form field=value.")
+            throw ValidationError("'\(text)' is not in the form \(form).")
         }
         return (String(parts[0]), String(parts[1]))
     }

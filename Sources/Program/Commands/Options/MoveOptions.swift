@@ -15,10 +15,6 @@ struct MoveOptions: ParsableArguments {
         asking question: String? = nil,
         _ fill: (inout Model<Body>) -> Void = { _ in }
     ) async throws {
-        try await options.run { client in
-            let call = client.v1.numbers[dynamicMember: endpoint]
-            let record = try await options.send(call, number, asking: question, fill)
-            RecordPrinter("number", columns: NumberCommand.columns, options.output).show(record)
-        }
+        try await options.run((\API.numbers).appending(path: endpoint), number, id: "number", asking: question, fill)
     }
 }

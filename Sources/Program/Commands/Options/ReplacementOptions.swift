@@ -1,5 +1,6 @@
 import ArgumentParser
 import Formats
+import Numbering
 import RegistryClient
 import RegistryContract
 
@@ -13,15 +14,23 @@ struct ReplacementOptions: ParsableArguments {
 
     /// Adds a record. If it already exists and `--replace` is off, throws an error that describes the existing record.
     ///
-    /// `name` identifies the record, such as "OCN 9104", and `edit` is the command that changes it.
-    func adding<Record>(
+    /// `name` identifies the record, such as "OCN 9104", and `edit` is the command that changes it. With `--replace`,
+    /// the user first reviews what would be lost.
+    func add<Input, Record>(
         _ name: String,
         edit: String,
-        add: () async throws(ClientError) -> Model<Record>,
-        show: () async throws(ClientError) -> Model<Record>
+        with create: EndpointCall<Void, Input, Record>,
+        id: RequestID?,
+        _ confirmation: Confirmation,
+        fill: (inout Model<Input>) -> Void,
+        show: () async throws -> Model<Record>
     ) async throws -> Model<Record> {
+        if replace {
+            let isDryRun = create.client.configuration.isDryRun
+            try await confirmation.review(create, (), id: id, isDryRun: isDryRun, fill)
+        }
         do throws(ClientError) {
-            return try await add()
+            return try await create(version: version, id: id, fill)
         } catch {
             guard !replace, error.problem?.code == "version-mismatch", let present = try? await show() else {
                 throw error

@@ -13,16 +13,12 @@ struct OrderList: AsyncParsableCommand {
             """
     )
 
-    @OptionGroup var list: ListOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var list: PagedListOptions
 
     func run() async throws {
-        try await client.run { client in
-            let columns =
-                ["id", "kind", "state", "isDryRun", "total", "done", "rejected", "actor", "createdAt"]
-                + (output.format == .table ? ["ocn"] : [])
-            try await RecordPrinter("id", columns: columns, output).list(client.v1.orders.list.pages(limit: list.count))
-        }
+        let columns =
+            ["id", "kind", "state", "isDryRun", "total", "done", "rejected", "actor", "createdAt"]
+            + (list.output.format == .table ? ["ocn"] : [])
+        try await list.run(\.orders.list, id: "id", columns: columns)
     }
 }

@@ -52,7 +52,7 @@ struct PortRoutingOptions: ParsableArguments {
     func model() throws -> Model<API.PortRoutingDraft>? { isEmpty ? nil : Model(routing: try values()) }
 
     private func values() throws -> [NumberField: String] {
-        var pairs = try assignments.map(FieldOptions.sides) + clear.map { (name: $0, value: "") }
+        var pairs = try assignments.map({ try FieldOptions.sides($0) }) + clear.map { (name: $0, value: "") }
         if let lrn { pairs.append((name: NumberField.routingNumber.name, value: lrn)) }
         var values: [NumberField: String] = [:]
         for (name, value) in pairs {
