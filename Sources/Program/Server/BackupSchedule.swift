@@ -15,9 +15,7 @@ struct BackupSchedule: Service {
     let replica: ReplicaDriver
 
     func run() async throws {
-        await cancelWhenGracefulShutdown { await work() }
-        // Returning from a service would shut down the node.
-        try? await gracefulShutdown()
+        await runUntilShutdown { await work() }
     }
 
     private func work() async {

@@ -124,11 +124,5 @@ extension NodeService {
         return settings
     }
 
-    var peerFiles: PeerCredentialFiles {
-        PeerCredentialFiles(
-            authority: configuration.resolve(configuration.peer.authority, beside: path),
-            certificate: configuration.resolve(configuration.peer.certificate, beside: path),
-            privateKey: configuration.resolve(configuration.peer.privateKey, beside: path)
-        )
-    }
+    var peerFiles: PeerCredentialFiles { configuration.peerFiles(beside: path) }
 }

@@ -49,7 +49,7 @@ struct RegistryTasks: Service {
     }
 
     func run() async throws {
-        await cancelWhenGracefulShutdown {
+        await runUntilShutdown {
             await registry.start(firstKey: firstKey, firstAccount: firstAccount)
             async let _ = administrators.noteIgnored(firstKey, firstAccount)
             async let _ = administrators.noteMembershipChanges()
@@ -58,8 +58,6 @@ struct RegistryTasks: Service {
             async let _ = keys.follow(registry.records, logger: logger)
             await registry.work(file: file)
         }
-        // Returning from a service would shut down the node.
-        try? await gracefulShutdown()
     }
 }
 
@@ -68,7 +66,14 @@ struct AuditTask: Service {
     let audit: RegisterAudit
 
     func run() async throws {
-        await cancelWhenGracefulShutdown { await audit.runInBackground() }
+        await runUntilShutdown { await audit.runInBackground() }
+    }
+}
+
+extension Service {
+    /// Runs `work`, cancels it when the node shuts down, and returns no earlier than that.
+    func runUntilShutdown(_ work: @escaping @Sendable () async -> Void) async {
+        await cancelWhenGracefulShutdown(work)
         // Returning from a service would shut down the node.
         try? await gracefulShutdown()
     }

@@ -10,23 +10,17 @@ extension NumberCertificateChecker: NumberCertificateChecking {
         for number: TelephoneNumber,
         at now: Timestamp
     ) throws(FieldError) -> CheckedCertificate {
-        let result: Result<CheckedCertificate, NumberCertificateError> = Result { () throws(NumberCertificateError) in
-            try checked(pasted: text, for: number, at: now)
-        }
-        switch result {
-        case .success(let certificate): return certificate
-        case .failure(let error):
+        do throws(NumberCertificateError) {
+            return try checked(pasted: text, for: number, at: now)
+        } catch {
             throw FieldError(field: NumberField.certificate.name, value: "", rule: error.description)
         }
     }
 
     public func check(_ text: String, for carrier: OCN, at now: Timestamp) throws(FieldError) -> NumberCertificate {
-        let result: Result<NumberCertificate, NumberCertificateError> = Result { () throws(NumberCertificateError) in
-            try checked(pasted: text, for: carrier, at: now)
-        }
-        switch result {
-        case .success(let certificate): return certificate
-        case .failure(let error):
+        do throws(NumberCertificateError) {
+            return try checked(pasted: text, for: carrier, at: now)
+        } catch {
             throw FieldError(field: NumberField.certificate.name, value: "", rule: error.description)
         }
     }

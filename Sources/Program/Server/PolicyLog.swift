@@ -9,7 +9,7 @@ struct PolicyLog: Service {
     let logger: Logger
 
     func run() async throws {
-        await cancelWhenGracefulShutdown {
+        await runUntilShutdown {
             var version: UInt64 = 0
             var warnings: [String] = []
             // The policy and the nodes' records change rarely, so polling is enough.
@@ -24,7 +24,5 @@ struct PolicyLog: Service {
                 warnings = current
             }
         }
-        // Returning from a service would shut down the node.
-        try? await gracefulShutdown()
     }
 }

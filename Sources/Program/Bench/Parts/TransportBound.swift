@@ -87,11 +87,7 @@ package final class TransportBound: Sendable {
             store: try configuration.ownStore(),
             listenAddress: address,
             peers: [peer: address],
-            credentials: PeerCredentialFiles(
-                authority: configuration.resolve(configuration.peer.authority, beside: path),
-                certificate: configuration.resolve(configuration.peer.certificate, beside: path),
-                privateKey: configuration.resolve(configuration.peer.privateKey, beside: path)
-            ),
+            credentials: configuration.peerFiles(beside: path),
             limits: limits
         )
     }

@@ -1,3 +1,4 @@
+import Node
 import Numbering
 import Paxos
 import Wire
@@ -27,9 +28,7 @@ struct SampleHistory {
     }
 
     mutating func add(_ content: [UInt8]) {
-        let (number, base) = (UInt64(versions.count + 1), versions.last?.hash ?? .none)
-        let hash = VersionHash.hash(number: number, base: base, content: content)
-        versions.append(Version(number: number, base: base, content: content, hash: hash))
+        versions.append(.hashed(content, after: versions.last))
     }
 
     /// Adds a number's next version, which remembers its request as a real one does.

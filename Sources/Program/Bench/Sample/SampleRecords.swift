@@ -1,3 +1,4 @@
+import Node
 import Numbering
 import Paxos
 import Registry
@@ -53,12 +54,12 @@ struct SampleRecords {
                 ),
                 provenance: provenance(.manageAreaCodes, index)
             )
-            rows.append((RegisterKeys.key(areaCode), .first(RecordCodec.encode(record))))
+            rows.append((RegisterKeys.key(areaCode), .hashed(RecordCodec.encode(record))))
         }
         for (index, ocn) in sample.carriers.enumerated() {
             var record = OCNRecord(ocn: ocn, company: "Carrier \(index)", provenance: provenance(.manageOCNs, index))
             record.routing = CarrierRouting(standard: sample.routingNumber(of: ocn))
-            rows.append((RegisterKeys.key(ocn), .first(RecordCodec.encode(record))))
+            rows.append((RegisterKeys.key(ocn), .hashed(RecordCodec.encode(record))))
         }
         for code in sample.areaCodes {
             for exchange in sample.exchanges { rows += blocks(code, exchange) }
@@ -82,7 +83,7 @@ struct SampleRecords {
                 holder: sample.holder(areaCode, exchange, digit ?? 0),
                 provenance: provenance(.manageBlocks, Int(exchange))
             )
-            return (RegisterKeys.key(prefix), .first(RecordCodec.encode(record)))
+            return (RegisterKeys.key(prefix), .hashed(RecordCodec.encode(record)))
         }
     }
 
@@ -194,12 +195,5 @@ struct SampleRecords {
     /// The provenance of what an administrator set up when the registry began.
     private func provenance(_ operation: Numbering.Operation, _ index: Int) -> Provenance {
         SampleHistory(at: node).provenance(operation, by: nil, at: now.adding(days: -Self.age), serial: UInt64(index))
-    }
-}
-
-extension Version {
-    fileprivate static func first(_ content: [UInt8]) -> Version {
-        let hash = VersionHash.hash(number: 1, base: .none, content: content)
-        return Version(number: 1, base: .none, content: content, hash: hash)
     }
 }

@@ -89,7 +89,7 @@ public enum BackupRestore {
                 let others = identities.map(\.store).filter { $0 != store.identity.store }
                 let restore = Timestamp(summary.head.began).map { Restore(cluster: first.clusterID, backupTime: $0) }
                 let own = identities.map(nodeRegister) + [restore?.register, source].compactMap(\.self)
-                let added = [firstKey] + own.map { (key: $0.key, version: firstVersion($0.content)) }
+                let added = [firstKey] + own.map { (key: $0.key, version: Version.hashed($0.content)) }
                 try fill(store, from: path, unsharing, adding: added, proposer: first.node, others: others) {
                     progress("writing node \(store.identity.node.rawValue)", $0)
                 }
@@ -133,11 +133,6 @@ public enum BackupRestore {
         let program = NodeProgram(level: .current)
         let record = NodeRecord(node: identity.node.rawValue, store: identity.store.rawValue, program: program)
         return (RegisterKeys.key(node: identity.node), RecordCodec.encode(record))
-    }
-
-    private static func firstVersion(_ content: [UInt8]) -> Version {
-        let hash = VersionHash.hash(number: 1, base: .none, content: content)
-        return Version(number: 1, base: .none, content: content, hash: hash)
     }
 
     private static func fill(

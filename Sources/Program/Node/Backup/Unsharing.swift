@@ -16,8 +16,7 @@ struct Unsharing {
     func versions(of key: RegisterKey, _ versions: [Version], isLast: Bool) -> [Version] {
         if key == RegisterKeys.charter || RegisterKeys.isAuthorities(key) { return [] }
         guard isLast, let last = versions.last, let content = namingFounder(key, last.content) else { return versions }
-        let hash = VersionHash.hash(number: last.number + 1, base: last.hash, content: content)
-        return versions + [Version(number: last.number + 1, base: last.hash, content: content, hash: hash)]
+        return versions + [.hashed(content, after: last)]
     }
 
     private func namingFounder(_ key: RegisterKey, _ content: [UInt8]) -> [UInt8]? {

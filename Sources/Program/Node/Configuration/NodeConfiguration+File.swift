@@ -58,11 +58,7 @@ extension NodeConfiguration {
                     "a member's node number must be from 1 to \(NodeID.largest), not \(member.node)"
                 )
             }
-            guard UInt64(member.store, radix: 16) != nil else {
-                throw ConfigurationError(
-                    "the store ID of member \(member.node) must be hexadecimal, not '\(member.store)'"
-                )
-            }
+            _ = try member.storeID()
             _ = try PeerAddress(parsing: member.peer)
         }
         guard Set(members.map(\.node)).count == members.count, Set(members.map(\.store)).count == members.count else {
@@ -116,14 +112,9 @@ extension NodeConfiguration {
         Membership(
             epoch: UInt32(epoch),
             members: try members.map { member in
-                guard let store = UInt64(member.store, radix: 16) else {
-                    throw ConfigurationError(
-                        "the store ID of member \(member.node) must be hexadecimal, not '\(member.store)'"
-                    )
-                }
                 var result = Membership.Member(
                     node: NodeID(UInt16(member.node)),
-                    store: StoreID(store),
+                    store: try member.storeID(),
                     isVoter: member.learner != true,
                     peer: member.peer,
                     api: member.api
@@ -144,7 +135,7 @@ extension NodeConfiguration {
 
     /// Returns the store ID that the configuration assigns to a member.
     func store(of node: NodeID) -> StoreID? {
-        members.first { $0.node == Int(node.rawValue) }.flatMap { UInt64($0.store, radix: 16) }.map(StoreID.init)
+        members.first { $0.node == Int(node.rawValue) }.flatMap { try? $0.storeID() }
     }
 
     package func ownStore() throws -> StoreID {
@@ -157,10 +148,28 @@ extension NodeConfiguration {
     /// Returns the folder for this node's backups.
     package func backupFolder(beside file: String) -> String { resolve(backups ?? "backups", beside: file) }
 
+    /// Returns the files that this node authenticates itself and its peers with.
+    package func peerFiles(beside file: String) -> PeerCredentialFiles {
+        PeerCredentialFiles(
+            authority: resolve(peer.authority, beside: file),
+            certificate: resolve(peer.certificate, beside: file),
+            privateKey: resolve(peer.privateKey, beside: file)
+        )
+    }
+
     /// Resolves a path relative to the configuration file.
     package func resolve(_ path: String, beside file: String) -> String {
         if path.hasPrefix("/") { return path }
         return URL(fileURLWithPath: file).deletingLastPathComponent().appendingPathComponent(path).path
+    }
+}
+
+extension NodeConfiguration.Member {
+    fileprivate func storeID() throws -> StoreID {
+        guard let id = UInt64(store, radix: 16) else {
+            throw ConfigurationError("the store ID of member \(node) must be hexadecimal, not '\(store)'")
+        }
+        return StoreID(id)
     }
 }
 

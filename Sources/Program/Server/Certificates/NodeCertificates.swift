@@ -46,7 +46,7 @@ final class NodeCertificates: Service {
     }
 
     func run() async throws {
-        await cancelWhenGracefulShutdown { [self] in
+        await runUntilShutdown { [self] in
             await withTaskGroup(of: Void.self) { group in
                 group.addTask { [self] in
                     for await _ in signals { await onThread { $0.read(isAsked: true) } }
@@ -59,8 +59,6 @@ final class NodeCertificates: Service {
                 }
             }
         }
-        // Returning from a service would shut down the node.
-        try? await gracefulShutdown()
     }
 
     /// Runs file reads on the thread pool so that no request is blocked.

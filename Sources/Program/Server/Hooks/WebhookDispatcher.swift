@@ -64,14 +64,12 @@ package struct WebhookDispatcher: Service, HookDeliveries {
     }
 
     package func run() async throws {
-        await cancelWhenGracefulShutdown {
+        await runUntilShutdown {
             await withTaskGroup { group in
                 group.addTask { await sender.run() }
                 group.addTask { await feed.run() }
             }
         }
-        // Returning from a service would shut down the node.
-        try? await gracefulShutdown()
     }
 
     // MARK: - For carriers
@@ -146,13 +144,8 @@ private struct HookDirectory: WebhookDirectory {
 extension HookDelivery {
     fileprivate init?(_ entry: QueuedMessage) {
         guard case .event(let event, let body) = entry.message.content else { return nil }
-        let (state, time, answer): (String, Timestamp, String?) =
-            switch entry.state {
-            case .waiting(let until): ("waiting", until, entry.problem)
-            case .sending(let until): ("sending", until, entry.problem)
-            case .sent(let time, let answer): ("sent", time, answer)
-            case .failed(let time): ("failed", time, entry.problem)
-            }
+        let (state, time) = entry.state.shown
+        let answer = if case .sent(_, let answer) = entry.state { answer } else { entry.problem }
         self.init(
             id: entry.message.id.description,
             event: event,

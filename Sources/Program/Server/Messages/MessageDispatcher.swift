@@ -81,14 +81,12 @@ struct MessageDispatcher: Service, MessageDeliveries {
 
     func run() async throws {
         guard let registry else { return }
-        await cancelWhenGracefulShutdown {
+        await runUntilShutdown {
             await withTaskGroup { group in
                 group.addTask { await sender.run() }
                 group.addTask { await NoticeFeed(registry: registry, sender: sender, writer: writer).run() }
             }
         }
-        // Returning from a service would shut down the node.
-        try? await gracefulShutdown()
     }
 
     private static func log(_ service: ServiceState, _ logger: Logger) {
@@ -147,13 +145,7 @@ extension MessageServiceState {
 
 extension MessageState {
     fileprivate init(_ entry: QueuedMessage) {
-        let (state, time): (String, Timestamp) =
-            switch entry.state {
-            case .waiting(let until): ("waiting", until)
-            case .sending(let until): ("sending", until)
-            case .sent(let time, _): ("sent", time)
-            case .failed(let time): ("failed", time)
-            }
+        let (state, time) = entry.state.shown
         self.init(
             id: entry.message.id.description,
             event: entry.message.event,
@@ -165,5 +157,17 @@ extension MessageState {
             time: time,
             problem: entry.problem
         )
+    }
+}
+
+extension QueuedMessage.State {
+    /// The state's name and time, as lists of messages and deliveries show them.
+    var shown: (name: String, time: Timestamp) {
+        switch self {
+        case .waiting(let until): ("waiting", until)
+        case .sending(let until): ("sending", until)
+        case .sent(let time, _): ("sent", time)
+        case .failed(let time): ("failed", time)
+        }
     }
 }

@@ -51,15 +51,12 @@ struct ClusterCreate: ParsableCommand {
     var administrator = ClusterPlan.standardAdministrator
 
     func run() throws {
-        var plan = ClusterPlan(
-            nodes: [],
+        let plan = ClusterPlan(
+            nodes: try place.nodes(nodes),
             usesPlainHTTP: plainHTTP,
             allowsFictionalNumbers: fictionalNumbers,
             administrator: administrator
         )
-        for (index, text) in nodes.enumerated() {
-            plan.nodes.append(try place.node(text, number: index + 1))
-        }
         if nodes.count.isMultiple(of: 2) {
             Terminal.say("Note: \(nodes.count) nodes tolerate no more failures than \(nodes.count - 1).")
         }

@@ -81,10 +81,11 @@ struct ClusterRestore: ParsableCommand {
     }
 
     func run() throws {
-        var plan = ClusterPlan(nodes: [], usesPlainHTTP: plainHTTP, allowsFictionalNumbers: fictionalNumbers)
-        for (index, text) in nodes.enumerated() {
-            plan.nodes.append(try place.node(text, number: index + 1))
-        }
+        var plan = ClusterPlan(
+            nodes: try place.nodes(nodes),
+            usesPlainHTTP: plainHTTP,
+            allowsFictionalNumbers: fictionalNumbers
+        )
         plan.keptAuthority = keptCA
         var bar = ProgressBar(noun: "% of the backup")
         defer { bar.end() }

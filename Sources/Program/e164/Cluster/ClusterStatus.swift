@@ -180,8 +180,14 @@ private struct View {
     }
 
     private func reason(_ error: ClientError) -> String {
-        if isFormer { return FormerNodes.explanation }
-        if case .unavailable(let failures) = error, let failure = failures.first { return failure.reason }
-        return "\(error)"
+        isFormer ? FormerNodes.explanation : error.nodeReason
+    }
+}
+
+extension ClientError {
+    /// Why a request to a single node failed.
+    var nodeReason: String {
+        if case .unavailable(let failures) = self, let failure = failures.first { return failure.reason }
+        return "\(self)"
     }
 }

@@ -32,6 +32,11 @@ struct PlaceOptions: ParsableArguments {
         return node
     }
 
+    /// Parses the nodes of a new cluster, which are numbered from 1.
+    func nodes(_ texts: [String]) throws -> [ClusterPlan.Node] {
+        try texts.enumerated().map { try node($1, number: $0 + 1) }
+    }
+
     private static func split(_ text: String) -> (host: String, ports: Substring) {
         if text.hasPrefix("["), let end = text.firstIndex(of: "]") {
             return (String(text[text.index(after: text.startIndex)..<end]), text[text.index(after: end)...])

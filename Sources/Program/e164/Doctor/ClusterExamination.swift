@@ -67,7 +67,7 @@ enum ClusterExamination {
                 findings.append(
                     .wrong(
                         "node",
-                        "\(address): \(reason(error))",
+                        "\(address): \(error.nodeReason)",
                         "Check that the node is running. On the node's machine, run: systemctl status e164"
                     )
                 )
@@ -148,10 +148,5 @@ enum ClusterExamination {
             findings.append(.wrong("clock", text, "Run an NTP client on both machines."))
         }
         return findings
-    }
-
-    private static func reason(_ error: ClientError) -> String {
-        if case .unavailable(let failures) = error, let failure = failures.first { return failure.reason }
-        return "\(error)"
     }
 }
