@@ -9,7 +9,7 @@ extension CustomerRecord: WireRecord {
             Field(4, "name", \.name, .string),
             Field(5, "reference", optional: \.reference, .string),
             Field(6, "contact", optional: \.contact, .message(OCNRecord.Contact.table)),
-            Field(7, "removed", \.isRemoved, .flag),
+            Field(7, "is_removed", \.isRemoved, .flag),
         ]
     )
 }
@@ -82,7 +82,7 @@ extension BlockRequestRecord: WireRecord {
             Field(4, "ocn", required: \.ocn, .ocn),
             Field(5, "area_code", \.areaCode, FieldType<UInt16>.number.map({ $0 <= 999 ? $0 : nil }, \.self)),
             Field(6, "place", optional: \.place, .string),
-            Field(7, "whole_code", \.isWholeCode, .flag),
+            Field(7, "is_whole_code", \.isWholeCode, .flag),
             Field(8, "purpose", \.purpose, .string),
             Field(9, "state", \.state, .code),
             Field(10, "block", optional: \.block, FieldType.string.map({ BlockPrefix($0) }, \.description)),
