@@ -78,8 +78,7 @@ package struct JoinRequest: Hashable, Sendable {
 
     /// 120 bits of the request's hash, in groups that two people can compare on the phone.
     package var fingerprint: String {
-        let digits = Array(Base32.encode(Array(SHA256.hash(data: Array(unsignedText.utf8))).prefix(15)).uppercased())
-        return digits.parts(of: 4).map { String($0) }.joined(separator: "-")
+        Base32.grouped(Array(SHA256.hash(data: Array(unsignedText.utf8))).prefix(15))
     }
 
     package func hasFingerprint(_ typed: String) -> Bool {

@@ -36,7 +36,7 @@ extension Erasures {
     /// replica is behind.
     private static let erasureAttempts = 8
 
-    /// Erases data from one record with a single write, which removes the data from the current version and also stores
+    /// Erases data from each record with a single write, which removes the data from the current version and also stores
     /// the erasure rules.
     ///
     /// The write succeeds only if the record is still at the version that the rules were chosen for, so several nodes

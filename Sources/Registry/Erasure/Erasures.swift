@@ -241,7 +241,7 @@ public final class Erasures: Sendable {
         _ scope: (Record, UInt64) throws -> ErasureScope
     ) async throws(RequestFailure) {
         let found: Versioned<Record> = try await records.existing(key)
-        do { _ = try scope(found.record, found.version) } catch { throw RequestFailure(error) }
+        _ = try await requesting { try scope(found.record, found.version) }
         guard request.expectedVersion ?? found.version == found.version else {
             throw .rejected(.versionMismatch(current: found.version))
         }

@@ -23,15 +23,7 @@ enum ProposedChange: Sendable {
 
     private static let secret = Proposal.Request.secret
 
-    func stored(with preview: [Proposal.Difference]) -> Proposal.Request {
-        let (action, arguments, summary) = parts
-        return Proposal.Request(
-            action: action,
-            arguments: arguments.compactMapValues(\.self),
-            summary: summary,
-            preview: preview
-        )
-    }
+    func stored(with preview: [Proposal.Difference]) -> Proposal.Request { .init(parts, preview: preview) }
 
     /// Whether an API key may stop working because this change affects its maker or owner.
     func mayEnd(_ key: APIKeyRecord) -> Bool {
@@ -51,7 +43,7 @@ enum ProposedChange: Sendable {
     }
 
     /// An argument that is left out is unchanged, and an empty one is removed.
-    private var parts: (action: String, arguments: [String: String?], summary: String) {
+    private var parts: Proposal.Request.Parts {
         switch self {
         case .admit(let join, let replaced):
             let arguments = join.fields.mapValues(Optional.some).merging(["replacing": replaced?.text]) { $1 }
@@ -203,5 +195,14 @@ extension NodeID {
     fileprivate init?(text: String) {
         guard let number = UInt64(text) else { return nil }
         self.init(checking: number)
+    }
+}
+
+extension Proposal.Request {
+    typealias Parts = (action: String, arguments: [String: String?], summary: String)
+
+    init(_ parts: Parts, preview: [Proposal.Difference]) {
+        let arguments = parts.arguments.compactMapValues(\.self)
+        self.init(action: parts.action, arguments: arguments, summary: parts.summary, preview: preview)
     }
 }

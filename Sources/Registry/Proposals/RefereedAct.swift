@@ -22,17 +22,9 @@ enum RefereedAct: Sendable {
     case removeField(String)
     case resolveFork(value: String)
 
-    func stored(with preview: [Proposal.Difference]) -> Proposal.Request {
-        let (action, arguments, summary) = parts
-        return Proposal.Request(
-            action: action,
-            arguments: arguments.compactMapValues(\.self),
-            summary: summary,
-            preview: preview
-        )
-    }
+    func stored(with preview: [Proposal.Difference]) -> Proposal.Request { .init(parts, preview: preview) }
 
-    private typealias Parts = (action: String, arguments: [String: String?], summary: String)
+    private typealias Parts = Proposal.Request.Parts
 
     private var parts: Parts {
         switch self {
