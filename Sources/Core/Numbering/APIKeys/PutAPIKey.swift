@@ -50,43 +50,33 @@ public struct PutAPIKey: Sendable {
 
     /// Decides the outcome from the API key's current record and version (`nil` and 0 if it has no record).
     public func decide(current: APIKeyRecord?, version: UInt64) -> Decision<APIKeyRecord> {
-        let digest = digest
-        if let answer = context.replay(of: .manageAPIKeys, digest: digest, in: current) {
-            return answer
+        context.decideOnce(.manageAPIKeys, digest, in: current, version: version) { () throws(Refusal) in
+            try refuse(
+                refusal ?? refusal(by: current) ?? refusalOfLifetime(current)
+                    ?? context.mismatch(with: version)
+            )
+            let provenance = context.provenance(of: .manageAPIKeys, after: current?.provenance)
+            var record = APIKeyRecord(
+                id: id,
+                name: name,
+                role: role,
+                ocn: ocn,
+                salt: current?.salt ?? salt,
+                secretHash: current?.secretHash ?? secretHash,
+                scopes: sortedScopes,
+                createdAt: current?.createdAt ?? provenance.time,
+                expiresAt: expiresAt,
+                owner: current == nil ? context.caller.account : current?.owner,
+                lastUsedAt: current?.lastUsedAt,
+                provenance: provenance,
+                requests: current?.requests ?? RequestRing()
+            )
+            if role.isForAllCarriers { record.company = current.map(\.company) ?? context.caller.credential.company }
+            record.makers = current?.makers ?? makers
+            record.sponsor = current?.sponsor
+            record.withheldScopes = withheldScopes(after: current)
+            return .write(record)
         }
-        if let refusal = refusal ?? refusal(by: current) ?? refusalOfLifetime(current)
-            ?? context.mismatch(with: version)
-        {
-            return .refuse(refusal)
-        }
-        let provenance = context.provenance(of: .manageAPIKeys, after: current?.provenance)
-        var record = APIKeyRecord(
-            id: id,
-            name: name,
-            role: role,
-            ocn: ocn,
-            salt: current?.salt ?? salt,
-            secretHash: current?.secretHash ?? secretHash,
-            scopes: sortedScopes,
-            createdAt: current?.createdAt ?? provenance.time,
-            expiresAt: expiresAt,
-            owner: current == nil ? context.caller.account : current?.owner,
-            lastUsedAt: current?.lastUsedAt,
-            provenance: provenance,
-            requests: current?.requests ?? RequestRing()
-        )
-        if role.isForAllCarriers { record.company = current.map(\.company) ?? context.caller.credential.company }
-        record.makers = current?.makers ?? makers
-        record.sponsor = current?.sponsor
-        record.withheldScopes = withheldScopes(after: current)
-        context.sign(
-            &record,
-            operation: .manageAPIKeys,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 
     /// The chain of API keys that led to a new key: the key that creates it, that key's creator, and so on.

@@ -147,4 +147,15 @@ extension CommandContext {
             resource: AuthorizationTable.Resource(ocn: caller.ocn, number: caller.number, account: caller.account)
         )
     }
+
+    /// Returns the record, after checking that it exists and that the caller may perform the operation on it.
+    func existing<Record>(
+        _ current: Record?,
+        for operation: Operation,
+        on resource: (Record) -> AuthorizationTable.Resource
+    ) throws(Refusal) -> Record {
+        guard let current else { throw denialOfNothing(operation) ?? .notFound }
+        try require(operation, on: resource(current))
+        return current
+    }
 }

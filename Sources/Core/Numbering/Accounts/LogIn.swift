@@ -23,39 +23,29 @@ public struct LogIn: Sendable {
     /// only when it resets the count of failed attempts.
     public func decide<Record: LogInRecord>(current: Record?, version: UInt64) -> Decision<Record> {
         let digest = context.digest(of: .logIn)
-        if let answer = context.replay(of: .logIn, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.logIn, digest, in: current, version: version, isAttempt: true) {
+            () throws(Refusal) in
+            // Attempts are counted even if the user has no password. The version of a number's record is public, and an
+            // unchanged version would reveal that no password is set.
+            guard let current, current.password == comparedHash, comparedHash != nil || !isCorrect,
+                current.admitsLogIn(at: context.now)
+            else {
+                throw .wrongCredentials
+            }
+            try context.require(.logIn, on: current.resource)
+            if let until = current.passwordAttempts.lockOut(at: context.now) {
+                throw .lockedOut(until: until)
+            }
+            guard !isCorrect || current.passwordAttempts != .none else {
+                return .repeated(current)
+            }
+            var record = current
+            if isCorrect {
+                record.passwordAttempts = .none
+            } else {
+                record.passwordAttempts.fail(at: context.time(after: record))
+            }
+            return .write(record)
         }
-        // Attempts are counted even if the user has no password. The version of a number's record is public, and an
-        // unchanged version would reveal that no password is set.
-        guard let current, current.password == comparedHash, comparedHash != nil || !isCorrect,
-            current.admitsLogIn(at: context.now)
-        else {
-            return .refuse(.wrongCredentials)
-        }
-        if let denial = context.denial(of: .logIn, resource: current.resource) {
-            return .refuse(denial)
-        }
-        if let until = current.passwordAttempts.lockOut(at: context.now) {
-            return .refuse(.lockedOut(until: until))
-        }
-        guard !isCorrect || current.passwordAttempts != .none else {
-            return .repeated(current)
-        }
-        var record = current
-        context.sign(
-            &record,
-            operation: .logIn,
-            digest: digest,
-            version: version,
-            previous: current.provenance,
-            isAttempt: true
-        )
-        if isCorrect {
-            record.passwordAttempts = .none
-        } else {
-            record.passwordAttempts.fail(at: record.provenance.time)
-        }
-        return .write(record)
     }
 }

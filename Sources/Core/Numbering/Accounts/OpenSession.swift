@@ -42,29 +42,27 @@ public struct OpenSession: Sendable {
     /// Decides the outcome from the session's current record and version (`nil` and 0 if it has no record).
     public func decide(current: SessionRecord?, version: UInt64) -> Decision<SessionRecord> {
         let digest = context.digest(of: .logIn)
-        if let answer = context.replay(of: .logIn, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.logIn, digest, in: current, version: version) { () throws(Refusal) in
+            guard current == nil else {
+                throw .exists
+            }
+            let provenance = context.provenance(of: .logIn, after: nil)
+            let record = SessionRecord(
+                id: id,
+                holder: holder,
+                tokenHash: tokenHash,
+                generation: generation,
+                createdAt: provenance.time,
+                lastUsedAt: provenance.time,
+                expiresAt: provenance.time.adding(milliseconds: policy.absolute),
+                client: FieldText.printable(client, atMost: 100),
+                method: method,
+                network: network,
+                isStep: isStep,
+                provenance: provenance
+            )
+            return .write(record)
         }
-        guard current == nil else {
-            return .refuse(.exists)
-        }
-        let provenance = context.provenance(of: .logIn, after: nil)
-        var record = SessionRecord(
-            id: id,
-            holder: holder,
-            tokenHash: tokenHash,
-            generation: generation,
-            createdAt: provenance.time,
-            lastUsedAt: provenance.time,
-            expiresAt: provenance.time.adding(milliseconds: policy.absolute),
-            client: FieldText.printable(client, atMost: 100),
-            method: method,
-            network: network,
-            isStep: isStep,
-            provenance: provenance
-        )
-        context.sign(&record, operation: .logIn, digest: digest, version: version, previous: nil)
-        return .write(record)
     }
 }
 
@@ -79,28 +77,15 @@ public struct EndSession: Sendable {
     /// Decides the outcome from the session's current record and version (`nil` and 0 if it has no record).
     public func decide(current: SessionRecord?, version: UInt64) -> Decision<SessionRecord> {
         let digest = context.digest(of: .manageSessions)
-        if let answer = context.replay(of: .manageSessions, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.manageSessions, digest, in: current, version: version) { () throws(Refusal) in
+            let current = try context.existing(current, for: .manageSessions, on: \.holder.resource)
+            guard current.endedAt == nil else {
+                return .repeated(current)
+            }
+            var record = current
+            record.endedAt = context.time(after: record)
+            return .write(record)
         }
-        guard let current else {
-            return .refuse(context.denialOfNothing(.manageSessions) ?? .notFound)
-        }
-        if let denial = context.denial(of: .manageSessions, resource: current.holder.resource) {
-            return .refuse(denial)
-        }
-        guard current.endedAt == nil else {
-            return .repeated(current)
-        }
-        var record = current
-        context.sign(
-            &record,
-            operation: .manageSessions,
-            digest: digest,
-            version: version,
-            previous: current.provenance
-        )
-        record.endedAt = record.provenance.time
-        return .write(record)
     }
 }
 
@@ -116,25 +101,11 @@ public struct EndAllSessions: Sendable {
     /// record).
     public func decide<Record: LogInRecord>(current: Record?, version: UInt64) -> Decision<Record> {
         let digest = context.digest(of: .manageSessions)
-        if let answer = context.replay(of: .manageSessions, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.manageSessions, digest, in: current, version: version) { () throws(Refusal) in
+            var record = try context.existing(current, for: .manageSessions, on: \.resource)
+            record.sessionGeneration &+= 1
+            return .write(record)
         }
-        guard let current else {
-            return .refuse(context.denialOfNothing(.manageSessions) ?? .notFound)
-        }
-        if let denial = context.denial(of: .manageSessions, resource: current.resource) {
-            return .refuse(denial)
-        }
-        var record = current
-        context.sign(
-            &record,
-            operation: .manageSessions,
-            digest: digest,
-            version: version,
-            previous: current.provenance
-        )
-        record.sessionGeneration &+= 1
-        return .write(record)
     }
 }
 

@@ -42,48 +42,38 @@ public struct PutAccount: Sendable {
 
     /// Decides the outcome from the account's current record and version (`nil` and 0 if it has no record).
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
-        let digest = digest
-        if let answer = context.replay(of: operation, digest: digest, in: current) {
-            return answer
-        }
-        if let refusal = refusal ?? refusal(by: current) ?? refusalOfGranting(current)
-            ?? context.mismatch(with: version, of: current?.provenance)
-        {
-            return .refuse(refusal)
-        }
-        let provenance = context.provenance(of: operation, after: current?.provenance)
-        var record =
-            current
-            ?? AccountRecord(
-                mail: mail,
-                name: name,
-                role: role,
-                ocn: ocn,
-                customer: customer,
-                createdAt: provenance.time,
-                provenance: provenance
+        context.decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
+            try refuse(
+                refusal ?? refusal(by: current) ?? refusalOfGranting(current)
+                    ?? context.mismatch(with: version, of: current?.provenance)
             )
-        if current?.role.isForAllCarriers != role.isForAllCarriers {
-            record.company = role.isForAllCarriers ? context.caller.credential.company : nil
+            let provenance = context.provenance(of: operation, after: current?.provenance)
+            var record =
+                current
+                ?? AccountRecord(
+                    mail: mail,
+                    name: name,
+                    role: role,
+                    ocn: ocn,
+                    customer: customer,
+                    createdAt: provenance.time,
+                    provenance: provenance
+                )
+            if current?.role.isForAllCarriers != role.isForAllCarriers {
+                record.company = role.isForAllCarriers ? context.caller.credential.company : nil
+            }
+            record.name = name
+            record.role = role
+            record.ocn = ocn
+            record.customer = customer
+            if isDisabled, !record.isDisabled {
+                // Existing sessions must stay invalid if the account is enabled again.
+                record.sessionGeneration &+= 1
+                record.accessCode = nil
+            }
+            record.isDisabled = isDisabled
+            return .write(record)
         }
-        record.name = name
-        record.role = role
-        record.ocn = ocn
-        record.customer = customer
-        if isDisabled, !record.isDisabled {
-            // Existing sessions must stay invalid if the account is enabled again.
-            record.sessionGeneration &+= 1
-            record.accessCode = nil
-        }
-        record.isDisabled = isDisabled
-        context.sign(
-            &record,
-            operation: operation,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 
     private var operation: Operation { AccountRecord.administration(of: role) }

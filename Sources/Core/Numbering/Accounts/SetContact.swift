@@ -22,10 +22,7 @@ public struct SetContact: Sendable {
         // The request digest omits the code's hash, because a new code is generated each time a client retries.
         var digest = context.digest(of: .setContact)
         digest.combine(address.text)
-        if let answer = context.replay(of: .setContact, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(.setContact, digest, in: current, version: version) { () throws(Refusal) in
             var record = try context.reachable(current, number, for: .setContact)
             if address == .sms(number) || address == .voice(number) {
                 throw .field(
@@ -49,9 +46,7 @@ public struct SetContact: Sendable {
                     expiresAt: context.time(after: record).adding(milliseconds: OneTimeCode.lifetime)
                 )
             )
-            return context.signed(record, .setContact, digest, version: version)
-        } catch {
-            return .refuse(error)
+            return .write(record)
         }
     }
 }
@@ -77,10 +72,8 @@ public struct VerifyContact: Sendable {
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .verifyContact)
-        if let answer = context.replay(of: .verifyContact, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(.verifyContact, digest, in: current, version: version, isAttempt: !isCorrect) {
+            () throws(Refusal) in
             var record = try context.reachable(current, number, for: .verifyContact)
             guard let claim = record.contacts.claim, let comparedHash, claim.code.isUsable(at: context.now),
                 claim.code.hash == comparedHash
@@ -92,9 +85,7 @@ public struct VerifyContact: Sendable {
             } else {
                 record.contacts.claim?.code.triesLeft -= 1
             }
-            return context.signed(record, .verifyContact, digest, version: version, isAttempt: !isCorrect)
-        } catch {
-            return .refuse(error)
+            return .write(record)
         }
     }
 }
@@ -115,10 +106,7 @@ public struct RemoveContact: Sendable {
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .removeContact)
         digest.combine(kind.rawValue)
-        if let answer = context.replay(of: .removeContact, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(.removeContact, digest, in: current, version: version) { () throws(Refusal) in
             var record = try context.reachable(current, number, for: .removeContact)
             try context.refuseMismatch(with: version, of: record)
             let removed = record.contacts[kind]
@@ -132,9 +120,7 @@ public struct RemoveContact: Sendable {
                 record.contacts.former = removed.address
                 record.portProtection.contactChangedAt = context.time(after: record)
             }
-            return context.signed(record, .removeContact, digest, version: version)
-        } catch {
-            return .refuse(error)
+            return .write(record)
         }
     }
 }

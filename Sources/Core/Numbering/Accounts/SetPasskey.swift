@@ -24,34 +24,30 @@ public struct AddPasskey: Sendable {
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         var digest = context.digest(of: .setPasskey)
         digest.combine(passkey.name)
-        if let answer = context.replay(of: .setPasskey, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.setPasskey, digest, in: current, version: version) { () throws(Refusal) in
+            guard let current, !current.isDisabled else { throw .notFound }
+            try context.require(.setPasskey, on: current.resource)
+            if let problem = FieldText.problem(in: passkey.name, length: 1...100) {
+                throw .field(FieldError(field: "name", value: passkey.name, rule: problem))
+            }
+            guard !current.passkeys.contains(where: { $0.id == passkey.id }) else { throw .exists }
+            guard current.passkeys.count < Passkey.limit else {
+                let rule = "would exceed the limit of \(Passkey.limit) passkeys; remove an existing passkey first"
+                throw .field(FieldError(field: "name", value: passkey.name, rule: rule))
+            }
+            var record = current
+            switch proof {
+            case .session: break
+            case .password: guard current.passkeys.isEmpty else { throw .wrongCredentials }
+            case .recoveryCode(let hash):
+                guard current.recoveryCode == hash else { throw .wrongCredentials }
+                record.recoveryCode = nil
+            }
+            var added = passkey
+            added.createdAt = context.time(after: record)
+            record.passkeys.append(added)
+            return .write(record)
         }
-        guard let current, !current.isDisabled else { return .refuse(.notFound) }
-        if let denial = context.denial(of: .setPasskey, resource: current.resource) {
-            return .refuse(denial)
-        }
-        if let problem = FieldText.problem(in: passkey.name, length: 1...100) {
-            return .refuse(.field(FieldError(field: "name", value: passkey.name, rule: problem)))
-        }
-        guard !current.passkeys.contains(where: { $0.id == passkey.id }) else { return .refuse(.exists) }
-        guard current.passkeys.count < Passkey.limit else {
-            let rule = "would exceed the limit of \(Passkey.limit) passkeys; remove an existing passkey first"
-            return .refuse(.field(FieldError(field: "name", value: passkey.name, rule: rule)))
-        }
-        var record = current
-        switch proof {
-        case .session: break
-        case .password: guard current.passkeys.isEmpty else { return .refuse(.wrongCredentials) }
-        case .recoveryCode(let hash):
-            guard current.recoveryCode == hash else { return .refuse(.wrongCredentials) }
-            record.recoveryCode = nil
-        }
-        context.sign(&record, operation: .setPasskey, digest: digest, version: version, previous: current.provenance)
-        var added = passkey
-        added.createdAt = record.provenance.time
-        record.passkeys.append(added)
-        return .write(record)
     }
 }
 
@@ -72,25 +68,18 @@ public struct RemovePasskeys: Sendable {
         let operation: Operation = id == nil ? .manageAccounts : .setPasskey
         var digest = context.digest(of: operation)
         digest.combine(id.map { "passkey \($0)" } ?? "passkeys")
-        if let answer = context.replay(of: operation, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
+            let current = try context.existing(current, for: operation, on: \.resource)
+            guard id != nil || context.caller.role.mayAdminister(current.role) else {
+                throw .denied(.roleNotPermitted(context.caller.role, operation))
+            }
+            var record = current
+            record.passkeys.removeAll { id == nil || $0.id == id }
+            guard record.passkeys != current.passkeys else { throw .notFound }
+            if record.passkeys.isEmpty { record.recoveryCode = nil }
+            // Anyone who has the lost device may be logged in with it, so end all sessions.
+            record.sessionGeneration &+= id == nil ? 1 : 0
+            return .write(record)
         }
-        guard let current else {
-            return .refuse(context.denialOfNothing(operation) ?? .notFound)
-        }
-        if let denial = context.denial(of: operation, resource: current.resource) {
-            return .refuse(denial)
-        }
-        guard id != nil || context.caller.role.mayAdminister(current.role) else {
-            return .refuse(.denied(.roleNotPermitted(context.caller.role, operation)))
-        }
-        var record = current
-        record.passkeys.removeAll { id == nil || $0.id == id }
-        guard record.passkeys != current.passkeys else { return .refuse(.notFound) }
-        if record.passkeys.isEmpty { record.recoveryCode = nil }
-        context.sign(&record, operation: operation, digest: digest, version: version, previous: current.provenance)
-        // Anyone who has the lost device may be logged in with it, so end all sessions.
-        record.sessionGeneration &+= id == nil ? 1 : 0
-        return .write(record)
     }
 }

@@ -13,12 +13,12 @@ public struct SetRecoveryCode: Sendable {
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         var digest = context.digest(of: .setPasskey)
         digest.combine("recovery code")
-        if let answer = context.replay(of: .setPasskey, digest: digest, in: current) { return answer }
-        guard let current, !current.isDisabled, !current.passkeys.isEmpty else { return .refuse(.notFound) }
-        if let denial = context.denial(of: .setPasskey, resource: current.resource) { return .refuse(denial) }
-        var record = current
-        context.sign(&record, operation: .setPasskey, digest: digest, version: version, previous: current.provenance)
-        record.recoveryCode = hash
-        return .write(record)
+        return context.decideOnce(.setPasskey, digest, in: current, version: version) { () throws(Refusal) in
+            guard let current, !current.isDisabled, !current.passkeys.isEmpty else { throw .notFound }
+            try context.require(.setPasskey, on: current.resource)
+            var record = current
+            record.recoveryCode = hash
+            return .write(record)
+        }
     }
 }

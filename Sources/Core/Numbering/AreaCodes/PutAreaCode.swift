@@ -36,51 +36,39 @@ public struct PutAreaCode: Sendable {
         }
         var digest = context.digest(of: .manageAreaCodes)
         draft.combine(into: &digest)
-        if let answer = context.replay(of: .manageAreaCodes, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.manageAreaCodes, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.manageAreaCodes, on: .common)
+            if mustExist, current == nil {
+                throw .notFound
+            }
+            var record = AreaCodeRecord(
+                areaCode: areaCode,
+                status: draft.status ?? current?.status ?? .open,
+                kind: draft.kind ?? current?.kind ?? .geographic,
+                place: draft.place ?? current?.place,
+                country: draft.country ?? current?.country,
+                position: draft.position ?? current?.position,
+                timeZone: draft.timeZone ?? current?.timeZone,
+                overlay: draft.overlay ?? current?.overlay,
+                agingPolicy: draft.agingPolicy ?? current?.agingPolicy ?? policy.aging,
+                deactivation: current?.deactivation,
+                provenance: context.provenance(of: .manageAreaCodes, after: current?.provenance),
+                requests: current?.requests ?? RequestRing()
+            )
+            if record.agingPolicy != current?.agingPolicy ?? policy.aging,
+                policy.plan(code: areaCode.countryCode)?.aging != nil
+            {
+                let rule = "is set by the numbering plan of +\(areaCode.countryCode), for all of its area codes"
+                throw .field(FieldError(field: "aging", value: "", rule: rule))
+            }
+            try refuse(refusal(of: record) ?? context.mismatch(with: version))
+            switch record.status {
+            case .open: record.deactivation = nil
+            case .closed where current?.status == .open: record.deactivation = Deactivation(began: version + 1)
+            case .closed: break
+            }
+            return .write(record)
         }
-        if let denial = context.denial(of: .manageAreaCodes, resource: .common) {
-            return .refuse(denial)
-        }
-        if mustExist, current == nil {
-            return .refuse(.notFound)
-        }
-        var record = AreaCodeRecord(
-            areaCode: areaCode,
-            status: draft.status ?? current?.status ?? .open,
-            kind: draft.kind ?? current?.kind ?? .geographic,
-            place: draft.place ?? current?.place,
-            country: draft.country ?? current?.country,
-            position: draft.position ?? current?.position,
-            timeZone: draft.timeZone ?? current?.timeZone,
-            overlay: draft.overlay ?? current?.overlay,
-            agingPolicy: draft.agingPolicy ?? current?.agingPolicy ?? policy.aging,
-            deactivation: current?.deactivation,
-            provenance: context.provenance(of: .manageAreaCodes, after: current?.provenance),
-            requests: current?.requests ?? RequestRing()
-        )
-        if record.agingPolicy != current?.agingPolicy ?? policy.aging,
-            policy.plan(code: areaCode.countryCode)?.aging != nil
-        {
-            let rule = "is set by the numbering plan of +\(areaCode.countryCode), for all of its area codes"
-            return .refuse(.field(FieldError(field: "aging", value: "", rule: rule)))
-        }
-        if let refusal = refusal(of: record) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        switch record.status {
-        case .open: record.deactivation = nil
-        case .closed where current?.status == .open: record.deactivation = Deactivation(began: version + 1)
-        case .closed: break
-        }
-        context.sign(
-            &record,
-            operation: .manageAreaCodes,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 
     private func refusal(of record: AreaCodeRecord) -> Refusal? {

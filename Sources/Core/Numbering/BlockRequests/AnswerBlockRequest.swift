@@ -22,33 +22,23 @@ public struct AnswerBlockRequest: Sendable {
     public func decide(current: BlockRequestRecord?, version: UInt64) -> Decision<BlockRequestRecord> {
         var digest = context.digest(of: operation)
         digest.combine("\(answer)")
-        if let answer = context.replay(of: operation, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
+            guard let current else {
+                throw context.denial(of: operation, resource: .init(ocn: context.caller.ocn)) ?? .notFound
+            }
+            try refuse(refusal(by: current) ?? context.mismatch(with: version))
+            var record = current
+            switch answer {
+            case .grant(let block):
+                record.state = .granted
+                record.block = block
+            case .refuse(let reason):
+                record.state = .refused
+                record.reason = reason
+            case .withdraw: record.state = .withdrawn
+            }
+            return .write(record)
         }
-        guard let current else {
-            return .refuse(context.denial(of: operation, resource: .init(ocn: context.caller.ocn)) ?? .notFound)
-        }
-        if let refusal = refusal(by: current) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        var record = current
-        switch answer {
-        case .grant(let block):
-            record.state = .granted
-            record.block = block
-        case .refuse(let reason):
-            record.state = .refused
-            record.reason = reason
-        case .withdraw: record.state = .withdrawn
-        }
-        context.sign(
-            &record,
-            operation: operation,
-            digest: digest,
-            version: version,
-            previous: current.provenance
-        )
-        return .write(record)
     }
 
     /// Returns the reason that the block request cannot be resolved as specified, if any.

@@ -47,27 +47,23 @@ public struct RequestBlock: Sendable {
         digest.combine("\(foreignArea?.description ?? String(areaCode)) \(isWholeCode)")
         digest.combine(place)
         digest.combine(purpose)
-        if let answer = context.replay(of: .requestBlock, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.requestBlock, digest, in: current, version: version) { () throws(Refusal) in
+            try refuse(refusal ?? (current == nil ? nil : .exists) ?? context.mismatch(with: version))
+            let provenance = context.provenance(of: .requestBlock, after: nil)
+            var record = BlockRequestRecord(
+                id: id,
+                ocn: ocn,
+                areaCode: areaCode,
+                place: place,
+                isWholeCode: isWholeCode,
+                purpose: purpose,
+                account: context.caller.account,
+                createdAt: provenance.time,
+                provenance: provenance
+            )
+            record.area = area
+            return .write(record)
         }
-        if let refusal = refusal ?? (current == nil ? nil : .exists) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        let provenance = context.provenance(of: .requestBlock, after: nil)
-        var record = BlockRequestRecord(
-            id: id,
-            ocn: ocn,
-            areaCode: areaCode,
-            place: place,
-            isWholeCode: isWholeCode,
-            purpose: purpose,
-            account: context.caller.account,
-            createdAt: provenance.time,
-            provenance: provenance
-        )
-        record.area = area
-        context.sign(&record, operation: .requestBlock, digest: digest, version: version, previous: nil)
-        return .write(record)
     }
 
     private var refusal: Refusal? {

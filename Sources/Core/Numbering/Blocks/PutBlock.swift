@@ -89,54 +89,44 @@ public struct PutBlock: Sendable {
         if let routingNumber { digest.combine(routingNumber.digits) }
         if let rateCenter { digest.combine(rateCenter.text) }
         if let availability { digest.combine(availability.rawValue) }
-        if let answer = context.replay(of: .manageBlocks, digest: digest, in: current) {
-            return answer
-        }
-        if let denial = context.denial(of: .manageBlocks, resource: .common) {
-            return .refuse(denial)
-        }
-        if mustExist, current == nil {
-            return .refuse(.notFound)
-        }
-        // A part of a block is treated as that block.
-        let former = current?.isFree == false ? current : replaced.first { $0.prefix.encloses(prefix) } ?? current
-        if let refusal = refusalOfHolder(after: former) ?? refusalOfExtent(after: current) ?? refusal(by: former)
-            ?? obstacle
-            ?? context.mismatch(with: version) ?? refusalAtBoundary(after: current)
-        {
-            return .refuse(refusal)
-        }
-        var record = BlockRecord(
-            prefix: prefix,
-            holder: holder,
-            companyType: holderRecord?.companyType,
-            // A new holder does not inherit the old holder's LRN.
-            routingNumber: routingNumber ?? (current?.holder == holder ? current?.routingNumber : inheritedLRN),
-            rateCenter: rateCenter ?? current?.rateCenter,
-            deactivation: current?.deactivation,
-            provenance: context.provenance(of: .manageBlocks, after: current?.provenance),
-            requests: current?.requests ?? RequestRing()
-        )
-        record.availability = availability ?? (holder != nil && former?.availability == .closed ? .closed : .open)
-        let keptAt = max(context.now, keptAfter.adding(milliseconds: 1))
-        record.keepLRNs(of: current, at: keptAt)
-        // This block decides for a wider one's numbers at once, so it must keep that one's LRN.
-        for old in replaced where prefix.isRange && old.prefix.size >= prefix.size {
-            if let carrier = old.holder, let lrn = old.routingNumber, carrier != holder || record.routingNumber == nil {
-                record.keep(lrn, for: carrier, at: keptAt)
+        return context.decideOnce(.manageBlocks, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.manageBlocks, on: .common)
+            if mustExist, current == nil {
+                throw .notFound
             }
+            // A part of a block is treated as that block.
+            let former = current?.isFree == false ? current : replaced.first { $0.prefix.encloses(prefix) } ?? current
+            try refuse(
+                refusalOfHolder(after: former) ?? refusalOfExtent(after: current) ?? refusal(by: former)
+                    ?? obstacle ?? context.mismatch(with: version) ?? refusalAtBoundary(after: current)
+            )
+            var record = BlockRecord(
+                prefix: prefix,
+                holder: holder,
+                companyType: holderRecord?.companyType,
+                // A new holder does not inherit the old holder's LRN.
+                routingNumber: routingNumber ?? (current?.holder == holder ? current?.routingNumber : inheritedLRN),
+                rateCenter: rateCenter ?? current?.rateCenter,
+                deactivation: current?.deactivation,
+                provenance: context.provenance(of: .manageBlocks, after: current?.provenance),
+                requests: current?.requests ?? RequestRing()
+            )
+            record.availability = availability ?? (holder != nil && former?.availability == .closed ? .closed : .open)
+            let keptAt = max(context.now, keptAfter.adding(milliseconds: 1))
+            record.keepLRNs(of: current, at: keptAt)
+            // This block decides for a wider one's numbers at once, so it must keep that one's LRN.
+            for old in replaced where prefix.isRange && old.prefix.size >= prefix.size {
+                if let carrier = old.holder, let lrn = old.routingNumber,
+                    carrier != holder || record.routingNumber == nil
+                {
+                    record.keep(lrn, for: carrier, at: keptAt)
+                }
+            }
+            if isFenced, current == nil || former?.holder != holder {
+                record.deactivation = Deactivation(began: version + 1)
+            }
+            return .write(record)
         }
-        if isFenced, current == nil || former?.holder != holder {
-            record.deactivation = Deactivation(began: version + 1)
-        }
-        context.sign(
-            &record,
-            operation: .manageBlocks,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 
     /// The LRN of the holder's own blocks that this one replaces, if they agree. Otherwise, each of them keeps its own.

@@ -13,31 +13,19 @@ public struct SetBlockRouting: Sendable {
     public func decide(current: BlockRecord?, version: UInt64) -> Decision<BlockRecord> {
         var digest = context.digest(of: .setRouting)
         digest.combine(routingNumber?.digits)
-        if let answer = context.replay(of: .setRouting, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.setRouting, digest, in: current, version: version) { () throws(Refusal) in
+            let carrier = current?.carrier(routedBy: context.caller)
+            try context.require(.setRouting, on: .init(ocn: carrier))
+            guard var record = current else {
+                throw .notFound
+            }
+            guard let carrier else {
+                throw .blockNotHeld
+            }
+            try refuse(context.mismatch(with: version))
+            if carrier == record.holder { record.routingNumber = routingNumber }
+            record.keep(carrier == record.holder ? nil : routingNumber, for: carrier, at: context.now)
+            return .write(record)
         }
-        let carrier = current?.carrier(routedBy: context.caller)
-        if let denial = context.denial(of: .setRouting, resource: .init(ocn: carrier)) {
-            return .refuse(denial)
-        }
-        guard var record = current else {
-            return .refuse(.notFound)
-        }
-        guard let carrier else {
-            return .refuse(.blockNotHeld)
-        }
-        if let refusal = context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        if carrier == record.holder { record.routingNumber = routingNumber }
-        record.keep(carrier == record.holder ? nil : routingNumber, for: carrier, at: context.now)
-        context.sign(
-            &record,
-            operation: .setRouting,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 }

@@ -14,26 +14,20 @@ public struct AddCertificate: Sendable {
     public func decide(current: CarrierCertificate?, version: UInt64) -> Decision<CarrierCertificate> {
         var digest = context.digest(of: .manageCertificates)
         digest.combine("add")
-        if let answer = context.replay(of: .manageCertificates, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.manageCertificates, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.manageCertificates, on: .init(ocn: ocn))
+            try refuse(context.mismatch(with: version))
+            if let current {
+                // Revocation is permanent; only a temporary certificate hold can be lifted. Source: RFC 5280, section
+                // 5.3.1.
+                return current.removedAt.map { .refuse(.revoked(since: $0)) } ?? .repeated(current)
+            }
+            let record = CarrierCertificate(
+                ocn: ocn,
+                certificate: certificate,
+                provenance: context.provenance(of: .manageCertificates, after: nil)
+            )
+            return .write(record)
         }
-        if let denial = context.denial(of: .manageCertificates, resource: .init(ocn: ocn)) {
-            return .refuse(denial)
-        }
-        if let refusal = context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        if let current {
-            // Revocation is permanent; only a temporary certificate hold can be lifted. Source: RFC 5280, section
-            // 5.3.1.
-            return current.removedAt.map { .refuse(.revoked(since: $0)) } ?? .repeated(current)
-        }
-        var record = CarrierCertificate(
-            ocn: ocn,
-            certificate: certificate,
-            provenance: context.provenance(of: .manageCertificates, after: nil)
-        )
-        context.sign(&record, operation: .manageCertificates, digest: digest, version: version, previous: nil)
-        return .write(record)
     }
 }

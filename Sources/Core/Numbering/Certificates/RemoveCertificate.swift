@@ -12,26 +12,14 @@ public struct RemoveCertificate: Sendable {
     public func decide(current: CarrierCertificate?, version: UInt64) -> Decision<CarrierCertificate> {
         var digest = context.digest(of: .manageCertificates)
         digest.combine("remove")
-        if let answer = context.replay(of: .manageCertificates, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.manageCertificates, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.manageCertificates, on: .init(ocn: ocn))
+            guard var record = current else {
+                throw .notFound
+            }
+            try refuse(record.removedAt.map { .revoked(since: $0) } ?? context.mismatch(with: version))
+            record.removedAt = context.time(after: record)
+            return .write(record)
         }
-        if let denial = context.denial(of: .manageCertificates, resource: .init(ocn: ocn)) {
-            return .refuse(denial)
-        }
-        guard var record = current else {
-            return .refuse(.notFound)
-        }
-        if let refusal = record.removedAt.map({ .revoked(since: $0) }) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        context.sign(
-            &record,
-            operation: .manageCertificates,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        record.removedAt = record.provenance.time
-        return .write(record)
     }
 }

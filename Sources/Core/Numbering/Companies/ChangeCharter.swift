@@ -23,33 +23,24 @@ package struct ChangeCharter: Sendable {
     package func decide(current: Charter?, version: UInt64) -> Decision<Charter> {
         var digest = context.digest(of: .changeMembership)
         for word in words { digest.combine(word) }
-        if let answer = context.replay(of: .changeMembership, digest: digest, in: current) { return answer }
-        if let refusal = context.denial(of: .changeMembership, resource: .common) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
+        return context.decideOnce(.changeMembership, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.changeMembership, on: .common)
+            try refuse(context.mismatch(with: version))
+            let companies = try changed(current).sorted { $0.name < $1.name }
+            // The keys of a company that has left stay listed, so that its buyer never seals new values under one of
+            // them.
+            var keys = current?.keys ?? [:]
+            if case .keys(let name, let new) = change { keys[name] = new.isEmpty ? nil : new }
+            if let current, current.companies == companies, current.keys == keys { return .repeated(current) }
+            var record = Charter(
+                founder: current?.founder ?? companies[0].name,
+                companies: companies,
+                provenance: context.provenance(of: .changeMembership, after: current?.provenance),
+                requests: current?.requests ?? RequestRing()
+            )
+            record.keys = keys
+            return .write(record)
         }
-        let companies: [MemberCompany]
-        do throws(Refusal) { companies = try changed(current).sorted { $0.name < $1.name } } catch {
-            return .refuse(error)
-        }
-        // The keys of a company that has left stay listed, so that its buyer never seals new values under one of them.
-        var keys = current?.keys ?? [:]
-        if case .keys(let name, let new) = change { keys[name] = new.isEmpty ? nil : new }
-        if let current, current.companies == companies, current.keys == keys { return .repeated(current) }
-        var record = Charter(
-            founder: current?.founder ?? companies[0].name,
-            companies: companies,
-            provenance: context.provenance(of: .changeMembership, after: current?.provenance),
-            requests: current?.requests ?? RequestRing()
-        )
-        record.keys = keys
-        context.sign(
-            &record,
-            operation: .changeMembership,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 
     private var words: [String] {

@@ -17,31 +17,24 @@ public struct PutCountry: Sendable {
     public func decide(current: CountryRecord?, version: UInt64) -> Decision<CountryRecord> {
         var digest = context.digest(of: .managePolicy)
         digest.combine(plan.document.description)
-        if let answer = context.replay(of: .managePolicy, digest: digest, in: current) {
-            return answer
-        }
-        if let refusal = context.denial(of: .managePolicy, resource: .common) ?? refusal
-            ?? context.mismatch(with: version)
-        {
-            return .refuse(refusal)
-        }
-        // The home country and carriers' listed names refer to the plan by its letters.
-        if let country = current?.plan.country, country != plan.country {
-            return .refuse(
-                .field(
+        return context.decideOnce(.managePolicy, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.managePolicy, on: .common)
+            try refuse(refusal ?? context.mismatch(with: version))
+            // The home country and carriers' listed names refer to the plan by its letters.
+            if let country = current?.plan.country, country != plan.country {
+                throw .field(
                     FieldError(field: "country", value: plan.country, rule: "must remain \(country) for +\(plan.code)")
                 )
+            }
+            let stored = completesPlan ? plan.completed(after: current?.plan) : plan
+            if let current, current.plan == stored { return .repeated(current) }
+            let record = CountryRecord(
+                plan: stored,
+                provenance: context.provenance(of: .managePolicy, after: current?.provenance),
+                requests: current?.requests ?? RequestRing()
             )
+            return .write(record)
         }
-        let stored = completesPlan ? plan.completed(after: current?.plan) : plan
-        if let current, current.plan == stored { return .repeated(current) }
-        var record = CountryRecord(
-            plan: stored,
-            provenance: context.provenance(of: .managePolicy, after: current?.provenance),
-            requests: current?.requests ?? RequestRing()
-        )
-        context.sign(&record, operation: .managePolicy, digest: digest, version: version, previous: current?.provenance)
-        return .write(record)
     }
 
     private var refusal: Refusal? {

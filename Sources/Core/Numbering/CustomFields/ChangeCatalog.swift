@@ -26,23 +26,19 @@ package struct ChangeCatalog: Sendable {
         let operation = FieldCatalog.operation(for: ocn)
         var digest = context.digest(of: operation)
         for word in words { digest.combine(word) }
-        if let answer = context.replay(of: operation, digest: digest, in: current) { return answer }
-        if let refusal = context.denial(of: operation, resource: .init(ocn: ocn)) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
+        return context.decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(operation, on: .init(ocn: ocn))
+            try refuse(context.mismatch(with: version))
+            let fields = try changed(current?.fields ?? []).sorted { $0.name < $1.name }
+            if let current, current.fields == fields { return .repeated(current) }
+            let record = FieldCatalog(
+                ocn: ocn,
+                fields: fields,
+                provenance: context.provenance(of: operation, after: current?.provenance),
+                requests: current?.requests ?? RequestRing()
+            )
+            return .write(record)
         }
-        let fields: [CustomField]
-        do throws(Refusal) { fields = try changed(current?.fields ?? []).sorted { $0.name < $1.name } } catch {
-            return .refuse(error)
-        }
-        if let current, current.fields == fields { return .repeated(current) }
-        var record = FieldCatalog(
-            ocn: ocn,
-            fields: fields,
-            provenance: context.provenance(of: operation, after: current?.provenance),
-            requests: current?.requests ?? RequestRing()
-        )
-        context.sign(&record, operation: operation, digest: digest, version: version, previous: current?.provenance)
-        return .write(record)
     }
 
     private var words: [String?] {

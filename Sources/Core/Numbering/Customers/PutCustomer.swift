@@ -17,34 +17,22 @@ public struct PutCustomer: Sendable {
     public func decide(current: CustomerRecord?, version: UInt64) -> Decision<CustomerRecord> {
         var digest = context.digest(of: .manageCustomers)
         draft.combine(into: &digest)
-        if let answer = context.replay(of: .manageCustomers, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.manageCustomers, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.manageCustomers, on: .init(ocn: id.ocn, customer: id))
+            guard mustExist == (current != nil), current?.isRemoved != true else {
+                throw mustExist ? .notFound : .exists
+            }
+            let record = CustomerRecord(
+                id: id,
+                name: draft.name ?? current?.name.unlessSealed ?? "",
+                reference: draft.reference ?? current?.reference,
+                contact: draft.contact ?? current?.contact,
+                provenance: context.provenance(of: .manageCustomers, after: current?.provenance),
+                requests: current?.requests ?? RequestRing()
+            )
+            try refuse(CustomerDraft(record).problem.map { .field($0) } ?? context.mismatch(with: version))
+            return .write(record)
         }
-        if let denial = context.denial(of: .manageCustomers, resource: .init(ocn: id.ocn, customer: id)) {
-            return .refuse(denial)
-        }
-        guard mustExist == (current != nil), current?.isRemoved != true else {
-            return .refuse(mustExist ? .notFound : .exists)
-        }
-        var record = CustomerRecord(
-            id: id,
-            name: draft.name ?? current?.name.unlessSealed ?? "",
-            reference: draft.reference ?? current?.reference,
-            contact: draft.contact ?? current?.contact,
-            provenance: context.provenance(of: .manageCustomers, after: current?.provenance),
-            requests: current?.requests ?? RequestRing()
-        )
-        if let refusal = CustomerDraft(record).problem.map({ .field($0) }) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        context.sign(
-            &record,
-            operation: .manageCustomers,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 }
 
@@ -62,27 +50,15 @@ public struct RemoveCustomer: Sendable {
     public func decide(current: CustomerRecord?, version: UInt64) -> Decision<CustomerRecord> {
         var digest = context.digest(of: .manageCustomers)
         digest.combine("remove")
-        if let answer = context.replay(of: .manageCustomers, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.manageCustomers, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.manageCustomers, on: .init(ocn: id.ocn, customer: id))
+            guard let current, !current.isRemoved else {
+                throw .notFound
+            }
+            try refuse(context.mismatch(with: version))
+            var record = current
+            record.isRemoved = true
+            return .write(record)
         }
-        if let denial = context.denial(of: .manageCustomers, resource: .init(ocn: id.ocn, customer: id)) {
-            return .refuse(denial)
-        }
-        guard let current, !current.isRemoved else {
-            return .refuse(.notFound)
-        }
-        if let refusal = context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        var record = current
-        record.isRemoved = true
-        context.sign(
-            &record,
-            operation: .manageCustomers,
-            digest: digest,
-            version: version,
-            previous: current.provenance
-        )
-        return .write(record)
     }
 }

@@ -108,6 +108,16 @@ public struct CommandContext: Hashable, Sendable {
         }
     }
 
+    /// Throws unless the authorization table permits the operation.
+    func require(_ operation: Operation, on resource: AuthorizationTable.Resource) throws(Refusal) {
+        try refuse(denial(of: operation, resource: resource))
+    }
+
+    /// Returns the timestamp to use for the next version of `record`.
+    func time(after record: some RegistryRecord) -> Timestamp {
+        max(now, record.updatedAt)
+    }
+
     /// Returns the audit data for the version that follows `previous`.
     ///
     /// The timestamp is never earlier than the previous version's, even if this node's clock is behind the previous

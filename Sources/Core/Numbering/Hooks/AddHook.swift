@@ -33,25 +33,24 @@ public struct AddHook: Sendable {
         digest.combine(ocn?.description)
         digest.combine(private: address.text)
         for kind in HookRecord.sorted(kinds) { digest.combine(kind.rawValue) }
-        if let answer = context.replay(of: .manageHooks, digest: digest, in: current) { return answer }
-        if let refusal = context.denial(of: .manageHooks, resource: .init(ocn: ocn)) ?? HookRecord.refusal(of: kinds) {
-            return .refuse(refusal)
+        return context.decideOnce(.manageHooks, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.manageHooks, on: .init(ocn: ocn))
+            try refuse(HookRecord.refusal(of: kinds))
+            guard current == nil else { throw .exists }
+            let provenance = context.provenance(of: .manageHooks, after: nil)
+            var record = HookRecord(
+                id: id,
+                ocn: ocn,
+                url: address.text,
+                subscriptions: HookRecord.sorted(kinds).map { .init($0, since: provenance.time) },
+                secret: secret,
+                createdAt: provenance.time,
+                madeBy: context.caller.actor,
+                provenance: provenance
+            )
+            if ocn == nil { record.company = context.caller.boundary?.company }
+            return .write(record)
         }
-        guard current == nil else { return .refuse(.exists) }
-        let provenance = context.provenance(of: .manageHooks, after: nil)
-        var record = HookRecord(
-            id: id,
-            ocn: ocn,
-            url: address.text,
-            subscriptions: HookRecord.sorted(kinds).map { .init($0, since: provenance.time) },
-            secret: secret,
-            createdAt: provenance.time,
-            madeBy: context.caller.actor,
-            provenance: provenance
-        )
-        if ocn == nil { record.company = context.caller.boundary?.company }
-        context.sign(&record, operation: .manageHooks, digest: digest, version: version, previous: nil)
-        return .write(record)
     }
 }
 

@@ -23,24 +23,15 @@ public struct ChangeHook: Sendable {
 
     /// Decides the outcome from the webhook's current record and version (`nil` and 0 if it has no record).
     public func decide(current: HookRecord?, version: UInt64) -> Decision<HookRecord> {
-        let digest = digest
-        if let answer = context.replay(of: .manageHooks, digest: digest, in: current) { return answer }
-        guard let current else { return .refuse(.notFound) }
-        if let denial = context.denial(of: .manageHooks, resource: .init(ocn: current.ocn)) { return .refuse(denial) }
-        guard current.state != .removed else { return .refuse(.notFound) }
-        if let refusal = kinds.flatMap(HookRecord.refusal) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
+        context.decideOnce(.manageHooks, digest, in: current, version: version) { () throws(Refusal) in
+            guard let current else { throw .notFound }
+            try context.require(.manageHooks, on: .init(ocn: current.ocn))
+            guard current.state != .removed else { throw .notFound }
+            try refuse(kinds.flatMap(HookRecord.refusal) ?? context.mismatch(with: version))
+            var record = current
+            apply(to: &record, at: context.time(after: record))
+            return .write(record)
         }
-        var record = current
-        context.sign(
-            &record,
-            operation: .manageHooks,
-            digest: digest,
-            version: version,
-            previous: current.provenance
-        )
-        apply(to: &record, at: record.provenance.time)
-        return .write(record)
     }
 
     private func apply(to record: inout HookRecord, at time: Timestamp) {

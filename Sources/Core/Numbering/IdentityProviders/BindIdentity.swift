@@ -18,27 +18,27 @@ public struct BindIdentity: Sendable {
     public func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         var digest = context.digest(of: .logIn)
         digest.combine("identity")
-        if let answer = context.replay(of: .logIn, digest: digest, in: current) { return answer }
-        guard let current, current.admitsLogIn(at: context.now) else { return .refuse(.wrongCredentials) }
-        if let denial = context.denial(of: .logIn, resource: current.resource) { return .refuse(denial) }
-        // If the account is bound to a user of a different issuer, replace the binding. The carrier has switched
-        // identity providers, which changed every user's identifier.
-        let name = identity.lastingName
-        if let known = current.providerName, known.issuer == name.issuer {
-            if known == name { return .repeated(current) }
-            // Earlier releases bound Entra ID users by a subject that is valid for only one client ID.
-            let isObsolete =
-                mayHaveNewClient && identity.objectID != nil && !known.subject.hasPrefix(ProviderName.objectPrefix)
-            guard identity.isKnown(as: known) || isObsolete else { return .refuse(.wrongCredentials) }
+        return context.decideOnce(.logIn, digest, in: current, version: version) { () throws(Refusal) in
+            guard let current, current.admitsLogIn(at: context.now) else { throw .wrongCredentials }
+            try context.require(.logIn, on: current.resource)
+            // If the account is bound to a user of a different issuer, replace the binding. The carrier has switched
+            // identity providers, which changed every user's identifier.
+            let name = identity.lastingName
+            if let known = current.providerName, known.issuer == name.issuer {
+                if known == name { return .repeated(current) }
+                // Earlier releases bound Entra ID users by a subject that is valid for only one client ID.
+                let isObsolete =
+                    mayHaveNewClient && identity.objectID != nil && !known.subject.hasPrefix(ProviderName.objectPrefix)
+                guard identity.isKnown(as: known) || isObsolete else { throw .wrongCredentials }
+            }
+            var record = current
+            record.providerName = name
+            // The inviter may have seen the invitation's code, which must not open an account that is now in use.
+            record.accessCode = nil
+            // The identity provider vouches for the email address.
+            record.isVerified = true
+            return .write(record)
         }
-        var record = current
-        context.sign(&record, operation: .logIn, digest: digest, version: version, previous: current.provenance)
-        record.providerName = name
-        // The inviter may have seen the invitation's code, which must not open an account that is now in use.
-        record.accessCode = nil
-        // The identity provider vouches for the email address.
-        record.isVerified = true
-        return .write(record)
     }
 }
 
@@ -56,18 +56,17 @@ public struct ForgetIdentity: Sendable {
         let operation = current?.administration ?? .manageAccounts
         var digest = context.digest(of: operation)
         digest.combine("forget identity")
-        if let answer = context.replay(of: operation, digest: digest, in: current) { return answer }
-        guard let current else { return .refuse(context.denialOfNothing(operation) ?? .notFound) }
-        if let denial = context.denial(of: operation, resource: current.resource) { return .refuse(denial) }
-        guard context.caller.role.mayAdminister(current.role) else {
-            return .refuse(.denied(.roleNotPermitted(context.caller.role, operation)))
+        return context.decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
+            let current = try context.existing(current, for: operation, on: \.resource)
+            guard context.caller.role.mayAdminister(current.role) else {
+                throw .denied(.roleNotPermitted(context.caller.role, operation))
+            }
+            guard current.providerName != nil else { throw .notFound }
+            var record = current
+            record.providerName = nil
+            // End the existing sessions, which belong to the previously bound user.
+            record.sessionGeneration &+= 1
+            return .write(record)
         }
-        guard current.providerName != nil else { return .refuse(.notFound) }
-        var record = current
-        context.sign(&record, operation: operation, digest: digest, version: version, previous: current.provenance)
-        record.providerName = nil
-        // End the existing sessions, which belong to the previously bound user.
-        record.sessionGeneration &+= 1
-        return .write(record)
     }
 }

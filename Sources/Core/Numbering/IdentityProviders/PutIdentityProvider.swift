@@ -34,22 +34,15 @@ public struct PutIdentityProvider: Sendable {
 
     /// Decides the outcome from the identity provider's current record and version (`nil` and 0 if it has no record).
     public func decide(current: IdentityProviderRecord?, version: UInt64) -> Decision<IdentityProviderRecord> {
-        let digest = digest
-        if let answer = context.replay(of: .manageIdentityProvider, digest: digest, in: current) { return answer }
-        if let refusal = refusal(current) ?? context.mismatch(with: version) { return .refuse(refusal) }
-        if current?.issuer == nil, edit.isRemoval { return .refuse(.notFound) }
-        let provenance = context.provenance(of: .manageIdentityProvider, after: current?.provenance)
-        var record = current ?? IdentityProviderRecord(ocn: ocn, provenance: provenance)
-        apply(to: &record)
-        if let refusal = Self.refusal(of: record) { return .refuse(refusal) }
-        context.sign(
-            &record,
-            operation: .manageIdentityProvider,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
+        context.decideOnce(.manageIdentityProvider, digest, in: current, version: version) { () throws(Refusal) in
+            try refuse(refusal(current) ?? context.mismatch(with: version))
+            if current?.issuer == nil, edit.isRemoval { throw .notFound }
+            let provenance = context.provenance(of: .manageIdentityProvider, after: current?.provenance)
+            var record = current ?? IdentityProviderRecord(ocn: ocn, provenance: provenance)
+            apply(to: &record)
+            try refuse(Self.refusal(of: record))
+            return .write(record)
+        }
     }
 
     private func apply(to record: inout IdentityProviderRecord) {

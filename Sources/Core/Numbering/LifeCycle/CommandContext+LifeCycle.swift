@@ -13,10 +13,7 @@ extension CommandContext {
         version: UInt64,
         change: (NumberRecord, LifeCycleMove) throws(Refusal) -> NumberRecord?
     ) -> Decision<NumberRecord> {
-        if let answer = replay(of: operation, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
             let (current, move) = try permitted(operation, of: current)
             guard var record = try change(current, move) else {
                 try refuseMismatch(with: version, of: current)
@@ -24,10 +21,7 @@ extension CommandContext {
             }
             try refuseMismatch(with: version, of: current)
             record.state = move.to
-            sign(&record, operation: operation, digest: digest, version: version, previous: current.provenance)
             return .write(record)
-        } catch {
-            return .refuse(error)
         }
     }
 
@@ -36,15 +30,8 @@ extension CommandContext {
         _ operation: Operation,
         of current: NumberRecord?
     ) throws(Refusal) -> (NumberRecord, LifeCycleMove) {
-        if AuthorizationTable.permission(for: operation, role: caller.role) == .denied {
-            throw .denied(.roleNotPermitted(caller.role, operation))
-        }
-        guard let current = current?.settled(at: now), !current.isAvailable(at: now) else {
-            throw .notAssigned
-        }
-        if let refusal = refusalAsHolder(of: current, operation: operation) {
-            throw refusal
-        }
+        let current = try portable(current, for: operation)
+        try authorize(operation, current.resource)
         let state = current.effectiveState(at: now)
         guard let move = LifeCycle.move(of: operation, from: state, isHeld: current.ocn != nil) else {
             throw state == .aging ? .aging(until: current.stateUntil ?? .latest) : .state(state)
@@ -65,18 +52,7 @@ extension CommandContext {
     }
 
     func refuseMismatch(with version: UInt64, of current: NumberRecord) throws(Refusal) {
-        if let refusal = mismatch(with: version, of: current.provenance) {
-            throw refusal
-        }
-    }
-
-    /// Returns the reason the caller cannot perform the operation on a held number, or `nil` if the operation is
-    /// permitted.
-    private func refusalAsHolder(of record: NumberRecord, operation: Operation) -> Refusal? {
-        guard let denial = denial(of: operation, resource: record.resource) else {
-            return nil
-        }
-        return denial == .denied(.otherOCN) || denial == .denied(.otherNumber) ? .notHolder : denial
+        try refuse(mismatch(with: version, of: current.provenance))
     }
 }
 

@@ -15,17 +15,13 @@ public struct ExpireNumber: Sendable {
 
     /// Decides the outcome from the current record and its version.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        if let denial = context.denial(of: .releaseNumber, resource: .common) {
-            return .refuse(denial)
+        context.decideOnExisting(.releaseNumber, current, orElse: .notAssigned) { current in
+            guard current.hasLapsed(at: context.now) else {
+                return .repeated(current)
+            }
+            var record = current.emptied(id: current.id, gusi: gusi, state: .available, ocn: nil, at: current.createdAt)
+            record.provenance = context.provenance(of: .releaseNumber, after: current.provenance)
+            return .write(record)
         }
-        guard let current else {
-            return .refuse(.notAssigned)
-        }
-        guard current.hasLapsed(at: context.now) else {
-            return .repeated(current)
-        }
-        var record = current.emptied(id: current.id, gusi: gusi, state: .available, ocn: nil, at: current.createdAt)
-        record.provenance = context.provenance(of: .releaseNumber, after: current.provenance)
-        return .write(record)
     }
 }

@@ -19,24 +19,11 @@ public struct QuarantineNumber: Sendable {
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .quarantineNumber)
-        if let answer = context.replay(of: .quarantineNumber, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.quarantineNumber, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.quarantineNumber, on: .init(ocn: current?.ocn, number: number))
+            try refuse(refusal(by: current) ?? context.mismatch(with: version, of: current?.provenance))
+            return .write(quarantined(current))
         }
-        let resource = AuthorizationTable.Resource(ocn: current?.ocn, number: number)
-        if let refusal = context.denial(of: .quarantineNumber, resource: resource) ?? refusal(by: current)
-            ?? context.mismatch(with: version, of: current?.provenance)
-        {
-            return .refuse(refusal)
-        }
-        var record = quarantined(current)
-        context.sign(
-            &record,
-            operation: .quarantineNumber,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 
     private func refusal(by current: NumberRecord?) -> Refusal? {

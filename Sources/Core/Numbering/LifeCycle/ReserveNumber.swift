@@ -39,31 +39,22 @@ public struct ReserveNumber: Sendable {
         var digest = context.digest(of: .reserveNumber)
         digest.combine(claim.ocn?.description)
         digest.combine("\(days)")
-        if let answer = context.replay(of: .reserveNumber, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.reserveNumber, digest, in: current, version: version) { () throws(Refusal) in
+            try refuse(
+                refusalWithoutRecord
+                    ?? context.refusalOfTaking(current, by: .reserveNumber, claim: claim, version: version)
+            )
+            var record = context.taken(
+                by: .reserveNumber,
+                claim: claim,
+                after: current,
+                state: .reserved,
+                id: id,
+                gusi: gusi
+            )
+            record.stateUntil = record.createdAt.adding(days: days)
+            return .write(record)
         }
-        if let refusal = refusalWithoutRecord
-            ?? context.refusalOfTaking(current, by: .reserveNumber, claim: claim, version: version)
-        {
-            return .refuse(refusal)
-        }
-        var record = context.taken(
-            by: .reserveNumber,
-            claim: claim,
-            after: current,
-            state: .reserved,
-            id: id,
-            gusi: gusi
-        )
-        record.stateUntil = record.createdAt.adding(days: days)
-        context.sign(
-            &record,
-            operation: .reserveNumber,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 
     /// A refusal that does not depend on the number's record. Check this property first to avoid an unnecessary

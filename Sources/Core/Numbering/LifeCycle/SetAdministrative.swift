@@ -20,30 +20,21 @@ public struct SetAdministrative: Sendable {
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         var digest = context.digest(of: .setAdministrative)
         digest.combine(claim.ocn?.description)
-        if let answer = context.replay(of: .setAdministrative, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.setAdministrative, digest, in: current, version: version) { () throws(Refusal) in
+            try refuse(
+                refusalWithoutRecord
+                    ?? context.refusalOfTaking(current, by: .setAdministrative, claim: claim, version: version)
+            )
+            let record = context.taken(
+                by: .setAdministrative,
+                claim: claim,
+                after: current,
+                state: .administrative,
+                id: id,
+                gusi: gusi
+            )
+            return .write(record)
         }
-        if let refusal = refusalWithoutRecord
-            ?? context.refusalOfTaking(current, by: .setAdministrative, claim: claim, version: version)
-        {
-            return .refuse(refusal)
-        }
-        var record = context.taken(
-            by: .setAdministrative,
-            claim: claim,
-            after: current,
-            state: .administrative,
-            id: id,
-            gusi: gusi
-        )
-        context.sign(
-            &record,
-            operation: .setAdministrative,
-            digest: digest,
-            version: version,
-            previous: current?.provenance
-        )
-        return .write(record)
     }
 
     /// A refusal that does not depend on the number's record. Check this property first to avoid an unnecessary

@@ -27,24 +27,24 @@ package struct UndoAllocation: Sendable {
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     package func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .releaseNumber)
-        if let answer = context.replay(of: .releaseNumber, permittedAs: .allocateNumber, digest: digest, in: current) {
-            return answer
-        }
-        guard let current, current.allocatedBy?.has(allocation, of: context.requester) == true else {
-            return .refuse(.notAssigned)
-        }
-        guard let allocated = allocatedVersion(of: current), allocated + current.provenance.trailingAttempts == version,
-            current.createdAt >= earliest
-        else { return .refuse(.state(current.state)) }
+        return context.decideOnce(.releaseNumber, digest, permittedAs: .allocateNumber, in: current, version: version) {
+            () throws(Refusal) in
+            guard let current, current.allocatedBy?.has(allocation, of: context.requester) == true else {
+                throw .notAssigned
+            }
+            guard let allocated = allocatedVersion(of: current),
+                allocated + current.provenance.trailingAttempts == version,
+                current.createdAt >= earliest
+            else { throw .state(current.state) }
 
-        var record = current.emptied(id: current.id, gusi: gusi, state: .available, ocn: nil, at: current.createdAt)
-        // Otherwise, the number would count as ported when another carrier allocates it.
-        record.originalOCN = former?.originalOCN
-        if let former, former.effectiveState(at: context.now) == .reserved {
-            record = former
-            (record.gusi, record.requests) = (gusi, current.requests)
+            var record = current.emptied(id: current.id, gusi: gusi, state: .available, ocn: nil, at: current.createdAt)
+            // Otherwise, the number would count as ported when another carrier allocates it.
+            record.originalOCN = former?.originalOCN
+            if let former, former.effectiveState(at: context.now) == .reserved {
+                record = former
+                (record.gusi, record.requests) = (gusi, current.requests)
+            }
+            return .write(record)
         }
-        context.sign(&record, operation: .releaseNumber, digest: digest, version: version, previous: current.provenance)
-        return .write(record)
     }
 }

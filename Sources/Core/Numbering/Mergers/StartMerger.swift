@@ -30,21 +30,18 @@ public struct StartMerger: Sendable {
         var digest = context.digest(of: .mergeCarriers)
         digest.combine("\(scope.source) \(scope.target)")
         for block in scope.blocks { digest.combine(block.description) }
-        if let answer = context.replay(of: .mergeCarriers, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(.mergeCarriers, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.mergeCarriers, on: .common)
+            guard current == nil else { throw .requestIDReused(.mergeCarriers) }
+            if let order = conflicts.first(where: \.kind.isBlocking)?.examples.first {
+                let rule =
+                    "must cover all or none of the numbers in port order \(order); add blocks, or wait until it ends"
+                throw .field(FieldError(field: "blocks", value: "", rule: rule))
+            }
+            var record = plan
+            record.state = .running
+            return .write(record)
         }
-        if let denial = context.denial(of: .mergeCarriers, resource: .common) {
-            return .refuse(denial)
-        }
-        guard current == nil else { return .refuse(.requestIDReused(.mergeCarriers)) }
-        if let order = conflicts.first(where: \.kind.isBlocking)?.examples.first {
-            let rule = "must cover all or none of the numbers in port order \(order); add blocks, or wait until it ends"
-            return .refuse(.field(FieldError(field: "blocks", value: "", rule: rule)))
-        }
-        var record = plan
-        record.state = .running
-        context.sign(&record, operation: .mergeCarriers, digest: digest, version: version, previous: nil)
-        return .write(record)
     }
 }
 
@@ -88,16 +85,17 @@ public struct StopMerger: Sendable {
 
     /// Decides the outcome from the merger's current record and version.
     public func decide(current: MergerRecord?, version: UInt64) -> Decision<MergerRecord> {
-        if let denial = context.denial(of: .mergeCarriers, resource: .common) { return .refuse(denial) }
-        guard var record = current else { return .refuse(.notFound) }
-        guard record.state != .stopped else { return .repeated(record) }
-        guard record.state == .running else {
-            let rule = "has already completed, so it can't be stopped"
-            return .refuse(.field(FieldError(field: "merger", value: "", rule: rule)))
+        context.decideOnExisting(.mergeCarriers, current, orElse: .notFound) { current in
+            var record = current
+            guard record.state != .stopped else { return .repeated(record) }
+            guard record.state == .running else {
+                let rule = "has already completed, so it can't be stopped"
+                return .refuse(.field(FieldError(field: "merger", value: "", rule: rule)))
+            }
+            record.state = .stopped
+            record.provenance = context.provenance(of: .mergeCarriers, after: record.provenance)
+            record.endedAt = record.updatedAt
+            return .write(record)
         }
-        record.state = .stopped
-        record.provenance = context.provenance(of: .mergeCarriers, after: record.provenance)
-        record.endedAt = record.updatedAt
-        return .write(record)
     }
 }

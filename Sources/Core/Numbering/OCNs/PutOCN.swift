@@ -29,42 +29,36 @@ public struct PutOCN: Sendable {
         let operation = operation
         var digest = context.digest(of: operation)
         draft.combine(into: &digest)
-        if let answer = context.replay(of: operation, digest: digest, in: current) {
-            return answer
+        return context.decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(operation, on: .init(ocn: ocn))
+            if mustExist, current == nil {
+                throw .notFound
+            }
+            var record = OCNRecord(
+                ocn: ocn,
+                company: draft.company ?? current?.company ?? "",
+                state: draft.state ?? current?.state,
+                companyType: draft.companyType ?? current?.companyType ?? .unknown,
+                isActive: draft.isActive ?? current?.isActive ?? true,
+                contacts: draft.contacts ?? current?.contacts ?? [],
+                routing: draft.routing(after: current?.routing ?? .none),
+                deactivation: current?.deactivation,
+                portAttempts: current?.portAttempts,
+                poolUse: current?.poolUse,
+                provenance: context.provenance(of: operation, after: current?.provenance),
+                requests: current?.requests ?? RequestRing()
+            )
+            record.declinesSubscriberPorts = draft.declinesSubscriberPorts ?? current?.declinesSubscriberPorts ?? false
+            record.mergers = current?.mergers ?? []
+            record.listedAs = draft.listedAs ?? current?.listedAs ?? []
+            try refuse(Self.refusal(of: record) ?? context.mismatch(with: version, of: current?.provenance))
+            if record.isActive {
+                record.deactivation = nil
+            } else if current?.isActive ?? false {
+                record.deactivation = Deactivation(began: version + 1)
+            }
+            return .write(record)
         }
-        if let denial = context.denial(of: operation, resource: .init(ocn: ocn)) {
-            return .refuse(denial)
-        }
-        if mustExist, current == nil {
-            return .refuse(.notFound)
-        }
-        var record = OCNRecord(
-            ocn: ocn,
-            company: draft.company ?? current?.company ?? "",
-            state: draft.state ?? current?.state,
-            companyType: draft.companyType ?? current?.companyType ?? .unknown,
-            isActive: draft.isActive ?? current?.isActive ?? true,
-            contacts: draft.contacts ?? current?.contacts ?? [],
-            routing: draft.routing(after: current?.routing ?? .none),
-            deactivation: current?.deactivation,
-            portAttempts: current?.portAttempts,
-            poolUse: current?.poolUse,
-            provenance: context.provenance(of: operation, after: current?.provenance),
-            requests: current?.requests ?? RequestRing()
-        )
-        record.declinesSubscriberPorts = draft.declinesSubscriberPorts ?? current?.declinesSubscriberPorts ?? false
-        record.mergers = current?.mergers ?? []
-        record.listedAs = draft.listedAs ?? current?.listedAs ?? []
-        if let refusal = Self.refusal(of: record) ?? context.mismatch(with: version, of: current?.provenance) {
-            return .refuse(refusal)
-        }
-        if record.isActive {
-            record.deactivation = nil
-        } else if current?.isActive ?? false {
-            record.deactivation = Deactivation(began: version + 1)
-        }
-        context.sign(&record, operation: operation, digest: digest, version: version, previous: current?.provenance)
-        return .write(record)
     }
 
     private var operation: Operation {

@@ -25,17 +25,14 @@ public struct HandOverNumber: Sendable {
         var digest = context.digest(of: .handOverNumber)
         digest.combine(gaining.description)
         routing.combine(into: &digest)
-        if let answer = context.replay(of: .handOverNumber, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(.handOverNumber, digest, in: current, version: version) { () throws(Refusal) in
             var record = try context.portable(current, for: .handOverNumber)
             try context.authorize(.handOverNumber, number, ocn: record.ocn)
             if overrulesCarrier { record.locks.remove(.carrierPort) }
             if let obstacle = record.obstaclesToPorting(to: gaining, gainingRecord, at: context.now).first {
                 throw obstacle
             }
-            if let refusal = routing.refusal(for: context.caller, gaining: gaining) { throw refusal }
+            try refuse(routing.refusal(for: context.caller, gaining: gaining))
             try context.refuseMismatch(with: version, of: record)
             let time = context.time(after: record)
             let requested = NumberPort(
@@ -52,9 +49,7 @@ public struct HandOverNumber: Sendable {
             record.begin(requested, gainingRecord: gainingRecord)
             record.port?.routing = routing.applied(to: .none)
             record.completePort(at: time, by: context.party(.losing))
-            return context.signed(record, .handOverNumber, digest, version: version)
-        } catch {
-            return .refuse(error)
+            return .write(record)
         }
     }
 }

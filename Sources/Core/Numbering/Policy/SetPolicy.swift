@@ -17,39 +17,36 @@ public struct SetPolicy: Sendable {
         let changes = changes.sorted { $0.key < $1.key }
         var digest = context.digest(of: .managePolicy)
         for (name, text) in changes { digest.combine("\(name)=\(text)") }
-        if let answer = context.replay(of: .managePolicy, digest: digest, in: current) {
-            return answer
-        }
-        if let refusal = context.denial(of: .managePolicy, resource: .common) ?? context.mismatch(with: version) {
-            return .refuse(refusal)
-        }
-        var values: [String: String] = [:]
-        do throws(FieldError) {
-            for (name, text) in changes {
-                let setting = try PolicySetting.named(name)
-                guard values.updateValue(try setting.normalized(text), forKey: setting.name) == nil else {
-                    throw FieldError(field: setting.name, value: text, rule: "is given more than once")
+        return context.decideOnce(.managePolicy, digest, in: current, version: version) { () throws(Refusal) in
+            try context.require(.managePolicy, on: .common)
+            try refuse(context.mismatch(with: version))
+            var values: [String: String] = [:]
+            do throws(FieldError) {
+                for (name, text) in changes {
+                    let setting = try PolicySetting.named(name)
+                    guard values.updateValue(try setting.normalized(text), forKey: setting.name) == nil else {
+                        throw FieldError(field: setting.name, value: text, rule: "is given more than once")
+                    }
                 }
+                if current == nil { try checkAgreement(except: values) }
+            } catch {
+                throw .field(error)
             }
-            if current == nil { try checkAgreement(except: values) }
-        } catch {
-            return .refuse(.field(error))
+            let before = current?.settings ?? inherited
+            let record = PolicyRecord(
+                settings: before.merging(values) { $1 },
+                provenance: context.provenance(of: .managePolicy, after: current?.provenance),
+                requests: current?.requests ?? RequestRing()
+            )
+            if let current, current.settings == record.settings { return .repeated(current) }
+            // A retention period erases data, which the policy scope alone must not allow.
+            if let days = values[PolicySetting.retention.name], days != PolicySetting.unset,
+                let denial = context.denial(of: .eraseData, resource: .common)
+            {
+                throw denial
+            }
+            return .write(record)
         }
-        let before = current?.settings ?? inherited
-        var record = PolicyRecord(
-            settings: before.merging(values) { $1 },
-            provenance: context.provenance(of: .managePolicy, after: current?.provenance),
-            requests: current?.requests ?? RequestRing()
-        )
-        if let current, current.settings == record.settings { return .repeated(current) }
-        // A retention period erases data, which the policy scope alone must not allow.
-        if let days = values[PolicySetting.retention.name], days != PolicySetting.unset,
-            let denial = context.denial(of: .eraseData, resource: .common)
-        {
-            return .refuse(denial)
-        }
-        context.sign(&record, operation: .managePolicy, digest: digest, version: version, previous: current?.provenance)
-        return .write(record)
     }
 
     /// The values that the nodes apply today. Any file will do, because they agree on every value that is kept.

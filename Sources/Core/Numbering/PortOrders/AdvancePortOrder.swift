@@ -26,36 +26,33 @@ public struct AdvancePortOrder: Sendable {
 
     /// Decides the outcome from the current record and its version.
     public func decide(current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
-        if let denial = context.denial(of: .completePort, resource: .common) {
-            return .refuse(denial)
-        }
-        guard let current else {
-            return .refuse(.notFound)
-        }
-        var order = current.settled(at: context.now)
-        let time = max(context.now, order.updatedAt)
-        switch step {
-        case .settle: break
-        case .ask(let unbound): ask(&order, without: unbound, at: time)
-        case .tidy(let seen):
-            if seen == version, order == current { tidy(&order, at: time) }
-        case .stop:
-            if order.state.isOpen, order.state != .moving {
-                order.remove(order.numbers, as: .cancelled, cause: .gainingCarrierInactive, at: time, by: .registry)
+        context.decideOnExisting(.completePort, current, orElse: .notFound) { current in
+            var order = current.settled(at: context.now)
+            let time = max(context.now, order.updatedAt)
+            switch step {
+            case .settle: break
+            case .ask(let unbound): ask(&order, without: unbound, at: time)
+            case .tidy(let seen):
+                if seen == version, order == current { tidy(&order, at: time) }
+            case .stop:
+                if order.state.isOpen, order.state != .moving {
+                    order.remove(order.numbers, as: .cancelled, cause: .gainingCarrierInactive, at: time, by: .registry)
+                }
             }
+            guard order != current else {
+                return .repeated(current)
+            }
+            // Noting that the numbers are up to date changes nothing that a client sees, so it must not fail
+            // `If-Match`.
+            var untidy = order
+            untidy.hasLooseEnds = current.hasLooseEnds
+            order.provenance = context.provenance(
+                of: .completePort,
+                after: current.provenance,
+                isAttempt: untidy == current
+            )
+            return .write(order)
         }
-        guard order != current else {
-            return .repeated(current)
-        }
-        // Noting that the numbers are up to date changes nothing that a client sees, so it must not fail `If-Match`.
-        var untidy = order
-        untidy.hasLooseEnds = current.hasLooseEnds
-        order.provenance = context.provenance(
-            of: .completePort,
-            after: current.provenance,
-            isAttempt: untidy == current
-        )
-        return .write(order)
     }
 
     private func ask(_ order: inout PortOrderRecord, without unbound: [String: [TelephoneNumber]], at time: Timestamp) {

@@ -96,19 +96,15 @@ public struct SettleNumber: Sendable {
 
     /// Decides the outcome from the current record and its version.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        if let denial = context.denial(of: .completePort, resource: .common) {
-            return .refuse(denial)
+        context.decideOnExisting(.completePort, current, orElse: .notAssigned) { current in
+            var record = current.following(order).settled(at: context.now, under: order)
+            guard record != current else {
+                return .repeated(current)
+            }
+            let operation = Self.operation(from: current.portState, to: record.portState)
+            record.provenance = context.provenance(of: operation, after: current.provenance)
+            return .write(record)
         }
-        guard let current else {
-            return .refuse(.notAssigned)
-        }
-        var record = current.following(order).settled(at: context.now, under: order)
-        guard record != current else {
-            return .repeated(current)
-        }
-        let operation = Self.operation(from: current.portState, to: record.portState)
-        record.provenance = context.provenance(of: operation, after: current.provenance)
-        return .write(record)
     }
 
     /// Whether a record already shows everything that this command would write. A stale record can be trusted if it

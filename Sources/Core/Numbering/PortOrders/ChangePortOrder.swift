@@ -59,17 +59,13 @@ public struct ChangePortOrder: Sendable {
         let right: Operation? =
             operation == .requestPort && context.caller.sides(with: current?.losing, against: current?.gaining)
             ? .approvePort : nil
-        if let answer = context.replay(of: operation, permittedAs: right, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(operation, digest, permittedAs: right, in: current, version: version) {
+            () throws(Refusal) in
             guard var order = current?.settled(at: context.now) else {
                 throw .notFound
             }
             let party = try party(in: order)
-            if let refusal = context.mismatch(with: version, of: order.provenance) {
-                throw refusal
-            }
+            try refuse(context.mismatch(with: version, of: order.provenance))
             try order.refuseIfClosed()
             if let seenReschedulings, seenReschedulings != order.reschedulings {
                 throw .versionMismatch(current: version)
@@ -81,16 +77,7 @@ public struct ChangePortOrder: Sendable {
             if let remarks, party != .subscriber {
                 if party == .losing { order.answer = remarks } else { order.remarks = remarks }
             }
-            context.sign(
-                &order,
-                operation: operation,
-                digest: digest,
-                version: version,
-                previous: current?.provenance
-            )
             return .write(order)
-        } catch {
-            return .refuse(error)
         }
     }
 

@@ -66,57 +66,50 @@ public struct PlacePortOrder: Sendable {
 
     /// Decides the outcome from the order's current record and version (`nil` and 0 if it has no record).
     public func decide(current: PortOrderRecord?, version: UInt64) -> Decision<PortOrderRecord> {
-        let digest = digest
-        if let answer = context.replay(of: .requestPort, digest: digest, in: current) {
-            return answer
-        }
-        if let refusal = refusal(at: context.now) {
-            return .refuse(refusal)
-        }
-        if let refusal = routing.refusal(for: context.caller, gaining: gaining, contains: numbers.isSortedAndContains) {
-            return .refuse(refusal)
-        }
-        guard current == nil else {
-            return .refuse(.exists)
-        }
-        let provenance = context.provenance(of: .requestPort, after: nil)
-        var order = PortOrderRecord(
-            id: id,
-            gaining: gaining,
-            losing: losing,
-            numbers: numbers,
-            details: details,
-            placedAt: provenance.time,
-            respondBy: calendar.end(ofBusinessDays: policy.responseDays, after: provenance.time),
-            dueAt: dueAt,
-            silence: policy.silence,
-            provenance: provenance
-        )
-        order.hasIdleNumbers = hasIdleNumbers
-        order.silence = policy.silence(of: order, calendar)
-        order.changedBy = context.party(.gaining)
-        order.reference = reference
-        order.remarks = remarks
-        order.corrects = corrects
-        order.pin = pin
-        if offersPortNow {
-            // A PIN shows the owners' consent, so only its own hold period counts.
-            let held = pin.map { (dueAt, $0.coolsUntil) }
-            order.stoppableUntil = policy.stoppableUntil(dueAt, replacing: held, calendar, at: provenance.time)
-        }
-        order.routing = routing.applied(to: inheritedRouting, of: numbers)
-        for (obstacle, numbers) in unportable.sorted(by: { $0.key < $1.key }) {
-            order.remove(
-                .sortedOnce(numbers),
-                as: .cancelled,
-                obstacle: obstacle,
-                at: provenance.time,
-                by: .registry
+        context.decideOnce(.requestPort, digest, in: current, version: version) { () throws(Refusal) in
+            try refuse(refusal(at: context.now))
+            try refuse(routing.refusal(for: context.caller, gaining: gaining, contains: numbers.isSortedAndContains))
+            guard current == nil else {
+                throw .exists
+            }
+            let provenance = context.provenance(of: .requestPort, after: nil)
+            var order = PortOrderRecord(
+                id: id,
+                gaining: gaining,
+                losing: losing,
+                numbers: numbers,
+                details: details,
+                placedAt: provenance.time,
+                respondBy: calendar.end(ofBusinessDays: policy.responseDays, after: provenance.time),
+                dueAt: dueAt,
+                silence: policy.silence,
+                provenance: provenance
             )
+            order.hasIdleNumbers = hasIdleNumbers
+            order.silence = policy.silence(of: order, calendar)
+            order.changedBy = context.party(.gaining)
+            order.reference = reference
+            order.remarks = remarks
+            order.corrects = corrects
+            order.pin = pin
+            if offersPortNow {
+                // A PIN shows the owners' consent, so only its own hold period counts.
+                let held = pin.map { (dueAt, $0.coolsUntil) }
+                order.stoppableUntil = policy.stoppableUntil(dueAt, replacing: held, calendar, at: provenance.time)
+            }
+            order.routing = routing.applied(to: inheritedRouting, of: numbers)
+            for (obstacle, numbers) in unportable.sorted(by: { $0.key < $1.key }) {
+                order.remove(
+                    .sortedOnce(numbers),
+                    as: .cancelled,
+                    obstacle: obstacle,
+                    at: provenance.time,
+                    by: .registry
+                )
+            }
+            order.hasLooseEnds = false
+            return .write(order)
         }
-        order.hasLooseEnds = false
-        context.sign(&order, operation: .requestPort, digest: digest, version: version, previous: nil)
-        return .write(order)
     }
 
     /// Returns the reason that the order is invalid regardless of its numbers' states, or `nil` if it can be placed.

@@ -19,10 +19,7 @@ public struct AnswerReversal: Sendable {
     public func decide(current: PortReversalRecord?, version: UInt64) -> Decision<PortReversalRecord> {
         var digest = context.digest(of: .reversePort)
         digest.combine(step.rawValue)
-        if let answer = context.replay(of: .reversePort, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(.reversePort, digest, in: current, version: version) { () throws(Refusal) in
             guard var record = current, record.isReadable(by: context.caller) else { throw .notFound }
             let party = try context.party(inReversalOf: record.port)
             switch record.state(at: context.now) {
@@ -38,19 +35,10 @@ public struct AnswerReversal: Sendable {
                         : "must be answered by the other carrier or a system administrator"
                 )
             }
-            if let refusal = context.mismatch(with: version) { throw refusal }
+            try refuse(context.mismatch(with: version))
             record.state = step == .approve ? .approved : step == .decline ? .declined : .withdrawn
             record.answeredBy = party
-            context.sign(
-                &record,
-                operation: .reversePort,
-                digest: digest,
-                version: version,
-                previous: record.provenance
-            )
             return .write(record)
-        } catch {
-            return .refuse(error)
         }
     }
 

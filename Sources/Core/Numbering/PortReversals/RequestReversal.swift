@@ -30,11 +30,8 @@ public struct RequestReversal: Sendable {
     public func decide(current: PortReversalRecord?, version: UInt64) -> Decision<PortReversalRecord> {
         var digest = context.digest(of: .reversePort)
         digest.combine("\(subject) \(cause.rawValue)")
-        if let answer = context.replay(of: .reversePort, digest: digest, in: current) {
-            return answer
-        }
-        guard current == nil else { return .refuse(.requestIDReused(.reversePort)) }
-        do throws(Refusal) {
+        return context.decideOnce(.reversePort, digest, in: current, version: version) { () throws(Refusal) in
+            guard current == nil else { throw .requestIDReused(.reversePort) }
             let party = try context.party(inReversalOf: port)
             let end = port.reversibleUntil(policy)
             guard context.now < end else { throw .portTooLate(since: end) }
@@ -52,10 +49,7 @@ public struct RequestReversal: Sendable {
             )
             record.skipped = skipped
             if party == .registry { record.answeredBy = party }
-            context.sign(&record, operation: .reversePort, digest: digest, version: version, previous: nil)
             return .write(record)
-        } catch {
-            return .refuse(error)
         }
     }
 }

@@ -82,21 +82,16 @@ package struct AmendPort: Sendable {
                 .decide(current: current, version: version)
         }
         let (right, digest) = (right(gaining: current?.gaining, losing: current?.losing), digest)
-        if let answer = context.replay(of: .requestPort, permittedAs: right, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(.requestPort, digest, permittedAs: right, in: current, version: version) {
+            () throws(Refusal) in
             guard var order = current?.settled(at: context.now) else { throw .notFound }
             let party = try party(gaining: order.gaining, losing: order.losing)
-            if let refusal = context.mismatch(with: version, of: order.provenance) { throw refusal }
+            try refuse(context.mismatch(with: version, of: order.provenance))
             if !discusses(order.state.portState, since: order.changedAt) { try order.refuseIfClosed() }
             let former = order
             try apply(to: &order, at: max(context.now, order.updatedAt), by: party)
             guard order != former else { return .repeated(order) }
-            context.sign(&order, operation: .requestPort, digest: digest, version: version, previous: order.provenance)
             return .write(order)
-        } catch {
-            return .refuse(error)
         }
     }
 

@@ -39,11 +39,6 @@ extension CommandContext {
         }
     }
 
-    /// Returns the timestamp to use for the next version of `record`.
-    func time(after record: NumberRecord) -> Timestamp {
-        max(now, record.updatedAt)
-    }
-
     /// Adds the provenance and the request ID to the number record that a command produced.
     func signed(
         _ record: NumberRecord,

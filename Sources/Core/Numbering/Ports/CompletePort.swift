@@ -11,17 +11,13 @@ public struct CompletePort: Sendable {
 
     /// Decides the outcome from the current record and its version.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        if let denial = context.denial(of: .completePort, resource: .common) {
-            return .refuse(denial)
+        context.decideOnExisting(.completePort, current, orElse: .notAssigned) { current in
+            var record = current.settled(at: context.now)
+            guard record != current else {
+                return .repeated(current)
+            }
+            record.provenance = context.provenance(of: .completePort, after: current.provenance)
+            return .write(record)
         }
-        guard let current else {
-            return .refuse(.notAssigned)
-        }
-        var record = current.settled(at: context.now)
-        guard record != current else {
-            return .repeated(current)
-        }
-        record.provenance = context.provenance(of: .completePort, after: current.provenance)
-        return .write(record)
     }
 }

@@ -80,10 +80,7 @@ public struct MovePort: Sendable {
         // A request without remarks has the same digest as in older releases.
         if let remarks { digest.combine(private: remarks) }
         routing.combine(into: &digest)
-        if let answer = context.replay(of: step.operation, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(step.operation, digest, in: current, version: version) { () throws(Refusal) in
             let record = try context.portable(current, for: step.operation)
             let isAnswer = carrier == .losing
             try context.authorize(
@@ -115,11 +112,9 @@ public struct MovePort: Sendable {
             {
                 throw obstacle
             }
-            if let refusal = routing.refusal(for: context.caller, gaining: port.gaining) { throw refusal }
+            try refuse(routing.refusal(for: context.caller, gaining: port.gaining))
             try context.refuseMismatch(with: version, of: record)
-            return context.signed(apply(move, to: record, at: time), step.operation, digest, version: version)
-        } catch {
-            return .refuse(error)
+            return .write(apply(move, to: record, at: time))
         }
     }
 

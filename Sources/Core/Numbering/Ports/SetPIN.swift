@@ -35,12 +35,9 @@ public struct SetPIN: Sendable {
         // The request digest omits the PIN's hash, because a new PIN is generated each time a client retries.
         var digest = context.digest(of: operation)
         digest.combine(kind.rawValue)
-        if let answer = context.replay(of: operation, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
             var record = try context.portable(current, for: operation)
-            try refuse(record)
+            try check(record)
             try context.refuseMismatch(with: version, of: record)
             let time = context.time(after: record)
             if record.pin?.isUsable(at: time) ?? false { record.portProtection.pinChangedAt = time }
@@ -55,13 +52,11 @@ public struct SetPIN: Sendable {
                 setAt: time,
                 expiresAt: time.adding(days: policy.pinDays)
             )
-            return context.signed(record, operation, digest, version: version)
-        } catch {
-            return .refuse(error)
+            return .write(record)
         }
     }
 
-    private func refuse(_ record: NumberRecord) throws(Refusal) {
+    private func check(_ record: NumberRecord) throws(Refusal) {
         try context.authorize(operation, number, ocn: record.ocn, customer: record.customer)
         if let customer, record.customer != customer {
             throw .notHolder
@@ -98,10 +93,7 @@ public struct ClearPIN: Sendable {
     /// Decides the outcome from the number's current record and version (`nil` and 0 if it has no record).
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         let digest = context.digest(of: .clearPIN)
-        if let answer = context.replay(of: .clearPIN, digest: digest, in: current) {
-            return answer
-        }
-        do throws(Refusal) {
+        return context.decideOnce(.clearPIN, digest, in: current, version: version) { () throws(Refusal) in
             var record = try context.portable(current, for: .clearPIN)
             try context.authorize(.clearPIN, number, ocn: record.ocn, customer: record.customer)
             try context.refuseMismatch(with: version, of: record)
@@ -111,9 +103,7 @@ public struct ClearPIN: Sendable {
             let time = context.time(after: record)
             if pin.isUsable(at: time) { record.portProtection.pinChangedAt = time }
             record.pin = nil
-            return context.signed(record, .clearPIN, digest, version: version)
-        } catch {
-            return .refuse(error)
+            return .write(record)
         }
     }
 }

@@ -15,20 +15,16 @@ public struct StopPort: Sendable {
 
     /// Decides the outcome from the current record and its version.
     public func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
-        if let denial = context.denial(of: .completePort, resource: .common) {
-            return .refuse(denial)
+        context.decideOnExisting(.completePort, current, orElse: .notAssigned) { current in
+            // A port whose due date has passed has already taken effect and cannot be canceled.
+            var record = current.settled(at: context.now)
+            guard let port = record.port, port.isOpen, port.gaining == gaining else {
+                return .repeated(current)
+            }
+            record.cancelPort(at: context.time(after: record), by: .registry)
+            record.port?.cause = .gainingCarrierInactive
+            record.provenance = context.provenance(of: .cancelPort, after: current.provenance)
+            return .write(record)
         }
-        guard let current else {
-            return .refuse(.notAssigned)
-        }
-        // A port whose due date has passed has already taken effect and cannot be canceled.
-        var record = current.settled(at: context.now)
-        guard let port = record.port, port.isOpen, port.gaining == gaining else {
-            return .repeated(current)
-        }
-        record.cancelPort(at: context.time(after: record), by: .registry)
-        record.port?.cause = .gainingCarrierInactive
-        record.provenance = context.provenance(of: .cancelPort, after: current.provenance)
-        return .write(record)
     }
 }

@@ -59,7 +59,7 @@ package struct ChangeProposal: Sendable {
             }
             return current
         case .approve, .reject:
-            if let denial = context.denial(of: .changeMembership, resource: .common) { throw denial }
+            try context.require(.changeMembership, on: .common)
             guard let current else { throw .notFound }
             // A late retry must not undo a later answer of the same company.
             switch context.replay(of: .changeMembership, digest: digest, in: current) {
