@@ -31,21 +31,18 @@ struct AccountAdd: AsyncParsableCommand {
     @Option(help: ArgumentHelp("The customer that the user belongs to. Use with --role customer.", valueName: "id"))
     var customer: String?
 
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
-            let record = try await client.v1.accounts.create(id: request.id) {
+        try await write.run { client in
+            let record = try await client.v1.accounts.create(id: write.request.id) {
                 $0[text: \.mail] = mail
                 $0.fields.name = name
                 $0.fields[text: \.role] = role
                 $0.fields[text: \.ocn] = ocn
                 $0.fields[text: \.customer] = customer
             }
-            RecordPrinter("mail", columns: AccountCommand.columns, output).show(record)
+            RecordPrinter("mail", columns: AccountCommand.columns, write.output).show(record)
         }
     }
 }
@@ -122,15 +119,12 @@ struct AccountEnable: AsyncParsableCommand {
     @Argument(help: ArgumentHelp("The account's email address.", valueName: "email"))
     var mail: String
 
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
-            let record = try await client.v1.accounts.enable(mail, id: request.id)
-            RecordPrinter("mail", columns: AccountCommand.columns, output).show(record)
+        try await write.run { client in
+            let record = try await client.v1.accounts.enable(mail, id: write.request.id)
+            RecordPrinter("mail", columns: AccountCommand.columns, write.output).show(record)
         }
     }
 }

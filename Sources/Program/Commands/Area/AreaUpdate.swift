@@ -75,18 +75,15 @@ struct AreaAdd: AsyncParsableCommand {
     @OptionGroup var details: AreaDetails
     @OptionGroup var replacement: ReplacementOptions
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             let record = try await replacement.add(
                 "Area code \(areaCode)",
                 edit: "e164 area update",
                 with: client.v1.areaCodes.create,
-                id: request.id,
+                id: write.request.id,
                 confirmation
             ) {
                 $0[text: \.areaCode] = areaCode
@@ -94,7 +91,7 @@ struct AreaAdd: AsyncParsableCommand {
             } show: {
                 try await client.v1.areaCodes.show(areaCode)
             }
-            RecordPrinter("areaCode", columns: AreaCommand.columns, output).show(record)
+            RecordPrinter("areaCode", columns: AreaCommand.columns, write.output).show(record)
         }
     }
 }

@@ -44,25 +44,24 @@ struct CountryAdd: AsyncParsableCommand {
     )
 
     @OptionGroup var source: PlanSource
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             let plan = try source.plan()
             try KnownPlans.checkCode(of: plan)
             do throws(ClientError) {
-                let added = try await client.v1.countries.create(version: 0, id: request.id) { $0.plan = plan.document }
-                output.show(added)
+                let added = try await client.v1.countries.create(version: 0, id: write.request.id) {
+                    $0.plan = plan.document
+                }
+                write.output.show(added)
             } catch {
                 guard error.problem?.code == "version-mismatch" else { throw error }
                 throw ExistingRecord(
                     description: "+\(plan.code) already has a plan. To change it, use e164 country update."
                 )
             }
-            if !output.quiet { advise(on: plan, beside: try await ClusterPlans(client)) }
+            if !write.output.quiet { advise(on: plan, beside: try await ClusterPlans(client)) }
         }
     }
 

@@ -38,16 +38,13 @@ struct CustomerPIN: AsyncParsableCommand {
     @OptionGroup var list: NumberFileOptions
 
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     /// The maximum number of phone numbers per request.
     private static let limit = API.Customer.numbersPerRequest
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             var texts = try NumberArguments.expanded(numbers)
             if let file {
                 var source = try list.open(file, for: .order, isReviewed: confirmation.hasAudience)
@@ -59,13 +56,13 @@ struct CustomerPIN: AsyncParsableCommand {
             }
             let (create, id) = (client.v1.customers.createPIN, try await name(client))
             let listed = texts.isEmpty ? nil : texts
-            try await confirmation.review(create, id, id: request.id, isDryRun: dryRun.isOn) {
+            try await confirmation.review(create, id, id: write.request.id, isDryRun: write.dryRun.isOn) {
                 $0.numbers = listed
             }
-            guard !dryRun.isOn else { return }
-            let issued = try await create(id, id: request.id) { $0.numbers = listed }
-            RecordPrinter("pin", columns: ["pin"], output).show(
-                .object((issued.json.members ?? []).filter { $0.name != "without" || output.format == .json })
+            guard !write.dryRun.isOn else { return }
+            let issued = try await create(id, id: write.request.id) { $0.numbers = listed }
+            RecordPrinter("pin", columns: ["pin"], write.output).show(
+                .object((issued.json.members ?? []).filter { $0.name != "without" || write.output.format == .json })
             )
             let without = issued.without
             for result in without.prefix(20) {

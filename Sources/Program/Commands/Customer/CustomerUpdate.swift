@@ -66,18 +66,15 @@ struct CustomerAdd: AsyncParsableCommand {
     var name: String
 
     @OptionGroup var details: CustomerDetails
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
-            let record = try await client.v1.customers.create(id: request.id) {
+        try await write.run { client in
+            let record = try await client.v1.customers.create(id: write.request.id) {
                 $0.name = name
                 $0.details = details.model
             }
-            RecordPrinter("id", columns: CustomerCommand.columns, output).show(record)
+            RecordPrinter("id", columns: CustomerCommand.columns, write.output).show(record)
         }
     }
 }

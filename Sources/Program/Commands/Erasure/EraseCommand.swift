@@ -21,14 +21,11 @@ struct EraseOptions: ParsableArguments {
     var overrideHold = false
 
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     /// Asks whether to erase `what`, erases it and prints the result.
     func run(_ kind: KeyPath<ErasureEndpoints, ErasureEndpoints.Erase>, _ key: String, _ what: String) async throws {
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             // Erasing an account makes the node search its whole store for the email address.
             let isSlow = kind == \.customer || kind == \.account
             let erase = client.v1.erasure[dynamicMember: kind].adjusted { [overrideHold] in
@@ -38,13 +35,13 @@ struct EraseOptions: ParsableArguments {
             let question = "Erase \(what)\(overrideHold ? ", despite any legal hold" : "")? This can't be undone."
             let delay = isSlow ? "The node is still searching its records for email addresses" : nil
             try await confirmation.review(
-                resultOf: erase.request(key, id: request.id),
+                resultOf: erase.request(key, id: write.request.id),
                 client,
                 asking: question,
                 delay: delay
             )
-            let report = try await Terminal.explaining(delay: delay) { try await erase(key, id: request.id) }
-            RecordPrinter("versions", columns: [], output).show(report)
+            let report = try await Terminal.explaining(delay: delay) { try await erase(key, id: write.request.id) }
+            RecordPrinter("versions", columns: [], write.output).show(report)
             if report.erased.isEmpty { Terminal.say("There is nothing left for you to erase.") }
             if report.remainingVersions > 0 {
                 Terminal.say(

@@ -63,17 +63,14 @@ struct HookSecretCommand: AsyncParsableCommand {
     var id: String
 
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             let rotate = client.v1.hooks.rotateSecret
-            try await confirmation.review(rotate, id, id: request.id, isDryRun: dryRun.isOn)
-            guard !dryRun.isOn else { return }
-            try HookCommand.showSecret(of: try await rotate(id, id: request.id), output)
+            try await confirmation.review(rotate, id, id: write.request.id, isDryRun: write.dryRun.isOn)
+            guard !write.dryRun.isOn else { return }
+            try HookCommand.showSecret(of: try await rotate(id, id: write.request.id), write.output)
         }
     }
 }

@@ -25,38 +25,36 @@ struct KeyRevoke: AsyncParsableCommand {
     var keepKeys = false
 
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
-            if confirmation.hasAudience, !dryRun.isOn,
+        try await write.run { client in
+            if confirmation.hasAudience, !write.dryRun.isOn,
                 let key = try await Confirmation.unlessWithheld({ try await revoke(client, isPreview: true) })
             {
                 sayDescendants(of: key, tense: "will be")
             }
             let isOwn = client.configuration.apiKey?.token.hasPrefix("e164_\(id)_") ?? false
-            if isOwn, confirmation.hasAudience || dryRun.isOn { Terminal.say("You are using this API key now.") }
+            if isOwn, confirmation.hasAudience || write.dryRun.isOn { Terminal.say("You are using this API key now.") }
             let others = keepKeys ? "" : " and the keys that were created with it"
             try confirmation.ask(
                 "Revoke API key \(id)\(others)? Programs that use a revoked key will stop working.",
-                unless: dryRun
+                unless: write.dryRun
             )
             var key = try await revoke(client, isPreview: false)
-            if !output.quiet { sayDescendants(of: key, tense: dryRun.isOn ? "would be" : "were") }
-            if output.format != .json {
+            if !write.output.quiet { sayDescendants(of: key, tense: write.dryRun.isOn ? "would be" : "were") }
+            if write.output.format != .json {
                 key.revokedKeys = nil
                 key.keptKeys = nil
             }
-            RecordPrinter("id", columns: KeyCommand.columns, output).show(key)
+            RecordPrinter("id", columns: KeyCommand.columns, write.output).show(key)
         }
     }
 
     private func revoke(_ client: RegistryClient, isPreview: Bool) async throws -> Model<API.APIKey> {
         let keys = client.v1.apiKeys
-        var call = keepKeys ? keys.revokeOnly.request(id, id: request.id) : keys.revoke.request(id, id: request.id)
+        var call =
+            keepKeys ? keys.revokeOnly.request(id, id: write.request.id) : keys.revoke.request(id, id: write.request.id)
         if isPreview { call.askForDryRun() }
         return try await client.model(call)
     }

@@ -50,24 +50,21 @@ struct MergerStart: AsyncParsableCommand {
     var noWait = false
 
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             let start = client.v1.mergers.start
-            let printer = MergerPrinter(output: output)
-            if !confirmation.yes, !dryRun.isOn {
+            let printer = MergerPrinter(output: write.output)
+            if !confirmation.yes, !write.dryRun.isOn {
                 let plan = try await start.adjusted { $0.askForDryRun() }(fill)
                 for line in MergerPrinter.lines(plan) { Terminal.say(line) }
                 RecordPrinter.warn(plan.json)
                 try Self.refuseIfBlocked(plan)
                 try confirmation.ask("Move these records from \(plan.from) to \(plan.to)?")
             }
-            let merger = try await start(id: request.id, fill)
-            if let id = merger.id, !output.quiet {
+            let merger = try await start(id: write.request.id, fill)
+            if let id = merger.id, !write.output.quiet {
                 Terminal.say(
                     "Merger \(id) has started." + (noWait ? "" : " It continues if you interrupt this command.")
                 )

@@ -40,10 +40,7 @@ struct NumberAllocate: AsyncParsableCommand {
     @Flag(help: "Allocate the numbers only if all of them can be allocated.")
     var allOrNothing = false
 
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     /// How many numbers the registry picks.
     private var quantity: Int? { count ?? consecutive }
@@ -68,14 +65,14 @@ struct NumberAllocate: AsyncParsableCommand {
 
     func run() async throws {
         let numbers = try NumberArguments.expanded(numbers)
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             if quantity == nil, numbers.count == 1 {
                 let values = JSONValue.object(try fields.members())
-                let record = try await client.v1.numbers.allocate(numbers[0], id: request.id) {
+                let record = try await client.v1.numbers.allocate(numbers[0], id: write.request.id) {
                     $0 = Model(unchecked: values)
                     if let ocn { $0[text: \.ocn] = ocn }
                 }
-                RecordPrinter("number", columns: NumberCommand.columns, output).show(record)
+                RecordPrinter("number", columns: NumberCommand.columns, write.output).show(record)
             } else {
                 try await order(numbers, client)
             }
@@ -84,7 +81,7 @@ struct NumberAllocate: AsyncParsableCommand {
 
     private func order(_ numbers: [String], _ client: RegistryClient) async throws {
         let values = JSONValue.object(try fields.members())
-        let response = try await client.v1.orders.place(id: request.id) {
+        let response = try await client.v1.orders.place(id: write.request.id) {
             $0.operation = .allocate
             $0.numbers = quantity == nil ? numbers : nil
             $0.matching = quantity.map { search.matching($0, isConsecutive: consecutive != nil) }
@@ -92,7 +89,7 @@ struct NumberAllocate: AsyncParsableCommand {
             $0[json: \.fields] = values
             $0.allOrNothing = allOrNothing
         }
-        try await OrderFollower(client: client, output: output).show(
+        try await OrderFollower(client: client, output: write.output).show(
             response,
             wanted: quantity ?? numbers.count,
             isSearch: quantity != nil

@@ -49,16 +49,13 @@ struct OCNCertificateAdd: AsyncParsableCommand {
     )
     var file: String
 
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func run() async throws {
         let chain = try CertificateFile.read(file)
-        try await client.run(change: dryRun.apply) { client in
-            let added = try await client.v1.certificates.create(ocn, id: request.id) { $0.certificate = chain }
-            OCNCertificateCommand.show(added, output)
+        try await write.run { client in
+            let added = try await client.v1.certificates.create(ocn, id: write.request.id) { $0.certificate = chain }
+            OCNCertificateCommand.show(added, write.output)
         }
     }
 }

@@ -62,10 +62,7 @@ struct OCNAdd: AsyncParsableCommand {
     @OptionGroup var contacts: OCNContactOptions
     @OptionGroup var replacement: ReplacementOptions
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func validate() throws {
         guard ocn != nil || !details.listedAs.isEmpty else {
@@ -88,13 +85,13 @@ struct OCNAdd: AsyncParsableCommand {
 
     func run() async throws {
         let members = try details.members(company: company, contacts: contacts)
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             let ocn = try await code(client)
             let record = try await replacement.add(
                 "OCN \(ocn)",
                 edit: "e164 ocn update",
                 with: client.v1.carriers.create,
-                id: request.id,
+                id: write.request.id,
                 confirmation
             ) {
                 $0[text: \.ocn] = ocn
@@ -102,7 +99,7 @@ struct OCNAdd: AsyncParsableCommand {
             } show: {
                 try await client.v1.carriers.show(ocn)
             }
-            RecordPrinter("ocn", columns: OCNCommand.columns, output).show(record)
+            RecordPrinter("ocn", columns: OCNCommand.columns, write.output).show(record)
             // An older node has no companies, and an API key may lack the scope to list them.
             try? await warnIfUnclaimed(record.ocn, client)
         }

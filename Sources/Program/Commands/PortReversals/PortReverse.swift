@@ -34,10 +34,7 @@ struct PortReverse: AsyncParsableCommand {
     var cause = PortReversalRecord.Cause.other.rawValue
 
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func validate() throws {
         guard (number == nil) != (order == nil) else { throw ValidationError("Specify either a number or --order.") }
@@ -46,15 +43,18 @@ struct PortReverse: AsyncParsableCommand {
     func run() async throws {
         let subject = number ?? order ?? ""
         let question = "Reverse \(order == nil ? "the port of" : "port order") \(subject)?"
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             let reversals = client.v1.portReversals
             let call = order == nil ? reversals.requestForNumber : reversals.requestForOrder
-            let planned = call.request(subject, id: request.id) { $0[text: \.cause] = cause }
+            let planned = call.request(subject, id: write.request.id) { $0[text: \.cause] = cause }
             try await confirmation.review(resultOf: planned, client, asking: question) {
-                let preview = try await call.preview(subject, id: request.id) { $0[text: \.cause] = cause }
+                let preview = try await call.preview(subject, id: write.request.id) { $0[text: \.cause] = cause }
                 return preview?.routes?.impact.sentences ?? []
             }
-            try PortReversalCommand.show(try await call(subject, id: request.id) { $0[text: \.cause] = cause }, output)
+            try PortReversalCommand.show(
+                try await call(subject, id: write.request.id) { $0[text: \.cause] = cause },
+                write.output
+            )
         }
     }
 }

@@ -39,10 +39,7 @@ struct PortPIN: AsyncParsableCommand {
     var pinFile: String?
 
     @OptionGroup var confirmation: Confirmation
-    @OptionGroup var request: RequestOptions
-    @OptionGroup var dryRun: DryRunOptions
-    @OptionGroup(title: "Output") var output: OutputOptions
-    @OptionGroup(title: "Cluster") var client: ClientOptions
+    @OptionGroup var write: WriteOptions
 
     func validate() throws {
         guard [set, clear, status].count(where: \.self) <= 1 else {
@@ -53,7 +50,7 @@ struct PortPIN: AsyncParsableCommand {
 
     func run() async throws {
         let chosen: String? = set ? try PortPIN.read(pinFile) : nil
-        try await client.run(change: dryRun.apply) { client in
+        try await write.run { client in
             let pin = client.v1.ports.pin
             if status {
                 print(try await pin.status(number), columns: ["isSet", "kind", "expires_at", "failedAttempts"])
@@ -63,18 +60,18 @@ struct PortPIN: AsyncParsableCommand {
                     pin.remove,
                     number,
                     asking: question,
-                    id: request.id,
-                    isDryRun: dryRun.isOn
+                    id: write.request.id,
+                    isDryRun: write.dryRun.isOn
                 )
-                let record = try await pin.remove(number, id: request.id)
-                RecordPrinter("number", columns: NumberCommand.columns, output).show(record)
+                let record = try await pin.remove(number, id: write.request.id)
+                RecordPrinter("number", columns: NumberCommand.columns, write.output).show(record)
             } else {
-                try await confirmation.review(pin.create, number, id: request.id, isDryRun: dryRun.isOn) {
+                try await confirmation.review(pin.create, number, id: write.request.id, isDryRun: write.dryRun.isOn) {
                     $0.mode = set ? .set : .generate
                     $0.pin = chosen
                 }
-                guard !dryRun.isOn else { return }
-                let issued = try await pin.create(number, id: request.id) {
+                guard !write.dryRun.isOn else { return }
+                let issued = try await pin.create(number, id: write.request.id) {
                     $0.mode = set ? .set : .generate
                     $0.pin = chosen
                 }
@@ -90,7 +87,7 @@ struct PortPIN: AsyncParsableCommand {
     }
 
     private func print(_ value: Model<some APIShape>, columns: [String]) {
-        RecordPrinter(columns[0], columns: columns, output).show(value)
+        RecordPrinter(columns[0], columns: columns, write.output).show(value)
     }
 
     /// Reads a PIN from a file or prompts for it.
