@@ -36,29 +36,55 @@ extension Field {
         }
     }
 
-    /// Codes are written as a packed array, but protobuf also allows the unpacked encoding. Each must be below 128.
-    init<Code: WireCoded>(_ number: UInt32, _ name: String, packed property: Property<[Code]>) {
-        self.init(number: number, name: name) { writer, message in
-            writer.bytes(number, message[keyPath: property].map { UInt8($0.wireCode) })
-        } read: { reader, tag, message in
-            switch tag {
-            case .varint(number): message[keyPath: property].append(try reader.code(name))
-            case .bytes(number):
-                var codes = try reader.message()
-                while codes.position < codes.byteCount { message[keyPath: property].append(try codes.code(name)) }
-            default: return false
-            }
-            return true
+    /// An optional property in a field that is not optional, so that an empty value is left out, like `nil`.
+    init<Value>(_ number: UInt32, _ name: String, unlessEmpty property: Property<Value?>, _ type: FieldType<Value>) {
+        self.init(number, name, type, store: { $0[keyPath: property] = $1 }) { writer, message in
+            if let value = message[keyPath: property], !type.isDefault(value) { type.write(&writer, number, value) }
         }
     }
 
-    /// One `Setting` message for each entry.
-    init(_ number: UInt32, _ name: String, settings property: Property<[String: String]>) {
+    init<Code: WireCoded>(_ number: UInt32, _ name: String, packed property: Property<[Code]>) {
+        self.init(number, name, packed: property, FieldType<Code>.code) { UInt16($0.wireCode) }
+    }
+
+    init(_ number: UInt32, _ name: String, packed property: Property<[UInt16]>) {
+        self.init(number, name, packed: property, FieldType<UInt16>.number) { $0 }
+    }
+
+    /// One message for each entry, sorted by name so that a record has only one encoding.
+    init<Value>(
+        _ number: UInt32,
+        _ name: String,
+        entries property: Property<[String: Value]>,
+        _ table: FieldTable<NamedValue<Value>>
+    ) {
+        self.init(number, name, .message(table), store: { $0[keyPath: property][$1.name] = $1.value }) {
+            for (name, value) in $1[keyPath: property].sorted(by: { $0.key < $1.key }) {
+                $0.message(number, NamedValue(name: name, value: value), table)
+            }
+        }
+    }
+
+    /// The values are written as a packed array, but protobuf also allows the unpacked encoding.
+    private init<Value>(
+        _ number: UInt32,
+        _ name: String,
+        packed property: Property<[Value]>,
+        _ type: FieldType<Value>,
+        store: @escaping @Sendable (Value) -> UInt16
+    ) {
         self.init(number: number, name: name) { writer, message in
-            writer.settings(number, message[keyPath: property])
+            writer.packed(number, message[keyPath: property].map(store))
         } read: { reader, tag, message in
-            guard tag == .bytes(number) else { return false }
-            try reader.setting(into: &message[keyPath: property])
+            switch tag {
+            case .varint(number): message[keyPath: property].append(try type.read(&reader, name))
+            case .bytes(number):
+                var values = try reader.message()
+                while values.position < values.byteCount {
+                    message[keyPath: property].append(try type.read(&values, name))
+                }
+            default: return false
+            }
             return true
         }
     }
@@ -76,4 +102,10 @@ extension Field {
             return true
         }
     }
+}
+
+/// A message of a name and a value, such as a dictionary's entry.
+struct NamedValue<Value: Sendable>: Sendable {
+    var name: String = ""
+    var value: Value
 }

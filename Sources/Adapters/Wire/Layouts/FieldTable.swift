@@ -1,7 +1,7 @@
 /// The fields of a protobuf message, which both read and write it.
 ///
 /// A table costs a key path and a closure per field, so numbers, blocks and peer messages have handwritten codecs. So do
-/// records whose fields don't match their properties one to one.
+/// records whose properties are mostly constants.
 struct FieldTable<Message: Sendable>: Sendable {
     /// What reading starts from. It must have protobuf's default in each property that is not required.
     let blank: Message

@@ -24,6 +24,23 @@ struct FieldType<Value>: Sendable {
         Self(tag: ProtobufTag.bytes, write: { $0.message($1, $2, table) }, read: { try $0.message($1, table) })
     }
 
+    /// A message with a handwritten codec.
+    static func message(
+        _ write: @escaping @Sendable (inout ProtobufWriter, Value) -> Void,
+        _ read: @escaping @Sendable (inout ProtobufReader) throws -> Value
+    ) -> Self {
+        Self(
+            tag: ProtobufTag.bytes,
+            write: { writer, field, value in writer.message(field) { write(&$0, value) } },
+            read: { reader, _ in try read(&reader) }
+        )
+    }
+
+    /// An enumeration in which 0 means none.
+    static func optionalCode<Code: WireCoded>() -> Self where Value == Code? {
+        varint({ $0?.wireCode ?? 0 }, { try $0.optionalCode($1) })
+    }
+
     private static func varint(
         _ store: @escaping @Sendable (Value) -> UInt64,
         _ read: @escaping @Sendable (inout ProtobufReader, String) throws -> Value
@@ -51,6 +68,9 @@ struct FieldType<Value>: Sendable {
 
 extension FieldType where Value: FixedWidthInteger & Sendable {
     static var number: Self { varint({ UInt64($0) }, { try $0.number($1) }) }
+
+    /// A number that is clamped, not invalid, if it is out of range.
+    static var clamped: Self { varint({ UInt64(clamping: $0) }, { reader, _ in Value(clamping: try reader.varint()) }) }
 }
 
 extension FieldType where Value: WireCoded {
@@ -84,6 +104,14 @@ extension FieldType where Value == CustomerID {
 extension FieldType where Value == OCN {
     static var ocn: Self {
         Self(tag: ProtobufTag.fixed32, write: { $0.presentFixed32($1, $2.packed) }, read: { try $0.ocn($1) })
+    }
+}
+
+extension FieldType where Value == Identifier {
+    static var identifier: Self {
+        Self(tag: ProtobufTag.bytes, write: { $0.presentBytes($1, high: $2.high, low: $2.low) }) {
+            try $0.identifier($1)
+        }
     }
 }
 

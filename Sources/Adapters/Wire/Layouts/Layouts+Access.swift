@@ -13,7 +13,7 @@ extension AccountRecord: WireRecord {
             Field(8, "is_disabled", \.isDisabled, .flag),
             Field(9, "created_at", \.createdAt, .time),
             Field(10, "password", optional: \.password, .bytes),
-            Field(11, "password_attempts", \.passwordAttempts, attempts),
+            Field(11, "password_attempts", \.passwordAttempts, AttemptCounter.unlessNone),
             Field(12, "access_code", optional: \.accessCode, .message(OneTimeCode.table)),
             Field(13, "session_generation", \.sessionGeneration, .number),
             Field(14, "passkeys", repeated: \.passkeys, .message(passkey)),
@@ -26,12 +26,6 @@ extension AccountRecord: WireRecord {
             Field(21, "sponsor", optional: \.sponsor, .string),
         ]
     )
-
-    private static var attempts: FieldType<AttemptCounter> {
-        var type = FieldType.message(AttemptCounter.table)
-        type.isDefault = { $0 == .none }
-        return type
-    }
 
     private static let passkey = FieldTable<Passkey>(
         Passkey(id: [], publicKey: [], domain: "", name: "", createdAt: .epoch),
@@ -55,6 +49,12 @@ extension AttemptCounter {
         .none,
         [Field(1, "failures", \.failures, .number), Field(2, "locked_until", optional: \.lockedUntil, .time)]
     )
+
+    static var unlessNone: FieldType<Self> {
+        var type = FieldType.message(table)
+        type.isDefault = { $0 == .none }
+        return type
+    }
 }
 
 extension OneTimeCode {

@@ -1,10 +1,17 @@
 import Numbering
 
+private let setting = FieldTable<NamedValue<String>>(
+    NamedValue(value: ""),
+    [Field(1, "name", \.name, .string), Field(2, "value", \.value, .string)]
+)
+
+private let companyKey: FieldType<CompanyPublicKey> = FieldType.bytes.map({ CompanyPublicKey($0) }, \.bytes)
+
 extension PolicyRecord: WireRecord {
     package static let layout = RecordLayout<Self>(
         "policy",
         Self(settings: [:], provenance: .blank),
-        [Field(3, "settings", settings: \.settings)]
+        [Field(3, "settings", entries: \.settings, setting)]
     )
 }
 
@@ -27,7 +34,7 @@ extension Proposal: WireRecord {
         [
             Field(3, "id", \.id, .string),
             Field(4, "action", \.request.action, .string),
-            Field(5, "arguments", settings: \.request.arguments),
+            Field(5, "arguments", entries: \.request.arguments, setting),
             Field(6, "summary", \.request.summary, .string),
             Field(7, "preview", repeated: \.request.preview, .message(difference)),
             Field(8, "author", \.author, .string),
@@ -49,4 +56,72 @@ extension Proposal: WireRecord {
             Field(3, "new", optional: \.new, .string),
         ]
     )
+}
+
+extension Charter: WireRecord {
+    package static let layout = RecordLayout<Self>(
+        "charter",
+        Self(founder: "", companies: [], provenance: .blank, requests: RequestRing()),
+        [
+            Field(3, "founder", \.founder, .string),
+            Field(4, "companies", repeated: \.companies, company),
+            Field(5, "keys", entries: \.keys, keysOfCompany),
+        ]
+    )
+
+    private static let company: FieldType<MemberCompany> = FieldType.message(carriersOfCompany).map(
+        { MemberCompany(name: $0.name, carriers: $0.value) },
+        { NamedValue(name: $0.name, value: $0.carriers) }
+    )
+
+    private static let carriersOfCompany = FieldTable<NamedValue<[OCN]>>(
+        NamedValue(value: []),
+        [Field(1, "name", \.name, .string), Field(2, "carriers", repeated: \.value, .ocn)]
+    )
+
+    private static let keysOfCompany = FieldTable<NamedValue<[CompanyPublicKey]>>(
+        NamedValue(value: []),
+        [Field(1, "company", \.name, .string), Field(2, "keys", repeated: \.value, companyKey)]
+    )
+}
+
+/// A node's record, with the fields of its file beside it.
+private struct StoredNode {
+    var record = NodeRecord(node: 0, store: 0, program: NodeProgram(level: .first))
+    var hasFile = false
+    var file = NodeFile()
+
+    static let table = FieldTable<Self>(
+        Self(),
+        [
+            Field(1, "node", \.record.node, .clamped),
+            Field(2, "store", \.record.store, .number),
+            Field(3, "version", optional: \.record.program.version, .string),
+            Field(4, "feature_level", \.record.program.level, FieldType.clamped.map({ FeatureLevel($0) }, \.rawValue)),
+            Field(5, "has_file", \.hasFile, .flag),
+            Field(6, "policy", entries: \.file.policy, setting),
+            Field(7, "settings", entries: \.file.settings, setting),
+            Field(8, "public_key", optional: \.file.publicKey, .string),
+            Field(9, "company_keys", repeated: \.file.companyKeys, companyKey),
+            Field(10, "lost_keys", repeated: \.file.lostKeys, .string),
+        ]
+    )
+}
+
+extension RecordCodec {
+    /// Encodes the record. A node's record is always replaced as a whole.
+    public static func encode(_ record: NodeRecord) -> [UInt8] {
+        var stored = StoredNode(record: record, hasFile: record.file != nil, file: record.file ?? NodeFile())
+        stored.file.lostKeys.removeAll(where: \.isEmpty)
+        var writer = ProtobufWriter(capacity: 512)
+        StoredNode.table.write(stored, to: &writer)
+        return writer.bytes
+    }
+
+    public static func decodeNode(_ bytes: [UInt8]) throws(WireError) -> NodeRecord {
+        var stored = try decode(bytes, "node") { try StoredNode.table.read(&$0) }
+        guard stored.record.node > 0 else { throw .missing("node.node") }
+        if stored.hasFile { stored.record.file = stored.file }
+        return stored.record
+    }
 }

@@ -16,16 +16,37 @@ package struct RecordLayout<Record: RegistryRecord>: Sendable {
     let read: @Sendable (inout ProtobufReader) throws -> Record
 }
 
+/// A record together with the fields that don't match its properties one to one.
+protocol StoredForm<Record>: Sendable {
+    associatedtype Record: RegistryRecord
+
+    init(_ record: Record)
+    /// The record with those fields put back into it.
+    func assembled() throws(WireError) -> Record
+}
+
 extension RecordLayout {
     /// A layout whose fields from 3 on are a `FieldTable`.
     init(_ name: String, _ blank: Record, _ fields: [Field<Record>]) {
-        let table = FieldTable(blank, fields)
-        self.init(name: name, lastField: fields.last?.number ?? 2) { writer, record in
+        self.init(name, FieldTable(blank, fields), store: { $0 }, assemble: { $0 })
+    }
+
+    init<Stored: StoredForm<Record>>(_ name: String, stored table: FieldTable<Stored>) {
+        self.init(name, table, store: { Stored($0) }, assemble: { try $0.assembled() })
+    }
+
+    private init<Stored>(
+        _ name: String,
+        _ table: FieldTable<Stored>,
+        store: @escaping @Sendable (Record) -> Stored,
+        assemble: @escaping @Sendable (Stored) throws -> Record
+    ) {
+        self.init(name: name, lastField: table.fields.last?.number ?? 2) { writer, record in
             writer.write(record.provenance, record.requests)
-            table.write(record, to: &writer)
+            table.write(store(record), to: &writer)
         } read: { reader in
             var head = RecordHead()
-            var record = try table.read(&reader) { if try !head.read($0, &$1) { try $1.skip($0) } }
+            var record = try assemble(table.read(&reader) { if try !head.read($0, &$1) { try $1.skip($0) } })
             record.provenance = try head.resolvedProvenance()
             record.requests = try head.resolvedRequests()
             return record

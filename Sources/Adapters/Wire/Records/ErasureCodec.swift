@@ -33,7 +33,7 @@ public enum ErasureCodec {
                     continue
                 }
                 guard var fields = try? reader.message() else { break }
-                if let rule = try? fields.erasureRule() { rules.append(rule) }
+                if let rule = try? ErasureRule.table.read(&fields) { rules.append(rule) }
             }
         }
         return rules
@@ -63,7 +63,7 @@ public enum ErasureCodec {
         var writer = ProtobufWriter(capacity: record.count + 64)
         if let mark { writer.message(markField) { $0.write(mark) } }
         writer.fields(ownFields(of: record))
-        for rule in rules { writer.message(ruleField) { $0.write(rule) } }
+        for rule in rules { writer.message(ruleField, rule, ErasureRule.table) }
         return writer.bytes
     }
 
@@ -119,15 +119,26 @@ extension ErasureRule.Subject: WireCoded {
     }
 }
 
-extension ProtobufWriter {
-    fileprivate mutating func write(_ rule: ErasureRule) {
-        varint(1, rule.subject.wireCode)
-        varint(2, rule.through)
-        ocn(3, rule.carrier)
-        if let digest = rule.addressDigest { presentFixed32(4, digest) }
-        varint(5, rule.orderedIn)
-    }
+extension ErasureRule {
+    fileprivate static let table = FieldTable<Self>(
+        Self(.formerSubscribers, through: 0),
+        [
+            Field(1, "subject", \.subject, .code),
+            Field(2, "through", \.through, .number),
+            Field(3, "carrier", optional: \.carrier, .ocn),
+            Field(4, "address_digest", optional: \.addressDigest, digestType),
+            Field(5, "ordered_in", \.orderedIn, .number),
+        ]
+    )
 
+    private static let digestType = FieldType<UInt32>(
+        tag: ProtobufTag.fixed32,
+        write: { $0.presentFixed32($1, $2) },
+        read: { reader, _ in try reader.fixed32() }
+    )
+}
+
+extension ProtobufWriter {
     fileprivate mutating func write(_ mark: ErasureMark) {
         fixed64(1, mark.hash.high)
         fixed64(2, mark.hash.low)
@@ -136,21 +147,6 @@ extension ProtobufWriter {
 }
 
 extension ProtobufReader {
-    fileprivate mutating func erasureRule() throws(WireError) -> ErasureRule {
-        var rule = ErasureRule(.formerSubscribers, through: 0)
-        while let tag = try tag() {
-            switch tag {
-            case .varint(1): rule.subject = try code("rules.subject")
-            case .varint(2): rule.through = try varint()
-            case .fixed32(3): rule.carrier = try ocn("rules.carrier")
-            case .fixed32(4): rule.addressDigest = try fixed32()
-            case .varint(5): rule.orderedIn = try varint()
-            default: try skip(tag)
-            }
-        }
-        return rule
-    }
-
     fileprivate mutating func erasureMark() throws(WireError) -> ErasureMark {
         var high: UInt64 = 0
         var low: UInt64 = 0

@@ -13,7 +13,7 @@ extension ProtobufReader {
             case .varint(6): fields.state = try code("state")
             case .bytes(7): fields.asked = try numbers("asked")
             case .bytes(8): fields.agreed = try numbers("agreed")
-            case .bytes(9): fields.removals.append(try portOrderRemoval())
+            case .bytes(9): fields.removals.append(try message("removals", PortOrderRemoval.table))
             case .bytes(10): fields.reference = try string()
             case .bytes(11): fields.details = try portDetails()
             case .bytes(12): fields.remarks = try string()
@@ -25,7 +25,7 @@ extension ProtobufReader {
             case .varint(18): fields.changedAt = try time("changed_at")
             case .varint(19): fields.changedBy = try optionalCode("changed_by")
             case .varint(20): fields.hasLooseEnds = try flag()
-            case .bytes(21): fields.pin = try portOrderPIN()
+            case .bytes(21): fields.pin = try message("pin", PortOrderPIN.table)
             case .bytes(22): fields.corrects = try identifier("corrects")
             case .varint(23): fields.isDismissed = try flag()
             case .varint(24): fields.reschedulings = try number("reschedulings")
@@ -41,36 +41,6 @@ extension ProtobufReader {
             }
         }
         return try fields.record(head)
-    }
-
-    private mutating func portOrderPIN() throws(WireError) -> PortOrderPIN {
-        var reader = try message()
-        var pin = PortOrderPIN(hash: nil, coolsUntil: .epoch)
-        while let tag = try reader.tag() {
-            switch tag {
-            case .bytes(1): pin.hash = try reader.byteArray()
-            case .varint(2): pin.coolsUntil = try reader.time("pin.cools_until")
-            default: try reader.skip(tag)
-            }
-        }
-        return pin
-    }
-
-    private mutating func portOrderRemoval() throws(WireError) -> PortOrderRemoval {
-        var reader = try message()
-        var removal = PortOrderRemoval(numbers: [], state: .placing, at: .epoch, by: nil)
-        while let tag = try reader.tag() {
-            switch tag {
-            case .bytes(1): removal.numbers = try reader.numbers("removal.numbers")
-            case .varint(2): removal.state = try reader.code("removal.state")
-            case .varint(3): removal.cause = try reader.optionalCode("removal.cause")
-            case .bytes(4): removal.obstacle = try reader.string()
-            case .varint(5): removal.at = try reader.time("removal.at")
-            case .varint(6): removal.by = try reader.optionalCode("removal.by")
-            default: try reader.skip(tag)
-            }
-        }
-        return removal
     }
 
     /// Reads an ascending list of telephone numbers, which `ProtobufWriter` encodes as the differences between

@@ -1,36 +1,6 @@
 import Numbering
 
 extension ProtobufReader {
-    mutating func portingPIN() throws(WireError) -> PortingPIN {
-        var reader = try message()
-        var pin = PortingPIN(hash: [], kind: .generated, setAt: .epoch, expiresAt: .epoch)
-        while let tag = try reader.tag() {
-            switch tag {
-            case .bytes(1): pin.hash = try reader.byteArray()
-            case .varint(2): pin.kind = try reader.code("pin.kind")
-            case .varint(3): pin.setAt = try reader.time("pin.set_at")
-            case .varint(4): pin.expiresAt = try reader.time("pin.expires_at")
-            default: try reader.skip(tag)
-            }
-        }
-        return pin
-    }
-
-    mutating func portProtection() throws(WireError) -> PortProtection {
-        var reader = try message()
-        var protection = PortProtection.none
-        while let tag = try reader.tag() {
-            switch tag {
-            case .bytes(1): protection.attempts = try reader.message("password_attempts", AttemptCounter.table)
-            case .varint(2): protection.pinChangedAt = try reader.time("port_protection.pin_changed_at")
-            case .varint(3): protection.contactChangedAt = try reader.time("port_protection.contact_changed_at")
-            case .varint(4): protection.passwordResetAt = try reader.time("port_protection.password_reset_at")
-            default: try reader.skip(tag)
-            }
-        }
-        return protection
-    }
-
     mutating func port() throws(WireError) -> NumberPort {
         var reader = try message()
         var fields = PortFields()

@@ -15,7 +15,7 @@ extension ProtobufWriter {
         code(6, record.state)
         numbers(7, record.asked)
         numbers(8, record.agreed)
-        for removal in record.removals { message(9) { $0.write(removal) } }
+        for removal in record.removals { message(9, removal, PortOrderRemoval.table) }
         string(10, record.reference ?? "")
         if record.details != .none { message(11) { $0.write(record.details) } }
         string(12, record.remarks ?? "")
@@ -27,12 +27,7 @@ extension ProtobufWriter {
         varint(18, record.changedAt.millisecondsSinceEpoch)
         code(19, record.changedBy)
         flag(20, record.hasLooseEnds)
-        if let pin = record.pin {
-            message(21) {
-                $0.bytes(1, pin.hash ?? [])
-                $0.varint(2, pin.coolsUntil.millisecondsSinceEpoch)
-            }
-        }
+        if let pin = record.pin { message(21, pin, PortOrderPIN.table) }
         if let original = record.corrects { presentBytes(22, high: original.high, low: original.low) }
         flag(23, record.isDismissed)
         varint(24, UInt64(record.reschedulings))
@@ -44,15 +39,6 @@ extension ProtobufWriter {
         flag(30, record.needsAnswer)
         time(31, record.stoppableUntil)
         if record.stoppableUntil != nil { time(32, record.dueAt) }
-    }
-
-    private mutating func write(_ removal: PortOrderRemoval) {
-        numbers(1, removal.numbers)
-        code(2, removal.state)
-        code(3, removal.cause)
-        string(4, removal.obstacle ?? "")
-        varint(5, removal.at.millisecondsSinceEpoch)
-        code(6, removal.by)
     }
 
     /// Writes ascending numbers as a packed array of differences, so that consecutive numbers take one byte each.

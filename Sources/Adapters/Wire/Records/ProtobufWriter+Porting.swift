@@ -1,20 +1,6 @@
 import Numbering
 
 extension ProtobufWriter {
-    mutating func write(_ pin: PortingPIN) {
-        bytes(1, pin.hash)
-        code(2, pin.kind)
-        varint(3, pin.setAt.millisecondsSinceEpoch)
-        varint(4, pin.expiresAt.millisecondsSinceEpoch)
-    }
-
-    mutating func write(_ protection: PortProtection) {
-        if protection.attempts != .none { message(1, protection.attempts, AttemptCounter.table) }
-        time(2, protection.pinChangedAt)
-        time(3, protection.contactChangedAt)
-        time(4, protection.passwordResetAt)
-    }
-
     mutating func write(_ port: NumberPort) {
         code(1, port.state)
         ocn(2, port.gaining)

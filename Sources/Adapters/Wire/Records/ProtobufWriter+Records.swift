@@ -12,18 +12,6 @@ extension BlockRecord: WireRecord {
     }
 }
 
-extension AreaCodeRecord: WireRecord {
-    package static let layout = RecordLayout<Self>(name: "area_code", lastField: 14, write: { $0.write($1) }) {
-        try $0.areaCodeRecord()
-    }
-}
-
-extension OCNRecord: WireRecord {
-    package static let layout = RecordLayout<Self>(name: "ocn", lastField: 93, write: { $0.write($1) }) {
-        try $0.ocnRecord()
-    }
-}
-
 extension ProtobufWriter {
     mutating func write(_ record: NumberRecord) {
         write(record.provenance, record.requests)
@@ -58,8 +46,8 @@ extension ProtobufWriter {
         if record.passwordAttempts != .none { message(49, record.passwordAttempts, AttemptCounter.table) }
         varint(50, UInt64(record.sessionGeneration))
         if !record.$contacts.isEmpty { message(51) { $0.write(record.contacts) } }
-        if let pin = record.pin { message(60) { $0.write(pin) } }
-        if !record.$portProtection.isEmpty { message(61) { $0.write(record.portProtection) } }
+        if let pin = record.pin { message(60, pin, PortingPIN.table) }
+        if !record.$portProtection.isEmpty { message(61, record.portProtection, PortProtection.table) }
         if let port = record.port { message(62) { $0.write(port) } }
         optionalString(63, record.reference)
         varint(64, record.routingNumber?.value ?? 0)
@@ -86,7 +74,7 @@ extension ProtobufWriter {
         if let digit = record.prefix.thousandsDigit { presentVarint(4, UInt64(digit)) }
         ocn(5, record.holder)
         code(6, record.companyType)
-        if let deactivation = record.deactivation { message(7) { $0.write(deactivation) } }
+        if let deactivation = record.deactivation { message(7, deactivation, Deactivation.table) }
         varint(8, record.routingNumber?.value ?? 0)
         optionalString(9, record.rateCenter?.text)
         if record.prefix.isRange { string(10, record.prefix.description) }
@@ -99,40 +87,6 @@ extension ProtobufWriter {
             }
         }
         if let succession = record.succession { message(13) { $0.write(succession) } }
-    }
-
-    mutating func write(_ record: AreaCodeRecord) {
-        write(record.provenance, record.requests)
-        varint(3, UInt64(record.areaCode.countryCode))
-        string(4, record.areaCode.digits)
-        code(5, record.status)
-        code(6, record.kind)
-        optionalString(7, record.place)
-        optionalString(8, record.country)
-        if let position = record.position { message(9) { $0.write(position) } }
-        optionalString(10, record.timeZone)
-        optionalString(11, record.overlay)
-        varint(12, UInt64(record.agingPolicy.residentialDays))
-        varint(13, UInt64(record.agingPolicy.businessDays))
-        if let deactivation = record.deactivation { message(14) { $0.write(deactivation) } }
-    }
-
-    mutating func write(_ record: OCNRecord) {
-        write(record.provenance, record.requests)
-        ocn(3, record.ocn)
-        string(4, record.company)
-        optionalString(5, record.state)
-        code(6, record.companyType)
-        flag(7, !record.isActive)
-        for contact in record.contacts { message(8, contact, OCNRecord.Contact.table) }
-        if let deactivation = record.deactivation { message(9) { $0.write(deactivation) } }
-        if let attempts = record.portAttempts { message(60, attempts, PortAttempts.table) }
-        varint(61, record.routing.standard?.value ?? 0)
-        for area in record.routing.areas { message(62) { $0.write(area) } }
-        if let use = record.poolUse { message(90, use, PoolUse.table) }
-        for merger in record.mergers { presentBytes(91, high: merger.high, low: merger.low) }
-        for listing in record.listedAs { presentString(92, listing) }
-        flag(93, record.declinesSubscriberPorts)
     }
 
     // MARK: - Change
@@ -200,22 +154,9 @@ extension ProtobufWriter {
         varint(4, UInt64(entry.preference))
     }
 
-    mutating func write(_ deactivation: Deactivation) {
-        varint(1, deactivation.began)
-        packed(2, deactivation.confirmed)
-        packed(3, deactivation.fenced)
-        varint(80, UInt64(deactivation.epoch))
-    }
-
-    private mutating func write(_ position: GeographicPosition) {
+    mutating func write(_ position: GeographicPosition) {
         zigZag(1, Int64(position.latitudeMicrodegrees))
         zigZag(2, Int64(position.longitudeMicrodegrees))
-    }
-
-    private mutating func write(_ area: CarrierRouting.Area) {
-        varint(1, UInt64(area.areaCode.countryCode))
-        string(2, area.areaCode.digits)
-        varint(3, area.routingNumber.value)
     }
 
     mutating func code(_ field: UInt32, _ value: (some WireCoded)?) {

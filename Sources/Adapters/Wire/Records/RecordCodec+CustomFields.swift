@@ -1,20 +1,14 @@
 import Numbering
 
 extension FieldCatalog: WireRecord {
-    package static let layout = RecordLayout<Self>(name: "field catalog", lastField: 4) { writer, record in
-        writer.write(record.provenance, record.requests)
-        writer.ocn(3, record.ocn)
-        for field in record.fields {
-            writer.message(4) {
-                $0.write(CustomValue(name: field.name, text: field.help, handling: field.handling))
-                $0.string(5, field.kind.rawValue)
-                for choice in field.choices { $0.presentString(6, choice) }
-                $0.flag(7, field.isRemoved)
-            }
-        }
-    } read: {
-        try $0.fieldCatalog()
-    }
+    package static let layout = RecordLayout<Self>(
+        "field catalog",
+        Self(ocn: nil, fields: [], provenance: .blank, requests: RequestRing()),
+        [
+            Field(3, "ocn", optional: \.ocn, .ocn),
+            Field(4, "fields", repeated: \.fields, .message({ $0.write($1) }, { try $0.customField() })),
+        ]
+    )
 }
 
 extension ProtobufWriter {
@@ -24,6 +18,13 @@ extension ProtobufWriter {
         flag(3, value.handling.survivesPort)
         string(4, value.text)
     }
+
+    fileprivate mutating func write(_ field: CustomField) {
+        write(CustomValue(name: field.name, text: field.help, handling: field.handling))
+        string(5, field.kind.rawValue)
+        for choice in field.choices { presentString(6, choice) }
+        flag(7, field.isRemoved)
+    }
 }
 
 extension ProtobufReader {
@@ -32,26 +33,8 @@ extension ProtobufReader {
         return CustomValue(name: parts.name, text: parts.help, handling: parts.handling)
     }
 
-    fileprivate mutating func fieldCatalog() throws(WireError) -> FieldCatalog {
-        var (head, owner, fields) = (RecordHead(), OCN?.none, [CustomField]())
-        while let tag = try tag() {
-            if try head.read(tag, &self) { continue }
-            switch tag {
-            case .fixed32(3): owner = try ocn("ocn")
-            case .bytes(4): fields.append(try customField())
-            default: try skip(tag)
-            }
-        }
-        return FieldCatalog(
-            ocn: owner,
-            fields: fields,
-            provenance: try head.resolvedProvenance(),
-            requests: try head.resolvedRequests()
-        )
-    }
-
     /// Reads a definition, whose first four fields are laid out as those of a value.
-    private mutating func customField() throws(WireError) -> CustomField {
+    fileprivate mutating func customField() throws(WireError) -> CustomField {
         var reader = try message()
         var (name, privacy, survivesPort, text) = ("", FieldPrivacy?.none, false, "")
         var (kind, choices, isRemoved) = (Optional(CustomField.Kind.text), [String](), false)

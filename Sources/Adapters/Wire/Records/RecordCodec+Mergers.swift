@@ -9,9 +9,9 @@ extension MergerRecord: WireRecord {
         for block in record.scope.blocks { writer.presentString(6, block.description) }
         // An older node must not resume a stopped merger.
         writer.flag(7, record.state != .running)
-        writer.write(8, record.planned)
-        writer.write(9, record.moved)
-        writer.write(10, record.remaining)
+        if !record.planned.isZero { writer.message(8, record.planned, MergerCounts.table) }
+        if !record.moved.isZero { writer.message(9, record.moved, MergerCounts.table) }
+        if !record.remaining.isZero { writer.message(10, record.remaining, MergerCounts.table) }
         for conflict in record.conflicts {
             writer.message(11) {
                 $0.string(1, conflict.kind.rawValue)
@@ -22,32 +22,24 @@ extension MergerRecord: WireRecord {
         writer.varint(12, record.startedAt.millisecondsSinceEpoch)
         writer.flag(13, record.state == .stopped)
         writer.time(14, record.endedAt)
-        if let deactivation = record.deactivation { writer.message(15) { $0.write(deactivation) } }
+        if let deactivation = record.deactivation { writer.message(15, deactivation, Deactivation.table) }
     } read: {
         try $0.mergerRecord()
     }
 }
 
-extension MergerCounts.Kind {
-    fileprivate var field: UInt32 {
-        switch self {
-        case .blocks: 1
-        case .numbers: 2
-        case .customers: 3
-        case .users: 4
-        case .ports: 5
-        case .portOrders: 6
-        }
-    }
-}
-
-extension ProtobufWriter {
-    fileprivate mutating func write(_ field: UInt32, _ counts: MergerCounts) {
-        guard !counts.isZero else { return }
-        message(field) { writer in
-            for kind in MergerCounts.Kind.allCases { writer.varint(kind.field, UInt64(counts[kind])) }
-        }
-    }
+extension MergerCounts {
+    fileprivate static let table = FieldTable<Self>(
+        Self(),
+        [
+            Field(1, "blocks", \.[.blocks], .clamped),
+            Field(2, "numbers", \.[.numbers], .clamped),
+            Field(3, "customers", \.[.customers], .clamped),
+            Field(4, "users", \.[.users], .clamped),
+            Field(5, "ports", \.[.ports], .clamped),
+            Field(6, "port_orders", \.[.portOrders], .clamped),
+        ]
+    )
 }
 
 extension ProtobufReader {
@@ -73,14 +65,14 @@ extension ProtobufReader {
                 guard let block = BlockPrefix(try string()) else { throw .invalid("blocks") }
                 blocks.append(block)
             case .varint(7): hasEnded = try flag()
-            case .bytes(8): planned = try mergerCounts()
-            case .bytes(9): moved = try mergerCounts()
-            case .bytes(10): remaining = try mergerCounts()
+            case .bytes(8): planned = try message("planned", MergerCounts.table)
+            case .bytes(9): moved = try message("moved", MergerCounts.table)
+            case .bytes(10): remaining = try message("remaining", MergerCounts.table)
             case .bytes(11): if let conflict = try mergerConflict() { conflicts.append(conflict) }
             case .varint(12): startedAt = try time("started_at")
             case .varint(13): isStopped = try flag()
             case .varint(14): endedAt = try time("ended_at")
-            case .bytes(15): deactivation = try self.deactivation()
+            case .bytes(15): deactivation = try message("deactivation", Deactivation.table)
             default: try skip(tag)
             }
         }
@@ -102,19 +94,6 @@ extension ProtobufReader {
         record.endedAt = endedAt
         record.deactivation = deactivation
         return record
-    }
-
-    private mutating func mergerCounts() throws(WireError) -> MergerCounts {
-        var reader = try message()
-        var counts = MergerCounts()
-        while let tag = try reader.tag() {
-            if let kind = MergerCounts.Kind.allCases.first(where: { tag == .varint($0.field) }) {
-                counts[kind] = Int(clamping: try reader.varint())
-            } else {
-                try reader.skip(tag)
-            }
-        }
-        return counts
     }
 
     /// Returns `nil` for a kind of conflict that only a newer release knows.
