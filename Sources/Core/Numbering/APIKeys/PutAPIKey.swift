@@ -126,10 +126,10 @@ public struct PutAPIKey: Sendable {
             return denial
         }
         guard caller.role.mayGrant(role), !role.isServed else {
-            return field("role", role.rawValue, "cannot be granted by this caller")
+            return .invalid("role", role.rawValue, "cannot be granted by this caller")
         }
         guard (ocn == nil) == role.isForAllCarriers, ocn?.isAllocatable ?? true else {
-            return field(
+            return .invalid(
                 "ocn",
                 ocn?.description ?? "",
                 "must identify a carrier; omit it for administrators and auditors"
@@ -137,24 +137,24 @@ public struct PutAPIKey: Sendable {
         }
         guard (4...32).contains(id.utf8.count), id.utf8.allSatisfy({ FieldText.isSmall($0) || FieldText.isDigit($0) })
         else {
-            return field("id", id, "must be 4 to 32 lowercase letters and digits")
+            return .invalid("id", id, "must be 4 to 32 lowercase letters and digits")
         }
         if let problem = FieldText.problem(in: name, length: 1...100) {
-            return field("name", name, problem)
+            return .invalid("name", name, problem)
         }
         return refusalByScopes ?? refusalBySecret
     }
 
     private var refusalByScopes: Refusal? {
         guard !scopes.isEmpty else {
-            return field("scopes", "", "must not be empty")
+            return .invalid("scopes", "", "must not be empty")
         }
         for scope in sortedScopes {
             guard scope.isScope(of: role) else {
-                return field("scopes", scope.rawValue, "is not permitted for the key's role")
+                return .invalid("scopes", scope.rawValue, "is not permitted for the key's role")
             }
             guard context.caller.hasScope(scope) else {
-                return field("scopes", scope.rawValue, "cannot be granted by this caller")
+                return .invalid("scopes", scope.rawValue, "cannot be granted by this caller")
             }
         }
         return nil
@@ -162,10 +162,10 @@ public struct PutAPIKey: Sendable {
 
     private var refusalBySecret: Refusal? {
         guard (16...64).contains(salt.count), secretHash.count == 32 else {
-            return field("secret", "", "must have a salt of 16 to 64 bytes and a hash of 32 bytes")
+            return .invalid("secret", "", "must have a salt of 16 to 64 bytes and a hash of 32 bytes")
         }
         guard expiresAt.map({ context.now < $0 }) ?? true else {
-            return field("expiresAt", expiresAt?.description ?? "", "must be in the future")
+            return .invalid("expiresAt", expiresAt?.description ?? "", "must be in the future")
         }
         return nil
     }
@@ -181,7 +181,7 @@ public struct PutAPIKey: Sendable {
             return .revoked(since: revokedAt)
         }
         guard current.role == role, current.ocn == ocn else {
-            return field("role", role.rawValue, "must not change; an API key's role and OCN are fixed")
+            return .invalid("role", role.rawValue, "must not change; an API key's role and OCN are fixed")
         }
         return nil
     }
@@ -190,7 +190,7 @@ public struct PutAPIKey: Sendable {
         if current == nil, makers.count > APIKeyRecord.maximumMakerCount {
             let rule =
                 "would exceed the limit of \(APIKeyRecord.maximumMakerCount) parent API keys; log in to create the key"
-            return field("key", "", rule)
+            return .invalid("key", "", rule)
         }
         guard let limit = context.caller.credential.expiresAt else {
             return nil
@@ -201,14 +201,10 @@ public struct PutAPIKey: Sendable {
         guard expiresAt ?? .latest > latest else {
             return nil
         }
-        return field(
+        return .invalid(
             "expiresAt",
             expiresAt?.description ?? "",
             "must not be after \(limit), when the calling API key expires"
         )
-    }
-
-    private func field(_ name: String, _ value: String, _ rule: String) -> Refusal {
-        .field(FieldError(field: name, value: value, rule: rule))
     }
 }

@@ -55,6 +55,6 @@ public struct RevokeAPIKey: Sendable {
         guard keepsKeys, caller.keyID == id || caller.credential.makers.contains(id) else { return nil }
         if caller.isUnrestrictedAdministrator, caller.credential.expiresAt == nil { return nil }
         let rule = "must not name your own API key or its creator if keys are kept. Log in, or use an unrelated key"
-        return .field(FieldError(field: "id", value: id, rule: rule))
+        return .invalid("id", id, rule)
     }
 }

@@ -102,20 +102,20 @@ public struct PutAccount: Sendable {
             return denial
         }
         guard role != .subscriber else {
-            return field("role", role.rawValue, "applies only to numbers, not to accounts")
+            return .invalid("role", role.rawValue, "applies only to numbers, not to accounts")
         }
         guard caller.role.mayAdminister(role) else {
-            return field("role", role.rawValue, "cannot be granted by this caller")
+            return .invalid("role", role.rawValue, "cannot be granted by this caller")
         }
         guard (ocn == nil) == role.isForAllCarriers else {
-            return field(
+            return .invalid(
                 "ocn",
                 ocn?.description ?? "",
                 "must identify a carrier; omit it for administrators and auditors"
             )
         }
         guard customer?.ocn == (role == .customer ? ocn : nil) else {
-            return field(
+            return .invalid(
                 "customer",
                 customer?.description ?? "",
                 "must be one of the carrier's customers, and applies only to the customer role"
@@ -126,7 +126,7 @@ public struct PutAccount: Sendable {
             return .ocnUnknown(ocn)
         }
         if let problem = FieldText.problem(in: name, length: 1...100) {
-            return field("name", name, problem)
+            return .invalid("name", name, problem)
         }
         return nil
     }
@@ -143,13 +143,13 @@ public struct PutAccount: Sendable {
         }
         // Customer accounts and staff accounts are managed by different roles.
         guard (role == .customer) == (current.role == .customer) else {
-            return field("role", role.rawValue, "cannot be changed to or from customer; create another account")
+            return .invalid("role", role.rawValue, "cannot be changed to or from customer; create another account")
         }
         // Users cannot disable their own account or change its role, because the last administrator could be locked
         // out.
         // Two administrators can still disable each other concurrently. The CA key then recovers access.
         if context.caller.account == mail, isDisabled || role != current.role {
-            return field("mail", mail.text, "is your own account; you cannot change your own role or status")
+            return .invalid("mail", mail.text, "is your own account; you cannot change your own role or status")
         }
         return nil
     }
@@ -163,9 +163,5 @@ public struct PutAccount: Sendable {
             return nil
         }
         return context.caller.refusalOfGranting(role)
-    }
-
-    private func field(_ name: String, _ value: String, _ rule: String) -> Refusal {
-        .field(FieldError(field: name, value: value, rule: rule))
     }
 }

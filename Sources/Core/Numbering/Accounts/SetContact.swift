@@ -25,13 +25,7 @@ public struct SetContact: Sendable {
         return context.decideOnce(.setContact, digest, in: current, version: version) { () throws(Refusal) in
             var record = try context.reachable(current, number, for: .setContact)
             if address == .sms(number) || address == .voice(number) {
-                throw .field(
-                    FieldError(
-                        field: "telephone",
-                        value: number.description,
-                        rule: "must differ from the number that the contact is for"
-                    )
-                )
+                throw .invalid("telephone", number.description, "must differ from the number that the contact is for")
             }
             // Send at most one verification message per minute for each number, regardless of the destination.
             if let until = record.contacts.claim?.code.replacementDelay(at: context.now) {

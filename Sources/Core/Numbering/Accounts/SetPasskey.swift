@@ -28,12 +28,12 @@ public struct AddPasskey: Sendable {
             guard let current, !current.isDisabled else { throw .notFound }
             try context.require(.setPasskey, on: current.resource)
             if let problem = FieldText.problem(in: passkey.name, length: 1...100) {
-                throw .field(FieldError(field: "name", value: passkey.name, rule: problem))
+                throw .invalid("name", passkey.name, problem)
             }
             guard !current.passkeys.contains(where: { $0.id == passkey.id }) else { throw .exists }
             guard current.passkeys.count < Passkey.limit else {
                 let rule = "would exceed the limit of \(Passkey.limit) passkeys; remove an existing passkey first"
-                throw .field(FieldError(field: "name", value: passkey.name, rule: rule))
+                throw .invalid("name", passkey.name, rule)
             }
             var record = current
             switch proof {

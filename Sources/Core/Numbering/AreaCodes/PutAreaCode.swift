@@ -59,7 +59,7 @@ public struct PutAreaCode: Sendable {
                 policy.plan(code: areaCode.countryCode)?.aging != nil
             {
                 let rule = "is set by the numbering plan of +\(areaCode.countryCode), for all of its area codes"
-                throw .field(FieldError(field: "aging", value: "", rule: rule))
+                throw .invalid("aging", "", rule)
             }
             try refuse(refusal(of: record) ?? context.mismatch(with: version))
             switch record.status {
@@ -83,7 +83,7 @@ public struct PutAreaCode: Sendable {
         ]
         for (name, text, length) in texts {
             if let text, let problem = FieldText.problem(in: text, length: 1...length) {
-                return .field(FieldError(field: name, value: text, rule: problem))
+                return .invalid(name, text, problem)
             }
         }
         return nil

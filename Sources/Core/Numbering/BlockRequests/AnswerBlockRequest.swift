@@ -47,27 +47,15 @@ public struct AnswerBlockRequest: Sendable {
             return denial
         }
         guard current.state == .open else {
-            return .field(
-                FieldError(
-                    field: "state",
-                    value: current.state.rawValue,
-                    rule: "must be open; this request has already been resolved"
-                )
-            )
+            return .invalid("state", current.state.rawValue, "must be open; this request has already been resolved")
         }
         if case .grant(let block) = answer, block.numbers.lowerBound.callingCode != current.area.countryCode {
-            return .field(
-                FieldError(
-                    field: "block",
-                    value: block.written,
-                    rule: "must be under +\(current.area.countryCode), as requested"
-                )
-            )
+            return .invalid("block", block.written, "must be under +\(current.area.countryCode), as requested")
         }
         if case .refuse(let reason) = answer,
             let problem = FieldText.problem(in: reason, length: 1...1_000, allowsLines: true)
         {
-            return .field(FieldError(field: "reason", value: reason, rule: problem))
+            return .invalid("reason", reason, problem)
         }
         return nil
     }

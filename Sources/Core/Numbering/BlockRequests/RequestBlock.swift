@@ -76,10 +76,10 @@ public struct RequestBlock: Sendable {
             return .areaCodeClosed
         }
         if let place, let problem = FieldText.problem(in: place, length: 1...60) {
-            return .field(FieldError(field: "place", value: place, rule: problem))
+            return .invalid("place", place, problem)
         }
         return FieldText.problem(in: purpose, length: 1...1_000, allowsLines: true).map {
-            .field(FieldError(field: "purpose", value: purpose, rule: $0))
+            .invalid("purpose", purpose, $0)
         }
     }
 }

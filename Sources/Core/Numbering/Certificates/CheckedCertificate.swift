@@ -19,20 +19,16 @@ public struct CheckedCertificate: Hashable, Sendable {
     /// Returns the reason that the certificate is not valid for the number in `record`, or `nil` if it is valid.
     func refusal(by record: NumberRecord) -> Refusal? {
         guard number == record.number else {
-            return .field(
-                FieldError(field: NumberField.certificate.name, value: "", rule: "must be for \(record.number)")
-            )
+            return .invalid(NumberField.certificate.name, "", "must be for \(record.number)")
         }
         guard let carriers, !(record.ocn.map(carriers.contains) ?? false) else {
             return nil
         }
         let names = carriers.map(\.description).joined(separator: ", ")
-        return .field(
-            FieldError(
-                field: NumberField.certificate.name,
-                value: "",
-                rule: "must be issued for the number's carrier, not for \(names) (RFC 9060, section 4.1)"
-            )
+        return .invalid(
+            NumberField.certificate.name,
+            "",
+            "must be issued for the number's carrier, not for \(names) (RFC 9060, section 4.1)"
         )
     }
 }

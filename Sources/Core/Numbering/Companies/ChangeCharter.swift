@@ -78,21 +78,17 @@ package struct ChangeCharter: Sendable {
 
     private func replacing(_ company: MemberCompany, in all: [MemberCompany]) throws(Refusal) -> [MemberCompany] {
         guard company.carriers.count <= MemberCompany.carrierLimit else {
-            throw Self.field("carriers", "", "must have at most \(MemberCompany.carrierLimit) entries")
+            throw .invalid("carriers", "", "must have at most \(MemberCompany.carrierLimit) entries")
         }
         let others = all.filter { $0.name != company.name }
         for other in others {
             guard let ocn = other.carriers.first(where: company.carriers.contains) else { continue }
-            throw Self.field("carriers", ocn.description, "must not include \(ocn), which belongs to \(other.name)")
+            throw .invalid("carriers", ocn.description, "must not include \(ocn), which belongs to \(other.name)")
         }
         return others + [company]
     }
 
     private static func unknown(_ name: String) -> Refusal {
-        field("company", name, "must be one that `e164 company list` shows")
-    }
-
-    private static func field(_ name: String, _ value: String, _ rule: String) -> Refusal {
-        .field(FieldError(field: name, value: value, rule: rule))
+        .invalid("company", name, "must be one that `e164 company list` shows")
     }
 }

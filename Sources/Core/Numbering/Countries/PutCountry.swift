@@ -22,9 +22,7 @@ public struct PutCountry: Sendable {
             try refuse(refusal ?? context.mismatch(with: version))
             // The home country and carriers' listed names refer to the plan by its letters.
             if let country = current?.plan.country, country != plan.country {
-                throw .field(
-                    FieldError(field: "country", value: plan.country, rule: "must remain \(country) for +\(plan.code)")
-                )
+                throw .invalid("country", plan.country, "must remain \(country) for +\(plan.code)")
             }
             let stored = completesPlan ? plan.completed(after: current?.plan) : plan
             if let current, current.plan == stored { return .repeated(current) }
@@ -39,12 +37,10 @@ public struct PutCountry: Sendable {
 
     private var refusal: Refusal? {
         guard !plan.has(.builtIn) else {
-            return .field(
-                FieldError(field: "code", value: "1", rule: "must not be 1, because the plan of +1 is built in")
-            )
+            return .invalid("code", "1", "must not be 1, because the plan of +1 is built in")
         }
         return plans.first { $0.country == plan.country && $0.code != plan.code }.map {
-            .field(FieldError(field: "country", value: plan.country, rule: "already names the plan of +\($0.code)"))
+            .invalid("country", plan.country, "already names the plan of +\($0.code)")
         }
     }
 }

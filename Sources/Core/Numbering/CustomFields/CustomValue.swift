@@ -43,7 +43,7 @@ extension NumberRecord {
     func refusalOfCustomValues(after former: NumberRecord) -> Refusal? {
         guard custom.count > max(Self.customLimit, former.custom.count) else { return nil }
         let rule = "can have at most \(Self.customLimit) values; clear those of removed fields"
-        return .field(FieldError(field: "custom", value: "", rule: rule))
+        return .invalid("custom", "", rule)
     }
 }
 

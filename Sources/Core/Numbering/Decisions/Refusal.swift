@@ -116,6 +116,11 @@ public enum Refusal: Error, Hashable, Sendable {
     /// The proposal can no longer be answered. HTTP 409.
     case proposalClosed(ProposalState)
 
+    /// Returns the refusal of a field's value that breaks a rule.
+    static func invalid(_ field: String, _ value: String, _ rule: String) -> Refusal {
+        .field(FieldError(field: field, value: value, rule: rule))
+    }
+
     /// A stable, machine-readable name for the reason.
     public var code: String {
         switch self {

@@ -171,7 +171,7 @@ public struct NumberChanges: Hashable, Sendable {
             return nil
         }
         let rule = "must be a customer of the number's carrier"
-        return .field(FieldError(field: NumberField.customer.name, value: customer.text, rule: rule))
+        return .invalid(NumberField.customer.name, customer.text, rule)
     }
 
     /// Returns the same changes plus the given certificate.

@@ -21,6 +21,6 @@ extension NumberRecord {
     var refusalOfTags: Refusal? {
         guard tags.count > Self.maximumTags else { return nil }
         let rule = "would give the number more than \(Self.maximumTags) tags. Remove a tag first"
-        return .field(FieldError(field: TagEdit.add.rawValue, value: "", rule: rule))
+        return .invalid(TagEdit.add.rawValue, "", rule)
     }
 }

@@ -20,9 +20,7 @@ public struct UpdateNumber: Sendable {
         return context.decide(.updateNumber, digest: digest, current: current, version: version) {
             (current, _) throws(Refusal) in
             if let field = changes.firstFieldClosed(to: context.caller.role) {
-                throw .field(
-                    FieldError(field: field, value: "", rule: "cannot be changed by the number's subscriber")
-                )
+                throw .invalid(field, "", "cannot be changed by the number's subscriber")
             }
             if let refusal = changes.refusalOfCertificate(by: current) ?? changes.refusalOfCustomer(of: current.ocn) {
                 throw refusal
@@ -35,7 +33,7 @@ public struct UpdateNumber: Sendable {
             if record.isSealed(.tags), let edit = changes.edits.first(where: \.isTagEdit) {
                 let rule =
                     "can't be used, because this node lacks the key to the number's tags; use one of its company's nodes, or replace all tags there"
-                throw .field(FieldError(field: edit.name, value: "", rule: rule))
+                throw .invalid(edit.name, "", rule)
             }
             changes.apply(to: &record)
             if let refusal = record.refusalOfTags ?? record.refusalOfCustomValues(after: current) { throw refusal }

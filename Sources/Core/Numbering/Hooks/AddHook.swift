@@ -62,6 +62,6 @@ extension HookRecord {
     static func refusal(of kinds: [NumberEvent.Kind]) -> Refusal? {
         let names = NumberEvent.Kind.allCases.map(\.rawValue).joined(separator: ", ")
         return kinds.isEmpty
-            ? .field(FieldError(field: "kinds", value: "", rule: "must include at least one of \(names)")) : nil
+            ? .invalid("kinds", "", "must include at least one of \(names)") : nil
     }
 }

@@ -89,10 +89,10 @@ public struct PutIdentityProvider: Sendable {
         guard let mailDomains = edit.mailDomains else { return nil }
         if let denial = context.denial(of: .assignMailDomains, resource: .init(ocn: ocn)) { return denial }
         if let wrong = mailDomains.first(where: { MailAddress("a@" + $0) == nil || !$0.contains(".") }) {
-            return Self.field("mailDomains", wrong, "must be email domains, such as carrier-a.example")
+            return .invalid("mailDomains", wrong, "must be email domains, such as carrier-a.example")
         }
         guard mailDomains.count <= Self.greatestDomainCount else {
-            return Self.field("mailDomains", "", "must have at most \(Self.greatestDomainCount) domains")
+            return .invalid("mailDomains", "", "must have at most \(Self.greatestDomainCount) domains")
         }
         return nil
     }
@@ -100,7 +100,7 @@ public struct PutIdentityProvider: Sendable {
     private static func refusal(of record: IdentityProviderRecord) -> Refusal? {
         if let issuer = record.issuer {
             guard let address = WebAddress(issuer), !issuer.contains("?") else {
-                return field(
+                return .invalid(
                     "issuer",
                     issuer,
                     "must be the identity provider's exact issuer URL, such as https://login.carrier-a.example"
@@ -109,25 +109,25 @@ public struct PutIdentityProvider: Sendable {
             // The issuer URL must exactly match the issuer in the identity provider's tokens, so the only change that
             // `WebAddress` may make is to add a trailing slash.
             guard address.text == issuer || address.text == issuer + "/" else {
-                return field("issuer", issuer, "must have a lowercase host name")
+                return .invalid("issuer", issuer, "must have a lowercase host name")
             }
         }
         guard (record.issuer == nil) == record.clientID.isEmpty else {
             return record.issuer == nil
-                ? field("issuer", "", "is required when a client ID is set")
-                : field("clientID", "", "is required; copy it from the registry's application at the identity provider")
+                ? .invalid("issuer", "", "is required when a client ID is set")
+                : .invalid(
+                    "clientID",
+                    "",
+                    "is required; copy it from the registry's application at the identity provider"
+                )
         }
         if !record.clientID.isEmpty {
             let problem = FieldText.problem(in: record.clientID, length: 1...greatestClientIDLength)
-            if let problem { return field("clientID", record.clientID, problem) }
+            if let problem { return .invalid("clientID", record.clientID, problem) }
         }
         guard !record.isRequired || record.issuer != nil && !record.mailDomains.isEmpty else {
-            return field("required", "true", "can be true only if an identity provider and an email domain are set")
+            return .invalid("required", "true", "can be true only if an identity provider and an email domain are set")
         }
         return nil
-    }
-
-    private static func field(_ name: String, _ value: String, _ rule: String) -> Refusal {
-        .field(FieldError(field: name, value: value, rule: rule))
     }
 }

@@ -128,7 +128,7 @@ public struct AllocateNumber: Sendable {
             return denial
         }
         if let field = changes.firstFieldClosed(to: context.caller.role) {
-            return .field(FieldError(field: field, value: "", rule: "cannot be set by the number's subscriber"))
+            return .invalid(field, "", "cannot be set by the number's subscriber")
         }
         return claim.refusal(isNew: isNew) ?? changes.refusalOfCustomer(of: ocn)
             ?? changes.refusalForSwitches(replacing: nil)

@@ -117,7 +117,7 @@ extension CommandContext {
         let digest = digest(of: operation, locks)
         return decide(operation, digest: digest, current: current, version: version) { (current, _) throws(Refusal) in
             guard !locks.isEmpty else {
-                throw .field(FieldError(field: "locks", value: "", rule: "must name at least one lock"))
+                throw .invalid("locks", "", "must name at least one lock")
             }
             let foreign = locks.subtracting(.settable(by: caller.role))
             guard foreign.isEmpty else {

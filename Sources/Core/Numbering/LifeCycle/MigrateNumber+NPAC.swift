@@ -179,7 +179,7 @@ extension MigrateNumber {
     private var outdated: Refusal { refusal("has newer data in the registry than in this row") }
 
     private func refusal(_ rule: String) -> Refusal {
-        .field(FieldError(field: "number", value: claim.number.description, rule: rule))
+        .invalid("number", claim.number.description, rule)
     }
 
     // MARK: - File dates

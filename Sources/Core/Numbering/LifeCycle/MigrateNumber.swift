@@ -217,12 +217,10 @@ public struct MigrateNumber: Sendable {
         guard present.provenance.operation != .takeOverNumber, let change = changes.first else {
             return nil
         }
-        return .field(
-            FieldError(
-                field: change.key,
-                value: change.new ?? "",
-                rule: "differs from the value in the registry, which now manages the number; update the number there"
-            )
+        return .invalid(
+            change.key,
+            change.new ?? "",
+            "differs from the value in the registry, which now manages the number; update the number there"
         )
     }
 }

@@ -72,7 +72,7 @@ public struct ReserveNumber: Sendable {
     private var refusalOfDays: Refusal? {
         let most = Self.maximumDays(of: claim)
         guard (1...most).contains(days) else {
-            return .field(FieldError(field: "days", value: "\(days)", rule: "must be 1 to \(most)"))
+            return .invalid("days", "\(days)", "must be 1 to \(most)")
         }
         return nil
     }

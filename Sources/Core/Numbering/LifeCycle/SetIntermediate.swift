@@ -26,13 +26,7 @@ public struct SetIntermediate: Sendable {
             var record = current
             if let delegate {
                 guard delegate != current.ocn else {
-                    throw .field(
-                        FieldError(
-                            field: "alt_spid",
-                            value: delegate.description,
-                            rule: "must not be the carrier that holds the number"
-                        )
-                    )
+                    throw .invalid("alt_spid", delegate.description, "must not be the carrier that holds the number")
                 }
                 if let refusal = delegateRecord.refusalAsHolder(delegate) {
                     throw refusal

@@ -107,7 +107,7 @@ package struct SyncNumber: Sendable {
                 [state, present].contains(.quarantined)
                 ? "can't start or end a quarantine; ask a system administrator"
                 : "can't follow the number's present status, \(present.rawValue); correct the row, or release the number first"
-            throw .field(FieldError(field: NumberField.state.name, value: state.rawValue, rule: rule))
+            throw .invalid(NumberField.state.name, state.rawValue, rule)
         }
         if present != .assigned {
             guard try path.follow(ResumeNumber(context: context(for: .resumeNumber), number: number).decide) else {
@@ -160,19 +160,19 @@ package struct SyncNumber: Sendable {
                 held.isSealed(.reference)
                 ? "can't be compared with the number's sealed one" : "is not the number's present one"
             let rule = finding + ", so this disconnected line does not release it"
-            throw .field(FieldError(field: NumberField.reference.name, value: reference, rule: rule))
+            throw .invalid(NumberField.reference.name, reference, rule)
         }
         if let named = allocate.changes.customer, let owner = held.customer {
             guard named != .id(owner) else { return }
             let rule = "is not the number's present customer, so this disconnected line does not release it"
-            throw .field(FieldError(field: NumberField.customer.name, value: "", rule: rule))
+            throw .invalid(NumberField.customer.name, "", rule)
         }
         // Nothing else tells whether the row is about an earlier line.
         if let field = allocate.changes.placeholderField { throw .field(SealedPlaceholder.error(in: field)) }
         if let end = agingEnd, end < held.carrierSince {
             let rule =
                 "is of a line that ended long before you got the number; remove the row, or release the number by hand"
-            throw .field(FieldError(field: NumberField.state.name, value: "", rule: rule))
+            throw .invalid(NumberField.state.name, "", rule)
         }
     }
 

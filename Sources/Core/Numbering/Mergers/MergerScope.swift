@@ -43,11 +43,11 @@ public struct MergerScope: Hashable, Sendable {
     /// Returns the reason that the merger cannot start, given the two carriers' records.
     public func refusal(source sourceRecord: OCNRecord?, target targetRecord: OCNRecord?) -> Refusal? {
         guard source != target else {
-            return .field(FieldError(field: "to", value: "\(target)", rule: "must be a different carrier"))
+            return .invalid("to", "\(target)", "must be a different carrier")
         }
         guard blocks.count <= Self.maximumBlockCount else {
             let rule = "must have at most \(Self.maximumBlockCount) entries; run several mergers"
-            return .field(FieldError(field: "blocks", value: "\(blocks.count)", rule: rule))
+            return .invalid("blocks", "\(blocks.count)", rule)
         }
         return sourceRecord == nil ? .ocnUnknown(source) : targetRecord.refusalAsHolder(target)
     }

@@ -36,7 +36,7 @@ public struct StartMerger: Sendable {
             if let order = conflicts.first(where: \.kind.isBlocking)?.examples.first {
                 let rule =
                     "must cover all or none of the numbers in port order \(order); add blocks, or wait until it ends"
-                throw .field(FieldError(field: "blocks", value: "", rule: rule))
+                throw .invalid("blocks", "", rule)
             }
             var record = plan
             record.state = .running
@@ -90,7 +90,7 @@ public struct StopMerger: Sendable {
             guard record.state != .stopped else { return .repeated(record) }
             guard record.state == .running else {
                 let rule = "has already completed, so it can't be stopped"
-                return .refuse(.field(FieldError(field: "merger", value: "", rule: rule)))
+                return .refuse(.invalid("merger", "", rule))
             }
             record.state = .stopped
             record.provenance = context.provenance(of: .mergeCarriers, after: record.provenance)

@@ -72,42 +72,38 @@ public struct PutOCN: Sendable {
 
     private static func refusal(of record: OCNRecord) -> Refusal? {
         guard record.ocn.isAllocatable else {
-            return field("ocn", record.ocn.description, "must identify a single company")
+            return .invalid("ocn", record.ocn.description, "must identify a single company")
         }
         if let problem = FieldText.problem(in: record.company, length: 1...100) {
-            return field("company", record.company, problem)
+            return .invalid("company", record.company, problem)
         }
         guard record.listedAs.count <= maximumListingCount else {
-            return field("listedAs", "\(record.listedAs.count)", "must have at most \(maximumListingCount) entries")
+            return .invalid("listedAs", "\(record.listedAs.count)", "must have at most \(maximumListingCount) entries")
         }
         for listing in record.listedAs {
-            if let problem = CarrierNames.problem(in: listing) { return field("listedAs", listing, problem) }
+            if let problem = CarrierNames.problem(in: listing) { return .invalid("listedAs", listing, problem) }
         }
         if let state = record.state, state.utf8.count != 2 || !state.utf8.allSatisfy(FieldText.isCapital) {
-            return field("state", state, "must be 2 capital letters")
+            return .invalid("state", state, "must be 2 capital letters")
         }
         guard record.contacts.count <= maximumContactCount else {
-            return field("contacts", "\(record.contacts.count)", "must have at most \(maximumContactCount) entries")
+            return .invalid("contacts", "\(record.contacts.count)", "must have at most \(maximumContactCount) entries")
         }
         for contact in record.contacts {
             if let problem = FieldText.problem(in: contact.name, length: 1...100) {
-                return field("contacts.name", contact.name, problem)
+                return .invalid("contacts.name", contact.name, problem)
             }
             if let problem = FieldText.problem(in: contact.mail, length: 0...254) {
-                return field("contacts.mail", contact.mail, problem)
+                return .invalid("contacts.mail", contact.mail, problem)
             }
         }
         guard record.routing.areas.count <= CarrierRouting.maximumAreaCount else {
-            return field(
+            return .invalid(
                 "routingNumbers",
                 "\(record.routing.areas.count)",
                 "must have at most \(CarrierRouting.maximumAreaCount) entries"
             )
         }
         return nil
-    }
-
-    private static func field(_ name: String, _ value: String, _ rule: String) -> Refusal {
-        .field(FieldError(field: name, value: value, rule: rule))
     }
 }

@@ -154,10 +154,10 @@ public struct ChangePortOrder: Sendable {
             if chosen.isEmpty { return }
         }
         if let stranger = chosen.first(where: { order.fate(of: $0) != .waits }) {
-            throw .field(FieldError(field: "numbers", value: "\(stranger)", rule: "must be part of the port order"))
+            throw .invalid("numbers", "\(stranger)", "must be part of the port order")
         }
         guard !chosen.isEmpty else {
-            throw .field(FieldError(field: "numbers", value: "", rule: "must name at least one number"))
+            throw .invalid("numbers", "", "must name at least one number")
         }
         switch step {
         case .approve:
@@ -215,13 +215,7 @@ public struct ChangePortOrder: Sendable {
         by party: PortParty
     ) throws(Refusal) {
         guard numbers == nil else {
-            throw .field(
-                FieldError(
-                    field: "numbers",
-                    value: "",
-                    rule: "must be omitted; all numbers in an order share one due date"
-                )
-            )
+            throw .invalid("numbers", "", "must be omitted; all numbers in an order share one due date")
         }
         if let refusal = PortOrderRecord.refusal(ofTime: dueAt, at: time) {
             throw refusal
@@ -234,7 +228,7 @@ public struct ChangePortOrder: Sendable {
             let proposal = order.proposedDueAt.map { "the requested \($0), or " } ?? ""
             let range = last > order.dueAt ? "\(order.dueAt) to \(last)" : "the agreed \(order.dueAt)"
             let rule = "must be \(proposal)\(range); ask the other carrier for a different due date"
-            throw .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
+            throw .invalid("dueAt", dueAt.description, rule)
         }
         if party == .gaining, dueAt < order.dueAt, !order.agreed.isEmpty {
             return order.reschedule(to: order.dueAt, proposing: dueAt, at: time, by: party)
@@ -253,17 +247,11 @@ public struct ChangePortOrder: Sendable {
         by party: PortParty
     ) throws(Refusal) {
         guard party != .losing else {
-            throw .field(
-                FieldError(
-                    field: "dueAt",
-                    value: dueAt.description,
-                    rule: "can only be changed by the gaining carrier, which has the PIN"
-                )
-            )
+            throw .invalid("dueAt", dueAt.description, "can only be changed by the gaining carrier, which has the PIN")
         }
         guard dueAt >= pin.coolsUntil else {
             let rule = "must be \(pin.coolsUntil) or later; subscribers can stop the port until then"
-            throw .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
+            throw .invalid("dueAt", dueAt.description, rule)
         }
         order.reschedule(to: dueAt, at: time, by: party)
     }

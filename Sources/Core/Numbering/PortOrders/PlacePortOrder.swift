@@ -124,7 +124,7 @@ public struct PlacePortOrder: Sendable {
         // after the PIN is verified.
         guard ((isWholePIN ? 0 : 1)...PortOrderRecord.maximumCount).contains(numbers.count) else {
             let rule = "must be 1 to \(PortOrderRecord.maximumCount) numbers"
-            return .field(FieldError(field: "numbers", value: "\(numbers.count)", rule: rule))
+            return .invalid("numbers", "\(numbers.count)", rule)
         }
         return PortOrderRecord.refusal(ofTime: dueAt, at: now)
     }
@@ -166,13 +166,11 @@ extension PortOrderRecord {
     /// Returns the reason that `dueAt` is not a valid due date for an order, or `nil` if it is valid.
     static func refusal(ofTime dueAt: Timestamp, at now: Timestamp) -> Refusal? {
         guard dueAt > now.adding(milliseconds: cutoff) else {
-            return .field(
-                FieldError(field: "dueAt", value: dueAt.description, rule: "must be more than a minute in the future")
-            )
+            return .invalid("dueAt", dueAt.description, "must be more than a minute in the future")
         }
         guard dueAt <= now.adding(days: horizon) else {
             let rule = "must be within \(horizon) days"
-            return .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
+            return .invalid("dueAt", dueAt.description, rule)
         }
         return nil
     }

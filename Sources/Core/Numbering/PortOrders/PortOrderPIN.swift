@@ -38,7 +38,7 @@ extension NumberRecord {
         }
         let rule =
             "must be \(end) or later: a PIN, contact or password changed recently, so the port has a hold period"
-        return [.field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))]
+        return [.invalid("dueAt", dueAt.description, rule)]
     }
 
     /// Returns the earliest end of the hold period for a port that uses the number's PIN.

@@ -131,7 +131,7 @@ extension PortOrderRouting {
         func refusal(for caller: Caller, gaining: OCN, contains: (TelephoneNumber) -> Bool) -> Refusal? {
             if let stranger = numbers.keys.filter({ !contains($0) }).min() {
                 let rule = "must name only numbers of the port order"
-                return .field(FieldError(field: "numberRouting", value: "\(stranger)", rule: rule))
+                return .invalid("numberRouting", "\(stranger)", rule)
             }
             return ([common] + numbers.values).lazy.compactMap { $0.refusal(for: caller, gaining: gaining) }.first
         }

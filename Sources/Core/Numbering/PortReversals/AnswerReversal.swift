@@ -42,7 +42,7 @@ public struct AnswerReversal: Sendable {
         }
     }
 
-    private func problem(_ rule: String) -> Refusal { .field(FieldError(field: "reversal", value: "", rule: rule)) }
+    private func problem(_ rule: String) -> Refusal { .invalid("reversal", "", rule) }
 }
 
 /// Records that every number of an approved reversal was returned or skipped. Only the first run has an effect.

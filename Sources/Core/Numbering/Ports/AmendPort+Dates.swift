@@ -7,7 +7,7 @@ extension AmendPort {
         guard port.state != .conflict else { throw .portState(port.state) }
         if let refusal = PortOrderRecord.refusal(ofTime: dueAt, at: time) { throw refusal }
         if let rule = rule(against: dueAt, in: port, for: party, at: time) {
-            throw .field(FieldError(field: "dueAt", value: dueAt.description, rule: rule))
+            throw .invalid("dueAt", dueAt.description, rule)
         }
         let former = port
         if party == .gaining, port.state == .approved, dueAt < port.dueAt {

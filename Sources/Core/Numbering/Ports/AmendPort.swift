@@ -159,7 +159,7 @@ package struct AmendPort: Sendable {
         let own = details.conversation.filter { $0.party == party }
         guard own.count < PortRemark.limit else {
             let rule = "can't be added, because you have made \(PortRemark.limit) remarks; contact the other port desk"
-            throw .field(FieldError(field: "text", value: "", rule: rule))
+            throw .invalid("text", "", rule)
         }
         guard own.reduce(text.utf8.count, { $0 + $1.text.utf8.count }) <= PortRemark.byteLimit else {
             throw .field(PortRemark.noRoom)
@@ -175,7 +175,7 @@ package struct AmendPort: Sendable {
         guard details.corrections < PortDetails.correctionLimit else {
             let rule =
                 "can't be corrected more than \(PortDetails.correctionLimit) times; cancel the port and request it again"
-            throw .field(FieldError(field: "details", value: "", rule: rule))
+            throw .invalid("details", "", rule)
         }
         details.corrections += 1
         return true

@@ -214,9 +214,7 @@ public struct MovePort: Sendable {
             return port.dueAt
         }
         guard dueAt <= port.dueAt || dueAt <= time else {
-            throw .field(
-                FieldError(field: "dueAt", value: dueAt.description, rule: "must not be after \(port.dueAt)")
-            )
+            throw .invalid("dueAt", dueAt.description, "must not be after \(port.dueAt)")
         }
         return dueAt
     }

@@ -117,11 +117,11 @@ extension PortRouting {
         func refusal(for caller: Caller, gaining: OCN) -> Refusal? {
             guard !isEmpty else { return nil }
             guard caller.mayRoutePort(to: gaining) else {
-                return .field(FieldError(field: "routing", value: "", rule: "can only be set by the gaining carrier"))
+                return .invalid("routing", "", "can only be set by the gaining carrier")
             }
             guard let customer = changes.customer, changes.refusalOfCustomer(of: gaining) != nil else { return nil }
             let rule = "must be a customer of the gaining carrier"
-            return .field(FieldError(field: NumberField.customer.name, value: customer.text, rule: rule))
+            return .invalid(NumberField.customer.name, customer.text, rule)
         }
 
         package func applied(to former: PortRouting) -> PortRouting {

@@ -220,6 +220,6 @@ extension OCNRecord {
         guard declinesSubscriberPorts, caller.role.isServed else { return nil }
         let rule =
             "\(ocn) (\(company)) doesn't accept ports that subscribers start; contact that carrier to move your number"
-        return .field(FieldError(field: "ocn", value: ocn.description, rule: rule))
+        return .invalid("ocn", ocn.description, rule)
     }
 }

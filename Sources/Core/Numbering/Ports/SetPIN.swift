@@ -73,9 +73,7 @@ public struct SetPIN: Sendable {
             throw .portPending(since: port.requestedAt)
         }
         if kind == .chosen, !policy.allowsChosenPINs {
-            throw .field(
-                FieldError(field: "mode", value: "set", rule: "must be 'generate'; users cannot choose their own PINs")
-            )
+            throw .invalid("mode", "set", "must be 'generate'; users cannot choose their own PINs")
         }
     }
 }
