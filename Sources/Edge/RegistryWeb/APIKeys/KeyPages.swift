@@ -10,8 +10,8 @@ struct KeyPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/keys", .operation(.manageAPIKeys)) { request in try list(request) },
-            PageRoute(.post, "/keys", .operation(.manageAPIKeys), handle: make),
-            PageRoute(.post, "/keys/{id}/revoke", .operation(.manageAPIKeys), handle: revoke),
+            PageRoute(.post, "/keys", .operation(.manageAPIKeys), failingOn: list, handle: make),
+            PageRoute(.post, "/keys/{id}/revoke", .operation(.manageAPIKeys), failingOn: list, handle: revoke),
         ]
     }
 
@@ -24,7 +24,7 @@ struct KeyPages: Sendable {
         for key in keys.map(\.record) where key.revokedAt == nil {
             for maker in key.makers { descendants[maker, default: []].append(key) }
         }
-        var model: Model = [
+        let model: Model = [
             "isAdministrator": role == .systemAdministrator, "name": request.form["name"] ?? "",
             "ocn": request.form["ocn"] ?? "", "isEmpty": keys.isEmpty,
             "roles": Choices.model(granted.map { ($0.rawValue, $0.label) }, chosen: request.form["role"]),
@@ -48,8 +48,7 @@ struct KeyPages: Sendable {
                 return row
             },
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("keys", title: "API keys", model, status: problem?.status ?? .ok)
+        return request.page("keys", title: "API keys", model, problem: problem)
     }
 
     /// The keys that a revocation would take along. The row lists all of them, and the question names the first few.
@@ -64,47 +63,43 @@ struct KeyPages: Sendable {
     }
 
     private func make(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let form = request.form
-            guard let name = form["name"] else { throw Explanation.field("name", "is required") }
-            let role = form["role"].flatMap { Role(rawValue: $0) } ?? .carrier
-            let named = try request.ocn("ocn")
-            var draft = APIKeyDraft(
-                name: name,
-                role: role,
-                ocn: role.isForAllCarriers ? nil : named ?? request.caller?.ocn
-            )
-            let scopes = form.all("scope").compactMap { Numbering.Operation(rawValue: $0) }
-            if !scopes.isEmpty { draft.scopes = scopes }
-            if let days = form["days"].flatMap({ Int($0) }), days > 0 {
-                draft.expiresAt = request.now.adding(days: min(days, 3_650))
-            }
-            let made: NewAPIKey
-            do {
-                made = try await apiKeys.make(draft, request.command())
-            } catch RequestFailure.rejected(.requestIDReused) {
-                // The expiration counts from now, so a reloaded form differs from the request that created the key.
-                return request.page("secret", title: "New API key", ["name": name, "back": "/keys"])
-            }
-            return request.page(
-                "secret",
-                title: "New API key",
-                [
-                    "secret": made.token?.text ?? "", "isShown": made.token != nil, "what": "API key",
-                    "name": made.key.record.name, "proposal": made.proposal ?? "",
-                    "back": "/keys",
-                ]
-            )
+        let form = request.form
+        guard let name = form["name"] else { throw Explanation.field("name", "is required") }
+        let role = form["role"].flatMap { Role(rawValue: $0) } ?? .carrier
+        let named = try request.ocn("ocn")
+        var draft = APIKeyDraft(
+            name: name,
+            role: role,
+            ocn: role.isForAllCarriers ? nil : named ?? request.caller?.ocn
+        )
+        let scopes = form.all("scope").compactMap { Numbering.Operation(rawValue: $0) }
+        if !scopes.isEmpty { draft.scopes = scopes }
+        if let days = form["days"].flatMap({ Int($0) }), days > 0 {
+            draft.expiresAt = request.now.adding(days: min(days, 3_650))
         }
+        let made: NewAPIKey
+        do {
+            made = try await apiKeys.make(draft, request.command())
+        } catch RequestFailure.rejected(.requestIDReused) {
+            // The expiration counts from now, so a reloaded form differs from the request that created the key.
+            return request.page("secret", title: "New API key", ["name": name, "back": "/keys"])
+        }
+        return request.page(
+            "secret",
+            title: "New API key",
+            [
+                "secret": made.token?.text ?? "", "isShown": made.token != nil, "what": "API key",
+                "name": made.key.record.name, "proposal": made.proposal ?? "",
+                "back": "/keys",
+            ]
+        )
     }
 
     private func revoke(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let (id, keepsKeys) = (try request.parameter("id"), request.form["keepKeys"] != nil)
-            let done = try await apiKeys.revoke(id, keepingKeys: keepsKeys, request.command())
-            let count = done.revoked.count
-            let others = count == 0 ? "" : ", along with \(count) \(count == 1 ? "key" : "keys") created with it"
-            return request.redirect("/keys", notice: "The API key is revoked\(others).")
-        }
+        let (id, keepsKeys) = (try request.parameter("id"), request.form["keepKeys"] != nil)
+        let done = try await apiKeys.revoke(id, keepingKeys: keepsKeys, request.command())
+        let count = done.revoked.count
+        let others = count == 0 ? "" : ", along with \(count) \(count == 1 ? "key" : "keys") created with it"
+        return request.redirect("/keys", notice: "The API key is revoked\(others).")
     }
 }

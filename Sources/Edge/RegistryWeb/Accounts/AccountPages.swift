@@ -9,18 +9,19 @@ struct AccountPages: Sendable {
     let accounts: Accounts
 
     var routes: [PageRoute] {
-        [
-            PageRoute(.get, "/people", .operation(.manageAccounts)) { request in try await list(request) },
-            PageRoute(.post, "/people", .operation(.manageAccounts), handle: make),
-            PageRoute(.post, "/people/{mail}/invite", .operation(.manageAccounts), handle: invite),
-            PageRoute(.post, "/people/{mail}/role", .operation(.manageAccounts), handle: changeRole),
-            PageRoute(.post, "/people/{mail}/remove-passkeys", .operation(.manageAccounts), handle: removePasskeys),
-            PageRoute(.post, "/people/{mail}/forget-identity", .operation(.manageAccounts), handle: forgetIdentity),
-            PageRoute(.post, "/people/{mail}/disable", .operation(.manageAccounts)) { request in
-                try await set(request, isDisabled: true)
+        let access = PageRoute.Access.operation(.manageAccounts)
+        return [
+            PageRoute(.get, "/people", access) { request in try await list(request) },
+            PageRoute(.post, "/people", access, failingOn: list, handle: make),
+            PageRoute(.post, "/people/{mail}/invite", access, failingOn: list, handle: invite),
+            PageRoute(.post, "/people/{mail}/role", access, failingOn: list, handle: changeRole),
+            PageRoute(.post, "/people/{mail}/remove-passkeys", access, failingOn: list, handle: removePasskeys),
+            PageRoute(.post, "/people/{mail}/forget-identity", access, failingOn: list, handle: forgetIdentity),
+            PageRoute(.post, "/people/{mail}/disable", access, failingOn: list) { request in
+                try await Self.setDisabled(true, request, accounts, back: "/people")
             },
-            PageRoute(.post, "/people/{mail}/enable", .operation(.manageAccounts)) { request in
-                try await set(request, isDisabled: false)
+            PageRoute(.post, "/people/{mail}/enable", access, failingOn: list) { request in
+                try await Self.setDisabled(false, request, accounts, back: "/people")
             },
         ]
     }
@@ -56,7 +57,7 @@ struct AccountPages: Sendable {
                 matches(entry.record) && !shown.contains { $0.record.mail == entry.record.mail }
             }
         }
-        var model: Model = [
+        let model: Model = [
             "isAdministrator": role == .systemAdministrator, "mail": request.form["mail"] ?? "",
             "name": request.form["name"] ?? "", "ocn": request.form["ocn"] ?? "",
             "roles": Choices.model(roles.map { ($0.rawValue, $0.label) }, chosen: request.form["role"]),
@@ -82,8 +83,7 @@ struct AccountPages: Sendable {
                 return row
             },
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("people", title: "People", model, status: problem?.status ?? .ok)
+        return request.page("people", title: "People", model, problem: problem)
     }
 
     private static func table(_ site: Site) -> SortedList<Versioned<AccountRecord>> {
@@ -112,25 +112,19 @@ struct AccountPages: Sendable {
     }
 
     private func make(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            guard let mail = MailAddress(request.form["mail"] ?? "") else {
-                throw Explanation.field("mail", MailAddress.rule)
-            }
-            var draft = AccountDraft()
-            draft.name = request.form["name"] ?? ""
-            draft.role = request.form["role"].flatMap { Role(rawValue: $0) } ?? .carrier
-            if let ocn = try request.ocn("ocn") { draft.ocn = draft.role?.isForAllCarriers ?? false ? nil : ocn }
-            draft.isDisabled = false
-            let command = try request.command()
-            _ = try await accounts.make(mail, draft, command)
-            return try await Self.invited(mail, request, accounts, back: "/people")
-        }
+        let mail = try request.form.mailAddress()
+        var draft = AccountDraft()
+        draft.name = request.form["name"] ?? ""
+        draft.role = request.form["role"].flatMap { Role(rawValue: $0) } ?? .carrier
+        if let ocn = try request.ocn("ocn") { draft.ocn = draft.role?.isForAllCarriers ?? false ? nil : ocn }
+        draft.isDisabled = false
+        let command = try request.command()
+        _ = try await accounts.make(mail, draft, command)
+        return try await Self.invited(mail, request, accounts, back: "/people")
     }
 
     private func invite(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            try await Self.invited(try mail(request), request, accounts, back: "/people")
-        }
+        try await Self.invited(try Self.mail(request), request, accounts, back: "/people")
     }
 
     /// Sends an access code, or shows it to the inviter. The resulting page links to `back`.
@@ -151,48 +145,40 @@ struct AccountPages: Sendable {
     }
 
     private func changeRole(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            var draft = AccountDraft()
-            draft.role = request.form["newRole"].flatMap { Role(rawValue: $0) }
-            guard let role = draft.role else { throw Explanation.field("newRole", "is required") }
-            let mail = try mail(request)
-            _ = try await accounts.change(mail, draft, request.command())
-            return request.redirect("/people", notice: "The role of \(mail.text) is now \(role.label).")
-        }
+        var draft = AccountDraft()
+        draft.role = request.form["newRole"].flatMap { Role(rawValue: $0) }
+        guard let role = draft.role else { throw Explanation.field("newRole", "is required") }
+        let mail = try Self.mail(request)
+        _ = try await accounts.change(mail, draft, request.command())
+        return request.redirect("/people", notice: "The role of \(mail.text) is now \(role.label).")
     }
 
-    private func mail(_ request: PageRequest) throws -> MailAddress {
-        guard let mail = MailAddress(try request.parameter("mail")) else { throw Explanation.notFound }
-        return mail
+    static func mail(_ request: PageRequest) throws -> MailAddress {
+        try request.parameter("mail") { MailAddress($0) }
     }
 
     private func removePasskeys(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let mail = try mail(request)
-            _ = try await accounts.removePasskeys(of: mail, request.command())
-            return request.redirect("/people", notice: "Removed the passkeys of \(mail.text) and ended all sessions.")
-        }
+        let mail = try Self.mail(request)
+        _ = try await accounts.removePasskeys(of: mail, request.command())
+        return request.redirect("/people", notice: "Removed the passkeys of \(mail.text) and ended all sessions.")
     }
 
     private func forgetIdentity(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let mail = try mail(request)
-            _ = try await accounts.forgetIdentity(of: mail, request.command())
-            return request.redirect(
-                "/people",
-                notice: "Identity unlinked. The next single sign-on as \(mail.text) links a new identity."
-            )
-        }
+        let mail = try Self.mail(request)
+        _ = try await accounts.forgetIdentity(of: mail, request.command())
+        return request.redirect(
+            "/people",
+            notice: "Identity unlinked. The next single sign-on as \(mail.text) links a new identity."
+        )
     }
 
-    private func set(_ request: PageRequest, isDisabled: Bool) async throws -> Response {
-        try await request.failing(on: list) {
-            var draft = AccountDraft()
-            draft.isDisabled = isDisabled
-            let mail = try mail(request)
-            _ = try await accounts.change(mail, draft, request.command())
-            let text = isDisabled ? "The account is disabled." : "The account is enabled."
-            return request.redirect("/people", notice: text)
-        }
+    /// Disables or enables the account in the path, and redirects to `back`.
+    static func setDisabled(_ isDisabled: Bool, _ request: PageRequest, _ accounts: Accounts, back: String) async throws
+        -> Response
+    {
+        var draft = AccountDraft()
+        draft.isDisabled = isDisabled
+        _ = try await accounts.change(try mail(request), draft, request.command())
+        return request.redirect(back, notice: isDisabled ? "The account is disabled." : "The account is enabled.")
     }
 }

@@ -43,7 +43,7 @@ struct ContactPages: Sendable {
     }
 
     private func remove(_ request: PageRequest) async throws -> Response {
-        guard let kind = ContactKind(rawValue: try request.parameter("kind")) else { throw Explanation.notFound }
+        let kind = try request.parameter("kind") { ContactKind(rawValue: $0) }
         return try await change(request) { number in
             _ = try await accounts.removeContact(kind, of: number, request.command())
             return "The contact is removed."

@@ -22,9 +22,8 @@ struct PasswordPages: Sendable {
     }
 
     private func forgot(_ request: PageRequest, problem: Explanation? = nil) -> Response {
-        var model: Model = ["isSubscriber": isSubscriber(request), "name": request.form["name"] ?? ""]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("forgot", title: "Forgot password", model, status: problem?.status ?? .ok)
+        let model: Model = ["isSubscriber": isSubscriber(request), "name": request.form["name"] ?? ""]
+        return request.page("forgot", title: "Forgot password", model, problem: problem)
     }
 
     private func sendCode(_ request: PageRequest) async throws -> Response {
@@ -47,12 +46,11 @@ struct PasswordPages: Sendable {
     }
 
     private func register(_ request: PageRequest, problem: Explanation? = nil) -> Response {
-        var model: Model = [
+        let model: Model = [
             "isSubscriber": isSubscriber(request), "name": request.form["name"] ?? request.query["name"] ?? "",
             "isReset": (request.form["reset"] ?? request.query["reset"]) != nil,
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("register", title: "Set your password", model, status: problem?.status ?? .ok)
+        return request.page("register", title: "Set your password", model, problem: problem)
     }
 
     private func setPassword(_ request: PageRequest) async throws -> Response {

@@ -40,8 +40,7 @@ struct ProfilePages: Sendable {
             model["passkeys"] = Self.passkeys(of: account, request)
         }
         if let ocn = caller.ocn, let carrier = request.site.carrierModel(ocn) { model["carrier"] = carrier }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("me", title: "Your account", model, status: problem?.status ?? .ok)
+        return request.page("me", title: "Your account", model, problem: problem)
     }
 
     private static func passkeys(of account: AccountRecord, _ request: PageRequest) -> Model {
@@ -82,7 +81,7 @@ struct ProfilePages: Sendable {
     }
 
     private func endSession(_ request: PageRequest) async throws -> Response {
-        guard let id = Identifier(base32: try request.parameter("id")) else { throw Explanation.notFound }
+        let id = try request.parameter("id") { Identifier(base32: $0) }
         _ = try await sessions.end(id, request.command())
         return request.redirect("/me", notice: "Session ended.")
     }

@@ -20,9 +20,7 @@ struct SubscriptionPages: Sendable {
             throw Explanation.notFound
         }
         return try await request.failing(on: page.showRefusal) {
-            guard let contact = MailAddress(request.form["mail"] ?? "") else {
-                throw Explanation.field("mail", MailAddress.rule)
-            }
+            let contact = try request.form.mailAddress()
             let subscription = Subscription(number: number, registrar: registrar, contact: contact)
             guard request.form.raw("code") != nil else {
                 let issued = try await accounts.requestSubscription(subscription, from: request.origin)
@@ -38,12 +36,11 @@ struct SubscriptionPages: Sendable {
         code: String? = nil,
         problem: Explanation? = nil
     ) -> Response {
-        var model: Model = [
+        let model: Model = [
             "number": request.site.numberModel(subscription.number), "mail": subscription.contact.text,
             "code": code ?? "", "typedCode": problem?.code == "wrong-code" ? "" : request.form["code"] ?? "",
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("subscribe", title: "Get a number", model, status: problem?.status ?? .ok)
+        return request.page("subscribe", title: "Get a number", model, problem: problem)
     }
 
     private func take(_ request: PageRequest, _ subscription: Subscription) async throws -> Response {
@@ -70,7 +67,9 @@ struct SubscriptionPages: Sendable {
         }
         var response = request.redirect(
             "/numbers/\(subscription.number)",
-            notice: "The number is yours.|" + DecisionWords.make(entry.version, start, request.site)
+            notice: "The number is yours.",
+            decided: entry.version,
+            since: start
         )
         let session = try? await sessions.logIn(.number(subscription.number), password: password, from: request.origin)
         if let session {

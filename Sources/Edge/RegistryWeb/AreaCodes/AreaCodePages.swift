@@ -25,7 +25,7 @@ struct AreaCodePages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/area-codes", .anybody) { request in try list(request) },
-            PageRoute(.post, "/area-codes", .operation(.manageAreaCodes), handle: add),
+            PageRoute(.post, "/area-codes", .operation(.manageAreaCodes), failingOn: list, handle: add),
             PageRoute(.get, "/area-codes/{code}", .anybody) { request in try await show(request) },
             PageRoute(.post, "/area-codes/{code}", .operation(.manageAreaCodes), handle: change),
         ]
@@ -40,7 +40,7 @@ struct AreaCodePages: Sendable {
         }
         if Self.table.isDownload(request) { return Self.table.download(found, request) }
         let (shown, list) = Self.table.page(of: found, request)
-        var model: Model = [
+        let model: Model = [
             "q": request.query["q"] ?? "", "canManage": request.may(.manageAreaCodes, .common),
             "isEmpty": found.isEmpty,
             "code": request.form["code"] ?? "", "place": request.form["place"] ?? "", "list": list,
@@ -53,32 +53,30 @@ struct AreaCodePages: Sendable {
                 ]
             },
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("area-codes", title: "Area codes", model, status: problem?.status ?? .ok)
+        return request.page("area-codes", title: "Area codes", model, problem: problem)
     }
 
     private func add(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let code = try request.areaCode(request.form, "code")
-            guard let code else { throw Explanation.field("code", "is required") }
-            var draft = AreaCodeDraft()
-            draft.status = .open
-            draft.kind = .geographic
-            draft.place = .some(request.form["place"])
-            var command = try request.command()
-            command.expectedVersion = command.expectedVersion ?? 0
-            let start = ContinuousClock.now
-            let entry = try await request.adding("This area code") { try await areaCodes.put(code, draft, command) }
-            return request.redirect(
-                "/area-codes/\(code)",
-                notice: "Area code \(code.written) was added.|" + DecisionWords.make(entry.version, start, request.site)
-            )
-        }
+        let code = try request.areaCode(request.form, "code")
+        guard let code else { throw Explanation.field("code", "is required") }
+        var draft = AreaCodeDraft()
+        draft.status = .open
+        draft.kind = .geographic
+        draft.place = .some(request.form["place"])
+        var command = try request.command()
+        command.expectedVersion = command.expectedVersion ?? 0
+        let start = ContinuousClock.now
+        let entry = try await request.adding("This area code") { try await areaCodes.put(code, draft, command) }
+        return request.redirect(
+            "/area-codes/\(code)",
+            notice: "Area code \(code.written) was added.",
+            decided: entry.version,
+            since: start
+        )
     }
 
     private func code(_ request: PageRequest) throws -> AreaCode {
-        guard let code = AreaCode(try request.parameter("code")) else { throw Explanation.notFound }
-        return code
+        try request.parameter("code") { AreaCode($0) }
     }
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
@@ -112,8 +110,7 @@ struct AreaCodePages: Sendable {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
             model["chain"] = HistoryModel.chain(history)
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("area-code", title: "Area code \(code.written)", model, status: problem?.status ?? .ok)
+        return request.page("area-code", title: "Area code \(code.written)", model, problem: problem)
     }
 
     private func change(_ request: PageRequest) async throws -> Response {
@@ -140,10 +137,7 @@ struct AreaCodePages: Sendable {
             let text =
                 entry.record.deactivation == nil
                 ? "Your changes were saved." : "The area code closes as soon as every node has confirmed."
-            return request.redirect(
-                "/area-codes/\(code)",
-                notice: text + "|" + DecisionWords.make(entry.version, start, request.site)
-            )
+            return request.redirect("/area-codes/\(code)", notice: text, decided: entry.version, since: start)
         }
     }
 }

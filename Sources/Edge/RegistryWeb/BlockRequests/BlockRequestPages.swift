@@ -14,7 +14,7 @@ struct BlockRequestPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/block-requests", .operation(.requestBlock)) { request in try await list(request) },
-            PageRoute(.post, "/block-requests", .operation(.requestBlock), handle: ask),
+            PageRoute(.post, "/block-requests", .operation(.requestBlock), failingOn: list, handle: ask),
             PageRoute(.get, "/block-requests/{id}", .operation(.requestBlock)) { request in try await show(request) },
             answer("grant", .manageBlocks, "Block granted. The carrier will be notified.") { id, request in
                 // A block that was typed replaces the suggestion that is selected by default.
@@ -56,7 +56,7 @@ struct BlockRequestPages: Sendable {
         let page = try await blockRequests.list(
             of: nil,
             isOpen: isOpen,
-            after: try query.read("cursor", "is no longer valid. Go back to the first page") { BlockRequestID($0) },
+            after: try query.cursor { BlockRequestID($0) },
             limit: Self.pageSize,
             caller: request.person()
         )
@@ -70,8 +70,7 @@ struct BlockRequestPages: Sendable {
         if let next = page.next {
             model["more"] = "/block-requests?" + (isOpen ? "" : "all=1&") + "cursor=\(next)"
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("block-requests", title: "Block requests", model, status: problem?.status ?? .ok)
+        return request.page("block-requests", title: "Block requests", model, problem: problem)
     }
 
     private static func model(_ entry: Versioned<BlockRequestRecord>, _ site: Site) -> Model {
@@ -95,25 +94,22 @@ struct BlockRequestPages: Sendable {
     }
 
     private func ask(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let form = request.form
-            guard let areaCode = try request.areaCode(form) else {
-                throw Explanation.field("areaCode", "is required")
-            }
-            var draft = BlockRequestDraft(
-                areaCode: areaCode,
-                purpose: (form.raw("purpose") ?? "").withoutCarriageReturns
-            )
-            draft.place = form["place"]
-            draft.isWholeCode = form.flag("wholeCode")
-            let entry = try await blockRequests.ask(draft, for: try request.ocn("ocn"), request.command())
-            return request.redirect("/block-requests/\(entry.record.id)", notice: "Block request submitted.")
+        let form = request.form
+        guard let areaCode = try request.areaCode(form) else {
+            throw Explanation.field("areaCode", "is required")
         }
+        var draft = BlockRequestDraft(
+            areaCode: areaCode,
+            purpose: (form.raw("purpose") ?? "").withoutCarriageReturns
+        )
+        draft.place = form["place"]
+        draft.isWholeCode = form.flag("wholeCode")
+        let entry = try await blockRequests.ask(draft, for: try request.ocn("ocn"), request.command())
+        return request.redirect("/block-requests/\(entry.record.id)", notice: "Block request submitted.")
     }
 
     private static func id(_ request: PageRequest) throws -> BlockRequestID {
-        guard let id = BlockRequestID(try request.parameter("id")) else { throw Explanation.notFound }
-        return id
+        try request.parameter("id") { BlockRequestID($0) }
     }
 
     /// Shows the block request next to the carrier's utilization in the area code.
@@ -153,8 +149,7 @@ struct BlockRequestPages: Sendable {
                 chosen: request.form["suggested"] ?? free.first?.description
             )
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("block-request", title: "Block request", model, status: problem?.status ?? .ok)
+        return request.page("block-request", title: "Block request", model, problem: problem)
     }
 
     private func answer(

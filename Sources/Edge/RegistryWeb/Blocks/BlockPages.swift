@@ -12,7 +12,7 @@ struct BlockPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/blocks", .anybody) { request in try await list(request) },
-            PageRoute(.post, "/blocks", .operation(.manageBlocks), handle: grant),
+            PageRoute(.post, "/blocks", .operation(.manageBlocks), failingOn: list, handle: grant),
             PageRoute(.get, "/blocks/{block}", .anybody) { request in try await show(request) },
             PageRoute(.post, "/blocks/{block}/take", .operation(.allocateNumber), handle: take),
             PageRoute(.post, "/blocks/{block}/change", .operation(.manageBlocks), handle: change),
@@ -43,7 +43,7 @@ struct BlockPages: Sendable {
         let table = Self.table(request.site)
         if table.isDownload(request) { return table.download(request, read: read) }
         let (shown, list) = try await table.page(request, read: read) { await blocks.count(wanted) }
-        var model: Model = [
+        let model: Model = [
             "areaCode": query["areaCode"] ?? "", "ocn": query["ocn"] ?? "", "isOwn": isCarrier,
             "canManage": request.may(.manageBlocks, .common), "isEmpty": shown.isEmpty, "list": list,
             "canRequest": request.caller?.carrier != nil, "formBlock": request.form["block"] ?? "",
@@ -59,8 +59,7 @@ struct BlockPages: Sendable {
                 return row
             },
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("blocks", title: "Blocks", model, status: problem?.status ?? .ok)
+        return request.page("blocks", title: "Blocks", model, problem: problem)
     }
 
     private static func table(_ site: Site) -> SortedList<BlockRecord> {
@@ -102,19 +101,17 @@ struct BlockPages: Sendable {
     }
 
     private func grant(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            try request.chooseCountry(request.form)
-            let prefix = try Self.prefix(request.form["block"] ?? "")
-            guard let ocn = try request.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
-            let start = ContinuousClock.now
-            let grant = try await blocks.change(
-                prefix,
-                .grant(ocn),
-                rateCenter: Self.rateCenter(request),
-                request.command()
-            )
-            return request.redirect("/blocks/\(prefix)", notice: Self.notice(grant, start, request))
-        }
+        try request.chooseCountry(request.form)
+        let prefix = try Self.prefix(request.form["block"] ?? "")
+        guard let ocn = try request.ocn("ocn") else { throw Explanation.field("ocn", "is required") }
+        let start = ContinuousClock.now
+        let grant = try await blocks.change(
+            prefix,
+            .grant(ocn),
+            rateCenter: Self.rateCenter(request),
+            request.command()
+        )
+        return Self.redirect(to: prefix, grant, start, request)
     }
 
     private func change(_ request: PageRequest) async throws -> Response {
@@ -138,7 +135,7 @@ struct BlockPages: Sendable {
                     request.country.block($0).flatMap { prefix.encloses($0) ? $0 : nil }
                 } ?? prefix
             let grant = try await blocks.change(part, change, request.command())
-            return request.redirect("/blocks/\(part)", notice: Self.notice(grant, start, request))
+            return Self.redirect(to: part, grant, start, request)
         }
     }
 
@@ -151,13 +148,19 @@ struct BlockPages: Sendable {
             let entry = try await blocks.setRouting(of: prefix, to: number, request.command())
             return request.redirect(
                 "/blocks/\(prefix)",
-                notice: "Routing updated.|" + DecisionWords.make(entry.version, start, request.site)
+                notice: "Routing updated.",
+                decided: entry.version,
+                since: start
             )
         }
     }
 
-    private static func notice(_ grant: BlockGrant, _ start: ContinuousClock.Instant, _ request: PageRequest) -> String
-    {
+    private static func redirect(
+        to block: BlockPrefix,
+        _ grant: BlockGrant,
+        _ start: ContinuousClock.Instant,
+        _ request: PageRequest
+    ) -> Response {
         let record = grant.block.record
         let hasPool = request.country.policy.plan(of: record.prefix.numbers.lowerBound)?.hasOpenPool ?? false
         let holder =
@@ -165,7 +168,7 @@ struct BlockPages: Sendable {
             ?? (hasPool ? "The block is in the open pool." : "The block is free.")
         let count = grant.contaminated.count
         let rest = count == 0 ? "" : " \(count)\(grant.isTruncated ? "+" : "") of its numbers stay with other carriers."
-        return holder + rest + "|" + DecisionWords.make(grant.block.version, start, request.site)
+        return request.redirect("/blocks/\(block)", notice: holder + rest, decided: grant.block.version, since: start)
     }
 
     // MARK: - The grid
@@ -220,8 +223,7 @@ struct BlockPages: Sendable {
         } else {
             model["grid"] = try await grid(prefix, request)
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("block", title: "Block " + prefix.written, model, status: problem?.status ?? .ok)
+        return request.page("block", title: "Block " + prefix.written, model, problem: problem)
     }
 
     /// Builds the grid of a small block, in rows of 50 numbers. The grid shows each number's state, and its

@@ -12,7 +12,7 @@ struct ActivityPages: Sendable {
 
     private func list(_ request: PageRequest) async throws -> Response {
         let (site, caller) = (request.site, try request.person())
-        let end = try request.query.read("cursor", "is no longer valid. Go back to the first page") { UInt64($0) }
+        let end = try request.query.cursor { UInt64($0) }
         let page = try await changes.activity(
             of: request.ocn("ocn"),
             through: end,

@@ -81,7 +81,8 @@ struct ClusterPages: Sendable {
                     ]
                 },
                 "problems": problems(request).map { text -> Model in ["text": text] },
-                "changes": await latest(request), "work": await work(now: request.records.now),
+                "changes": request.site.latestModels(await changes.pulse(limit: 10)),
+                "work": await work(now: request.records.now),
             ]
         )
     }
@@ -119,16 +120,6 @@ struct ClusterPages: Sendable {
     private func version(of node: NodeID) -> String {
         guard let program = nodes.program(of: node) else { return "unknown" }
         return program.version ?? (program.level < .third ? "older release" : "unknown")
-    }
-
-    private func latest(_ request: PageRequest) async -> [Model] {
-        let pulse = await changes.pulse(limit: 10)
-        return pulse.latest.map { decision in
-            [
-                "number": decision.beginning + " ••••", "state": request.site.stateModel(decision.state),
-                "node": "n\(decision.node)", "time": request.site.timeModel(decision.time),
-            ]
-        }
     }
 
     private func events(_ request: PageRequest) async throws -> Response {

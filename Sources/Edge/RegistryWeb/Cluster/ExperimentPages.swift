@@ -167,8 +167,7 @@ struct ExperimentPages: Sendable {
             model["haveAllLearned"] =
                 attempts.isEmpty && nodes.allSatisfy { $0.knowsHolder && !$0.isAbsent && $0.copy == nodes[0].copy }
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("experiment", title: "Experiment", model, status: problem?.status ?? .ok)
+        return request.page("experiment", title: "Experiment", model, problem: problem)
     }
 
     /// The form's menus. By default, the first two carriers ask the first two nodes that are running.

@@ -36,7 +36,7 @@ struct CompanyPages: Sendable {
         let all = mayAnswer ? try proposals.list(for: caller).map(\.record) : []
         let isPending = { (proposal: Proposal) in [.open, .approved].contains(proposal.state(at: request.now)) }
         let (pending, closed) = (all.filter(isPending), all.filter { !isPending($0) }.prefix(Self.closedLimit))
-        var model: Model = [
+        let model: Model = [
             "isShared": charter != nil, "mayAnswer": mayAnswer,
             "majority": "\(charter?.majority ?? 1) of the \(charter?.companies.count ?? 1)",
             "requiresApproval": request.records.tables.policy.requiresApproval,
@@ -59,8 +59,7 @@ struct CompanyPages: Sendable {
                 ]
             },
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("companies", title: "Member companies", model, status: problem?.status ?? .ok)
+        return request.page("companies", title: "Member companies", model, problem: problem)
     }
 
     private func model(_ proposal: Proposal, own: String?, _ request: PageRequest) -> Model {

@@ -54,8 +54,7 @@ struct FieldPages: Sendable {
                 "onPort": field.handling.survivesPort ? "Kept" : "Cleared",
             ]
         }
-        model["problem"] = problem.map { AlertModel.make($0) }
-        return request.page("fields", title: "Custom fields", model, status: problem?.status ?? .ok)
+        return request.page("fields", title: "Custom fields", model, problem: problem)
     }
 
     private func save(_ request: PageRequest) async throws -> Versioned<FieldCatalog> {
@@ -64,11 +63,10 @@ struct FieldPages: Sendable {
         if let name = form["edit"] {
             return try await fields.change(.update(name, choices: choices, help: help), command)
         }
-        let rule = "must be selected from the list"
-        let privacy = try form.read("privacy", rule) { FieldPrivacy(rawValue: $0) } ?? command.caller.defaultPrivacy
+        let privacy: FieldPrivacy = try form.choice("privacy") ?? command.caller.defaultPrivacy
         let field = CustomField(
             name: (form["name"] ?? "").lowercased().replacing(" ", with: "_"),
-            kind: try form.read("kind", rule) { CustomField.Kind(rawValue: $0) } ?? .text,
+            kind: try form.choice("kind") ?? .text,
             choices: form["kind"] == CustomField.Kind.choice.rawValue ? choices : [],
             handling: FieldHandling(privacy, survivesPort: form.flag("survivesPort")),
             help: help

@@ -20,7 +20,7 @@ struct CustomerPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/customers", .operation(.manageCustomers)) { request in try await list(request) },
-            PageRoute(.post, "/customers", .operation(.manageCustomers), handle: add),
+            PageRoute(.post, "/customers", .operation(.manageCustomers), failingOn: list, handle: add),
             PageRoute(.get, "/customers/{id}", .operation(.manageCustomers)) { request in try await show(request) },
             PageRoute(.post, "/customers/{id}", .operation(.manageCustomers), handle: change),
             PageRoute(.post, "/customers/{id}/remove", .operation(.manageCustomers), handle: remove),
@@ -78,8 +78,7 @@ struct CustomerPages: Sendable {
                 "updated": request.site.timeModel(record.updatedAt),
             ]
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("customers", title: "Customers", model, status: problem?.status ?? .ok)
+        return request.page("customers", title: "Customers", model, problem: problem)
     }
 
     private typealias Table = SortedList<CustomerRecord>
@@ -135,8 +134,7 @@ struct CustomerPages: Sendable {
         // The invitation form also has an email field, so do not refill it with values submitted from the customer
         // form.
         if request.form.raw("reference") != nil { model["typed"] = Model() }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("customer", title: entry.record.name, model, status: problem?.status ?? .ok)
+        return request.page("customer", title: entry.record.name, model, problem: problem)
     }
 
     /// The fields of the form that edits a customer or, without a record, adds one.
@@ -159,11 +157,9 @@ struct CustomerPages: Sendable {
     // MARK: - Changing
 
     private func add(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            if !request.form.flag("namesake") { try await refuseNamesake(request) }
-            let entry = try await customers.add(try Self.draft(request), request.command())
-            return request.redirect("/customers/\(entry.record.id)", notice: "The customer was added.")
-        }
+        if !request.form.flag("namesake") { try await refuseNamesake(request) }
+        let entry = try await customers.add(try Self.draft(request), request.command())
+        return request.redirect("/customers/\(entry.record.id)", notice: "The customer was added.")
     }
 
     /// Two customers can have the same name, but a second one is more often a mistake.

@@ -9,23 +9,27 @@ struct CustomerPeoplePages: Sendable {
     let customers: Customers
     let accounts: Accounts
 
-    private static let root = "/customers/{id}/people"
-
     /// The routes of the forms. `page` renders the customer's page with an error.
     func routes(_ page: @escaping @Sendable (PageRequest, Explanation) async throws -> Response) -> [PageRoute] {
-        [
-            PageRoute(.post, Self.root, .operation(.inviteCustomer)) { request in
+        func route(_ path: String, _ act: @escaping @Sendable (CustomerID, PageRequest) async throws -> Response)
+            -> PageRoute
+        {
+            PageRoute(.post, "/customers/{id}/people" + path, .operation(.inviteCustomer)) { request in
                 let id = try await CustomerPages.id(request, customers)
-                return try await request.failing(on: page) { try await invite(to: id, request) }
+                return try await request.failing(on: page) { try await act(id, request) }
+            }
+        }
+        return [
+            route("", invite),
+            route("/{mail}/invite") { id, request in
+                try await AccountPages.invited(AccountPages.mail(request), request, accounts, back: "/customers/\(id)")
             },
-            PageRoute(.post, Self.root + "/{mail}/invite", .operation(.inviteCustomer)) { request in
-                let id = try await CustomerPages.id(request, customers)
-                return try await request.failing(on: page) {
-                    try await AccountPages.invited(try mail(request), request, accounts, back: "/customers/\(id)")
-                }
+            route("/{mail}/disable") { id, request in
+                try await AccountPages.setDisabled(true, request, accounts, back: "/customers/\(id)")
             },
-            set("disable", isDisabled: true, "The account is disabled.", page),
-            set("enable", isDisabled: false, "The account is enabled.", page),
+            route("/{mail}/enable") { id, request in
+                try await AccountPages.setDisabled(false, request, accounts, back: "/customers/\(id)")
+            },
         ]
     }
 
@@ -48,9 +52,7 @@ struct CustomerPeoplePages: Sendable {
     }
 
     private func invite(to id: CustomerID, _ request: PageRequest) async throws -> Response {
-        guard let mail = MailAddress(request.form["mail"] ?? "") else {
-            throw Explanation.field("mail", MailAddress.rule)
-        }
+        let mail = try request.form.mailAddress()
         var draft = AccountDraft()
         draft.name = request.form["name"] ?? ""
         draft.role = .customer
@@ -58,27 +60,5 @@ struct CustomerPeoplePages: Sendable {
         draft.isDisabled = false
         _ = try await accounts.make(mail, draft, request.command())
         return try await AccountPages.invited(mail, request, accounts, back: "/customers/\(id)")
-    }
-
-    private func set(
-        _ verb: String,
-        isDisabled: Bool,
-        _ notice: String,
-        _ page: @escaping @Sendable (PageRequest, Explanation) async throws -> Response
-    ) -> PageRoute {
-        PageRoute(.post, Self.root + "/{mail}/" + verb, .operation(.inviteCustomer)) { request in
-            let id = try await CustomerPages.id(request, customers)
-            return try await request.failing(on: page) {
-                var draft = AccountDraft()
-                draft.isDisabled = isDisabled
-                _ = try await accounts.change(try mail(request), draft, request.command())
-                return request.redirect("/customers/\(id)", notice: notice)
-            }
-        }
-    }
-
-    private func mail(_ request: PageRequest) throws -> MailAddress {
-        guard let mail = MailAddress(try request.parameter("mail")) else { throw Explanation.notFound }
-        return mail
     }
 }

@@ -63,9 +63,8 @@ struct OwnNumbersPages: Sendable {
         if let overview {
             model.merge(CustomerOverviewModel.make(overview, only: reviewed, request.site)) { _, new in new }
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = results }
-        return request.page("my-numbers", title: "My numbers", model, status: problem?.status ?? .ok)
+        return request.page("my-numbers", title: "My numbers", model, problem: problem)
     }
 
     private typealias Table = SortedList<Versioned<NumberRecord>>
@@ -205,10 +204,7 @@ struct OwnNumbersPages: Sendable {
 
     /// The selected numbers, or `nil` for all numbers.
     private static func picked(_ request: PageRequest) throws -> [TelephoneNumber]? {
-        if request.form.flag("all") { return nil }
-        let numbers = request.form.all("number").compactMap { TelephoneNumber(e164: $0) }
-        guard !numbers.isEmpty else { throw Explanation.field("number", "is required. Select at least one number") }
-        return numbers
+        request.form.flag("all") ? nil : try request.form.tickedNumbers()
     }
 
     private func setPIN(_ request: PageRequest) async throws -> Response {
@@ -221,9 +217,7 @@ struct OwnNumbersPages: Sendable {
 
     private func act(_ request: PageRequest) async throws -> Response {
         try await request.failing(on: { try await list($0, problem: $1) }) {
-            guard let operation = request.form["operation"].flatMap(Order.Operation.init),
-                Self.operations.contains(operation)
-            else { throw Explanation.field("operation", "must be selected from the list") }
+            let operation = try request.form.choice("operation", among: Self.operations)
             guard let picked = try Self.picked(request) else {
                 throw Explanation.field("number", "must be selected in the list")
             }

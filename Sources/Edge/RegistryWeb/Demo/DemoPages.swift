@@ -94,9 +94,8 @@ struct DemoPages: Sendable {
         // Only its holder finds a block's numbers.
         let holder = Caller(role: .carrier, ocn: cast.registrar, actor: "demo checklist")
         let free = try await freeNumbers.find(query, caller: holder).items
-        var model: Model = ["carrier": cast.losing.label, "numbers": free.map(request.site.numberModel)]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("demo-number", title: "Pick a number", model, status: problem?.status ?? .ok)
+        let model: Model = ["carrier": cast.losing.label, "numbers": free.map(request.site.numberModel)]
+        return request.page("demo-number", title: "Pick a number", model, problem: problem)
     }
 
     /// Goes through the ordinary signup, with the code from the outbox and the subscriber persona's password.

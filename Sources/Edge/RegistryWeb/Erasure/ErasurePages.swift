@@ -12,10 +12,6 @@ struct ErasurePages: Sendable {
     let dryRun: Erasures
     private let longErasures: LongErasures = LongErasures()
 
-    init(erasures: Erasures, dryRun: Erasures) {
-        (self.erasures, self.dryRun) = (erasures, dryRun)
-    }
-
     private enum Kind: String, CaseIterable {
         case number
         case customer
@@ -113,8 +109,7 @@ struct ErasurePages: Sendable {
                     ] as Model
             }
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("erase", title: "Erase personal data", model, status: problem?.status ?? .ok)
+        return request.page("erase", title: "Erase personal data", model, problem: problem)
     }
 
     /// `record` names what was erased. For a customer it is the ID, so that a confirmation erases what was reviewed.

@@ -41,8 +41,19 @@ package struct Explanation: Error, Sendable {
     /// An invalid form field and the rule that its value breaks.
     static func field(_ name: String, _ rule: String) -> Explanation {
         let title = "\(FieldWords.label(name)) \(name == "routingNumber" ? PageCountry.terms(rule) : rule)".asSentence
-        var explanation = Explanation(.unprocessableContent, "field", title, advice: "Nothing was changed.")
-        explanation.field = name
+        return invalid(title, field: name)
+    }
+
+    /// A form that can't be accepted as it is.
+    static func invalid(_ title: String, detail: String = "", field: String? = nil) -> Explanation {
+        var explanation = Explanation(
+            .unprocessableContent,
+            "field",
+            title,
+            detail: detail,
+            advice: "Nothing was changed."
+        )
+        explanation.field = field
         return explanation
     }
 

@@ -59,6 +59,16 @@ extension Site {
         ]
     }
 
+    /// The most recent changes, with the phone numbers masked.
+    func latestModels(_ pulse: Pulse) -> [Model] {
+        pulse.latest.map { decision in
+            [
+                "number": decision.beginning + " ••••", "state": stateModel(decision.state),
+                "node": "n\(decision.node)", "time": timeModel(decision.time),
+            ]
+        }
+    }
+
     /// A row of a list of numbers.
     func rowModel(_ entry: Versioned<NumberRecord>, now: Timestamp, caller: Caller?) -> Model {
         let record = entry.record

@@ -88,14 +88,10 @@ extension PageRequest {
     }
 
     private static var whichColumn: Explanation {
-        var question = Explanation(
-            .unprocessableContent,
-            "field",
+        .invalid(
             "Which column has the numbers?",
             detail: "Choose the column below the list, then submit the form again.",
-            advice: "Nothing was changed."
+            field: columnField
         )
-        question.field = columnField
-        return question
     }
 }

@@ -90,6 +90,15 @@ package struct PageRequest: Sendable {
         return text
     }
 
+    /// A parsed path parameter. There is no page for one that can't be parsed.
+    func parameter<Value>(_ name: String, _ parse: (String) -> Value?) throws -> Value {
+        guard let value = parse(try parameter(name)) else { throw Explanation.notFound }
+        return value
+    }
+
+    /// The UUID in the path.
+    func identifier() throws -> Identifier { try parameter("id") { Identifier(uuid: $0) } }
+
     /// The telephone number in the path.
     func number() throws -> TelephoneNumber {
         do {
@@ -169,6 +178,13 @@ package struct PageRequest: Sendable {
     ) -> Response {
         if let keptForm { return restoring(keptForm, on: template, title: title, model) }
         return respond(html(template, title: title, model), status: status)
+    }
+
+    /// Renders a page with a form. If the form has failed, the page shows the error and has its status.
+    func page(_ template: String, title: String, _ model: Model, problem: Explanation?) -> Response {
+        var model = model
+        if let problem { model["problem"] = AlertModel.make(problem) }
+        return page(template, title: title, model, status: problem?.status ?? .ok)
     }
 
     func html(_ template: String, title: String, _ model: Model) -> String {

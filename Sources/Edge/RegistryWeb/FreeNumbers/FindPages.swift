@@ -186,9 +186,7 @@ struct FindPages: Sendable {
                 isDryRun: true
             )
         }
-        let numbers = Set(form.all("number").compactMap { TelephoneNumber(e164: $0) }).sorted()
-        guard !numbers.isEmpty else { throw Explanation.field("number", "is required. Select at least one number") }
-        return Order(operation: .allocate, selection: .numbers(numbers))
+        return Order(operation: .allocate, selection: .numbers(Set(try form.tickedNumbers()).sorted()))
     }
 
     private static func spelling(_ query: FormValues) throws -> NumberSpelling {

@@ -13,7 +13,7 @@ struct HookPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/hooks", Self.access) { request in try await list(request) },
-            PageRoute(.post, "/hooks", Self.access, handle: add),
+            PageRoute(.post, "/hooks", Self.access, failingOn: list, handle: add),
             PageRoute(.get, "/hooks/{id}", Self.access) { request in try await show(request) },
             PageRoute(.post, "/hooks/{id}/pause", Self.access) { request in
                 try await change(request, .paused, "Webhook paused. No events are sent until you enable it.")
@@ -41,7 +41,7 @@ struct HookPages: Sendable {
     private func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let all = try hooks.list(visibleTo: request.person())
         let failing = try await hooks.failing(visibleTo: request.person())
-        var model: Model = [
+        let model: Model = [
             "isAdministrator": request.caller?.role == .systemAdministrator, "url": request.form["url"] ?? "",
             "ocn": request.form["ocn"] ?? "", "isEmpty": all.isEmpty,
             "choices": NumberEvent.Kind.allCases.map { ["name": $0.rawValue, "text": $0.words] as Model },
@@ -49,18 +49,15 @@ struct HookPages: Sendable {
                 Self.model($0.record, failing, request.site)
             },
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("hooks", title: "Webhooks", model, status: problem?.status ?? .ok)
+        return request.page("hooks", title: "Webhooks", model, problem: problem)
     }
 
     private func add(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            guard let text = request.form["url"] else { throw Explanation.field("url", "is required") }
-            guard let address = WebAddress(text) else { throw Explanation.field("url", WebAddress.rule) }
-            let kinds = request.form.all("kind").compactMap { NumberEvent.Kind(rawValue: $0) }
-            let draft = HookDraft(address: address, kinds: kinds, ocn: try request.ocn("ocn") ?? request.caller?.ocn)
-            return secretPage(try await hooks.add(draft, request.command()), request)
-        }
+        guard let text = request.form["url"] else { throw Explanation.field("url", "is required") }
+        guard let address = WebAddress(text) else { throw Explanation.field("url", WebAddress.rule) }
+        let kinds = request.form.all("kind").compactMap { NumberEvent.Kind(rawValue: $0) }
+        let draft = HookDraft(address: address, kinds: kinds, ocn: try request.ocn("ocn") ?? request.caller?.ocn)
+        return secretPage(try await hooks.add(draft, request.command()), request)
     }
 
     private func secretPage(_ made: NewHook, _ request: PageRequest) -> Response {
@@ -102,8 +99,7 @@ struct HookPages: Sendable {
             }
             return row
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("hook", title: "Webhook", model, status: problem?.status ?? .ok)
+        return request.page("hook", title: "Webhook", model, problem: problem)
     }
 
     private func change(_ request: PageRequest, _ state: HookState, _ notice: String) async throws -> Response {

@@ -68,13 +68,7 @@ struct TableUpload<List: MappableList> {
         guard chosen ?? request.caller?.ocn == nil, !table.list.targets.values.contains(NumberField.ocn.name) else {
             return chosen
         }
-        throw Explanation(
-            .unprocessableContent,
-            "field",
-            "Whose numbers are these?",
-            detail: "Choose a carrier below, then preview the file again.",
-            advice: "Nothing was changed."
-        )
+        throw .invalid("Whose numbers are these?", detail: "Choose a carrier below, then preview the file again.")
     }
 
     /// Says how the table's numbers without a country code are read. The text is empty if there are none.
@@ -115,6 +109,6 @@ struct TableUpload<List: MappableList> {
         case .tooManyRows: detail += " Split the file, or use the command line."
         case .table: break
         }
-        return Explanation(.unprocessableContent, "field", title, detail: detail, advice: "Nothing was changed.")
+        return .invalid(title, detail: detail)
     }
 }

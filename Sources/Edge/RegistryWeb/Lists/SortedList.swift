@@ -186,10 +186,6 @@ struct SortedList<Item: Sendable>: Sendable {
     }
 }
 
-extension Explanation {
-    static let invalidCursor = Explanation.field("cursor", "is no longer valid. Go back to the first page")
-}
-
 extension ListTotal {
     /// The count, rounded down if counting stopped somewhere beyond the limit.
     var shownCount: Int { isExact || count <= Self.limit ? count : (count - 1) / Self.limit * Self.limit }

@@ -16,8 +16,8 @@ struct MergerPages: Sendable {
         let access = PageRoute.Access.operation(.mergeCarriers)
         return [
             PageRoute(.get, "/mergers", access) { request in try await list(request) },
-            PageRoute(.post, "/mergers/review", access, handle: review),
-            PageRoute(.post, "/mergers", access, handle: start),
+            PageRoute(.post, "/mergers/review", access, failingOn: list, handle: review),
+            PageRoute(.post, "/mergers", access, failingOn: list, handle: start),
             PageRoute(.get, "/mergers/{id}", access, handle: show),
             PageRoute(.post, "/mergers/{id}/stop", access, handle: stop),
         ]
@@ -25,9 +25,7 @@ struct MergerPages: Sendable {
 
     private func list(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let page = try await mergers.list(
-            after: try request.query.read("cursor", "is no longer valid. Go back to the first page") {
-                Identifier(uuid: $0)
-            },
+            after: try request.query.cursor { Identifier(uuid: $0) },
             limit: Self.pageSize,
             caller: request.person()
         )
@@ -38,29 +36,24 @@ struct MergerPages: Sendable {
             model["form" + name.capitalizedFirst] = request.form[name] ?? request.query[name] ?? ""
         }
         if let next = page.next { model["more"] = "/mergers?cursor=\(next.uuid)" }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("mergers", title: "Carrier mergers", model, status: problem?.status ?? .ok)
+        return request.page("mergers", title: "Carrier mergers", model, problem: problem)
     }
 
     private func review(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let merger = try await dryRun.start(try Self.scope(request), request.command()).record
-            guard merger.state == .planned else {
-                return request.redirect("/mergers/\(merger.id.uuid)", notice: "This merger is already running.")
-            }
-            return request.page("merger", title: "Review merger", Self.model(merger, request))
+        let merger = try await dryRun.start(try Self.scope(request), request.command()).record
+        guard merger.state == .planned else {
+            return request.redirect("/mergers/\(merger.id.uuid)", notice: "This merger is already running.")
         }
+        return request.page("merger", title: "Review merger", Self.model(merger, request))
     }
 
     private func start(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let merger = try await mergers.start(try Self.scope(request), request.command()).record
-            return request.redirect("/mergers/\(merger.id.uuid)")
-        }
+        let merger = try await mergers.start(try Self.scope(request), request.command()).record
+        return request.redirect("/mergers/\(merger.id.uuid)")
     }
 
     private func show(_ request: PageRequest) async throws -> Response {
-        guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
+        let id = try request.identifier()
         let caller = try request.person()
         let entry = try await mergers.show(id, caller: caller)
         var model = Self.model(entry.record, request)
@@ -69,7 +62,7 @@ struct MergerPages: Sendable {
     }
 
     private func stop(_ request: PageRequest) async throws -> Response {
-        guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
+        let id = try request.identifier()
         do {
             _ = try await mergers.stop(id, request.command())
         } catch RequestFailure.rejected(.field) {

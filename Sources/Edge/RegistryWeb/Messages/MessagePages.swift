@@ -9,7 +9,7 @@ struct MessagePages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/messages", .operation(.readOutbox)) { request in try await show(request) },
-            PageRoute(.post, "/messages/test", .operation(.readOutbox), handle: test),
+            PageRoute(.post, "/messages/test", .operation(.readOutbox), failingOn: show, handle: test),
         ]
     }
 
@@ -26,22 +26,19 @@ struct MessagePages: Sendable {
             model["rows"] = list.prefix(100).map { Self.model($0, request.site) }
             model["isEmpty"] = list.isEmpty
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("messages", title: "Messages", model, status: problem?.status ?? .ok)
+        return request.page("messages", title: "Messages", model, problem: problem)
     }
 
     private func test(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: show) {
-            let text = request.form["to"] ?? ""
-            let address =
-                try text.contains("@")
-                ? request.mailContact("to")
-                : request.telephoneContact("to", isVoice: request.form["channel"] == "voice")
-            let message = try await messages.test(address, for: request.person())
-            let outcome = message.problem.map { "\(message.state): \($0)" } ?? message.state
-            let notice = "Test message to \(ContactModel.text(address, request.site)): \(outcome)."
-            return request.redirect("/messages", notice: notice)
-        }
+        let text = request.form["to"] ?? ""
+        let address =
+            try text.contains("@")
+            ? request.mailContact("to")
+            : request.telephoneContact("to", isVoice: request.form["channel"] == "voice")
+        let message = try await messages.test(address, for: request.person())
+        let outcome = message.problem.map { "\(message.state): \($0)" } ?? message.state
+        let notice = "Test message to \(ContactModel.text(address, request.site)): \(outcome)."
+        return request.redirect("/messages", notice: notice)
     }
 
     private static func model(_ service: MessageServiceState, _ site: Site) -> Model {

@@ -50,9 +50,7 @@ struct HoldingsActionPages: Sendable {
 
     private static func order(_ request: PageRequest) async throws -> (Order, unread: [String]) {
         let form = request.form
-        guard let operation = form["operation"].flatMap(Order.Operation.init), operations.contains(operation) else {
-            throw Explanation.field("operation", "must be selected from the list")
-        }
+        let operation = try form.choice("operation", among: operations)
         let selection: Order.Selection
         var unread: [String] = []
         // An older node ignores a newer filter, and would select more numbers if the checkbox had its usual name.
@@ -69,9 +67,7 @@ struct HoldingsActionPages: Sendable {
         } else if isForAll {
             selection = .holdings(try await HoldingsPages.filters(form, request, limit: 1))
         } else {
-            let numbers = form.all("number").compactMap { TelephoneNumber(e164: $0) }
-            guard !numbers.isEmpty else { throw Explanation.field("number", "is required. Select at least one number") }
-            selection = .numbers(numbers)
+            selection = .numbers(try form.tickedNumbers())
         }
         var order = Order(operation: operation, selection: selection)
         order.isDryRun = form["run"] != "real"

@@ -99,8 +99,7 @@ struct HoldingsPages: Sendable {
         } catch {
             model["problem"] = AlertModel.make(try request.explanation(of: error))
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        var response = request.page("holdings", title: "Numbers", model, status: problem?.status ?? .ok)
+        var response = request.page("holdings", title: "Numbers", model, problem: problem)
         columns.remember(in: &response)
         return response
     }
@@ -145,8 +144,8 @@ struct HoldingsPages: Sendable {
         if let text = values["ocn"] { holdings.ocn = try request.carrier(named: text, field: "ocn") }
         holdings.areaCode = try request.areaCode(values)
         holdings.block = try values.read("block", PageCountry.current.blockRule) { PageCountry.current.block($0) }
-        holdings.state = try values.read("state", "must be selected from the list") { NumberState(rawValue: $0) }
-        holdings.type = try values.read("type", "must be selected from the list") { LineType(rawValue: $0) }
+        holdings.state = try values.choice("state")
+        holdings.type = try values.choice("type")
         holdings.text = try values.read("q", "must be at most 100 characters, with a letter or digit") {
             SearchText($0)
         }
@@ -189,14 +188,5 @@ struct HoldingsPages: Sendable {
             }
             return (rows, next.map { .some($0) })
         }
-    }
-}
-
-extension FormValues {
-    /// Parses a value, or returns `nil` if the value is missing.
-    func read<Value>(_ name: String, _ rule: String, _ read: (String) -> Value?) throws(Explanation) -> Value? {
-        guard let text = self[name] else { return nil }
-        guard let value = read(text) else { throw Explanation.field(name, rule) }
-        return value
     }
 }

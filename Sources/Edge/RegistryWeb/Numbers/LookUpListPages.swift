@@ -22,9 +22,8 @@ struct LookUpListPages: Sendable {
     func form(_ request: PageRequest, problem: Explanation? = nil, results: Model? = nil) -> Response {
         var model: Model = ["csv": request.form.raw("csv") ?? "", "since": request.form["since"] ?? ""]
         model["listColumns"] = request.listColumns(after: problem)
-        if let problem { model["problem"] = AlertModel.make(problem) }
         if let results { model["results"] = results }
-        return request.page("look-up", title: "Look up", model, status: problem?.status ?? .ok)
+        return request.page("look-up", title: "Look up", model, problem: problem)
     }
 
     private func lookUp(_ request: PageRequest) async throws -> Response {

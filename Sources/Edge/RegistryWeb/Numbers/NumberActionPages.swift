@@ -70,11 +70,8 @@ struct NumberActionPages: Sendable {
                 let other = operation == .allocateNumber && request.caller?.ocn == nil ? entry.record.ocn : nil
                 let text = other.map { "The number was allocated to \(request.site.company($0))".asSentence } ?? done
                 let warning = ReclaimWarning(entry.record).map { " " + $0.text } ?? ""
-                return request.redirect(
-                    "/numbers/\(number)",
-                    notice: text + (operation == .reclaimNumber ? warning : "") + "|"
-                        + DecisionWords.make(entry.version, start, request.site)
-                )
+                let notice = text + (operation == .reclaimNumber ? warning : "")
+                return request.redirect("/numbers/\(number)", notice: notice, decided: entry.version, since: start)
             }
         }
     }

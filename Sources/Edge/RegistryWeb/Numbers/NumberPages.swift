@@ -29,8 +29,7 @@ struct NumberPages: Sendable {
             request
         )
         model["issued"] = request.site.configuration.placeName(number) ?? ""
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        let status = problem?.status ?? .ok
+        let title = request.site.configuration.national(number)
         let consistency: Consistency = request.records.status.isQuorumReachable ? .linearizable : .local
         if let caller = request.caller, numbers.unregistered(number, for: caller) != nil {
             model["portable"] = number.digits
@@ -48,23 +47,13 @@ struct NumberPages: Sendable {
             if case .rateLimited = refusal { throw error }
             let explanation = Explanation(refusal, site: request.site)
             model["rule"] = ["title": explanation.title, "detail": explanation.detail] as Model
-            return request.page(
-                "number-available",
-                title: request.site.configuration.national(number),
-                model,
-                status: status
-            )
+            return request.page("number-available", title: title, model, problem: problem)
         }
         switch found {
         case .available(let available):
             model.merge(Self.available(available, request)) { _, new in new }
             if let caller = request.caller { model["hasHistory"] = await numbers.hasHistory(number, for: caller) }
-            return request.page(
-                "number-available",
-                title: request.site.configuration.national(number),
-                model,
-                status: status
-            )
+            return request.page("number-available", title: title, model, problem: problem)
         case .held(let entry):
             model.merge(NumberModel(request: request, entry: entry, problem: problem).model) { _, new in new }
             model["openReversal"] = await PortReversalModel.openRequest(for: entry.record, request)
@@ -77,7 +66,7 @@ struct NumberPages: Sendable {
                 model["hasMoreHistory"] = history.entries.count > 12
                 model["chain"] = HistoryModel.chain(history)
             }
-            return request.page("number", title: request.site.configuration.national(number), model, status: status)
+            return request.page("number", title: title, model, problem: problem)
         }
     }
 
@@ -135,7 +124,9 @@ struct NumberPages: Sendable {
             )
             return request.redirect(
                 "/numbers/\(number)",
-                notice: "Your changes were saved.|" + DecisionWords.make(entry.version, start, request.site)
+                notice: "Your changes were saved.",
+                decided: entry.version,
+                since: start
             )
         }
     }
@@ -155,16 +146,24 @@ struct NumberPages: Sendable {
     }
 }
 
-/// The details that are folded away under a notice: the version, the deciding node and the latency.
-enum DecisionWords {
-    static func make(_ version: UInt64, _ start: ContinuousClock.Instant, _ site: Site) -> String {
-        let status = site.records.status
+extension PageRequest {
+    /// Redirects with details that are folded away under the notice: the version, the deciding node and the latency.
+    func redirect(
+        _ path: String,
+        notice: String,
+        decided version: UInt64,
+        since start: ContinuousClock.Instant,
+        warnings: [String] = []
+    ) -> Response {
+        let status = records.status
         let elapsed = (ContinuousClock.now - start).components
         let milliseconds = Double(elapsed.seconds) * 1_000 + Double(elapsed.attoseconds) / 1e15
         let shown = milliseconds < 10 ? "\((milliseconds * 10).rounded() / 10)" : "\(Int(milliseconds.rounded()))"
         let nodes = status.peers.count + 1
-        return "version \(version), agreed by \(status.quorumSize) of \(nodes) nodes, "
+        let details =
+            "version \(version), agreed by \(status.quorumSize) of \(nodes) nodes, "
             + "decided at n\(status.node.rawValue) in \(shown) ms"
+        return redirect(path, notice: notice + "|" + details, warnings: warnings)
     }
 }
 

@@ -68,14 +68,6 @@ enum CarrierContactsForm {
     }
 
     private static func problem(_ field: String, _ detail: String) -> Explanation {
-        var explanation = Explanation(
-            .unprocessableContent,
-            "field",
-            "The contacts were not saved.",
-            detail: detail,
-            advice: "Nothing was changed."
-        )
-        explanation.field = field
-        return explanation
+        .invalid("The contacts were not saved.", detail: detail, field: field)
     }
 }

@@ -13,15 +13,13 @@ struct IdentityProviderPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.post, Self.path, Self.access) { request in
-                try await change(request, "Saved. Test the connection before users log in with it.") { ocn, command in
-                    try await page.identityProviders.put(ocn, Self.draft(request), command)
+                try await page.change(request, "Saved. Test the connection before users log in with it.") {
+                    try await page.identityProviders.put($0, Self.draft(request), $1)
                 }
             },
             PageRoute(.post, Self.path + "/remove", Self.access) { request in
-                try await change(request, "Removed. Users now log in with their passwords or passkeys.") {
-                    ocn,
-                    command in
-                    try await page.identityProviders.remove(ocn, command)
+                try await page.change(request, "Removed. Users now log in with their passwords or passkeys.") {
+                    try await page.identityProviders.remove($0, $1)
                 }
             },
             PageRoute(.post, Self.path + "/test", Self.access, handle: test),
@@ -49,22 +47,6 @@ struct IdentityProviderPages: Sendable {
             draft.acceptsUnverifiedEmail = accepts
         }
         return draft
-    }
-
-    private func change(
-        _ request: PageRequest,
-        _ notice: String,
-        _ change: (OCN, RegistryRequest) async throws -> Versioned<IdentityProviderRecord>
-    ) async throws -> Response {
-        let ocn = try page.ocn(request)
-        return try await request.failing(on: page.show) {
-            let start = ContinuousClock.now
-            let entry = try await change(ocn, request.command())
-            return request.redirect(
-                "/ocns/\(ocn)",
-                notice: notice + "|" + DecisionWords.make(entry.version, start, request.site)
-            )
-        }
     }
 
     private func test(_ request: PageRequest) async throws -> Response {

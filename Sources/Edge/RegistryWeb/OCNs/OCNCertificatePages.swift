@@ -10,7 +10,7 @@ struct OCNCertificatePages: Sendable {
         [
             PageRoute(.post, "/ocns/{ocn}/certificates", .operation(.manageCertificates)) { request in
                 let text = request.form.raw("certificate") ?? ""
-                return try await change(request, "Added.") { ocn, command in
+                return try await page.change(request, "Added.") { ocn, command in
                     try await page.certificates.add(text, to: ocn, command)
                 }
             },
@@ -20,27 +20,12 @@ struct OCNCertificatePages: Sendable {
                 .operation(.manageCertificates)
             ) { request in
                 let name = try request.parameter("certificate")
-                return try await change(request, "Certificate removed. It will be listed as revoked within minutes.") {
+                let notice = "Certificate removed. It will be listed as revoked within minutes."
+                return try await page.change(request, notice) {
                     try await page.certificates.remove(name, of: $0, $1)
                 }
             },
         ]
-    }
-
-    private func change(
-        _ request: PageRequest,
-        _ notice: String,
-        _ change: (OCN, RegistryRequest) async throws -> Versioned<CarrierCertificate>
-    ) async throws -> Response {
-        let ocn = try page.ocn(request)
-        return try await request.failing(on: page.show) {
-            let start = ContinuousClock.now
-            let entry = try await change(ocn, request.command())
-            return request.redirect(
-                "/ocns/\(ocn)",
-                notice: notice + "|" + DecisionWords.make(entry.version, start, request.site)
-            )
-        }
     }
 }
 

@@ -30,9 +30,9 @@ struct OCNPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/ocns", .anybody) { request in try list(request) },
-            PageRoute(.post, "/ocns", .operation(.manageOCNs), handle: put),
+            PageRoute(.post, "/ocns", .operation(.manageOCNs), failingOn: list, handle: put),
             PageRoute(.get, "/ocns/{ocn}", .anybody) { request in try await show(request) },
-            PageRoute(.post, "/ocns/{ocn}", .operation(.manageOCNs), handle: change),
+            PageRoute(.post, "/ocns/{ocn}", .operation(.manageOCNs), handle: edit),
             PageRoute(.post, "/ocns/{ocn}/routing", .operation(.setRouting), handle: route),
             PageRoute(.post, "/ocns/{ocn}/contacts", .operation(.manageAccounts), handle: setContacts),
         ]
@@ -47,7 +47,7 @@ struct OCNPages: Sendable {
         }
         if Self.table.isDownload(request) { return Self.table.download(found, request) }
         let (shown, list) = Self.table.page(of: found, request)
-        var model: Model = [
+        let model: Model = [
             "q": request.query["q"] ?? "", "canManage": request.may(.manageOCNs, .common), "isEmpty": found.isEmpty,
             "formOCN": request.form["ocn"] ?? "", "company": request.form["company"] ?? "",
             "state": request.form["state"] ?? "",
@@ -61,28 +61,22 @@ struct OCNPages: Sendable {
                 ]
             },
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("ocns", title: "Carriers", model, status: problem?.status ?? .ok)
+        return request.page("ocns", title: "Carriers", model, problem: problem)
     }
 
     private func put(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: list) {
-            let code = try request.form.read("ocn", "must be four digits or letters") { OCN(written: $0) }
-            var draft = try draft(request)
-            let ocn = try code ?? generatedOCN(for: draft, request)
-            draft.isActive = true
-            let start = ContinuousClock.now
-            var command = try request.command()
-            // The form that adds a carrier must not overwrite an existing one.
-            command.expectedVersion = command.expectedVersion ?? 0
-            let entry = try await request.adding("\(FieldWords.label("ocn")) \(ocn)") {
-                try await ocns.put(ocn, draft, command)
-            }
-            return request.redirect(
-                "/ocns/\(ocn)",
-                notice: "The carrier was added.|" + DecisionWords.make(entry.version, start, request.site)
-            )
+        let code = try request.form.read("ocn", "must be four digits or letters") { OCN(written: $0) }
+        var draft = try draft(request)
+        let ocn = try code ?? generatedOCN(for: draft, request)
+        draft.isActive = true
+        let start = ContinuousClock.now
+        var command = try request.command()
+        // The form that adds a carrier must not overwrite an existing one.
+        command.expectedVersion = command.expectedVersion ?? 0
+        let entry = try await request.adding("\(FieldWords.label("ocn")) \(ocn)") {
+            try await ocns.put(ocn, draft, command)
         }
+        return request.redirect("/ocns/\(ocn)", notice: "The carrier was added.", decided: entry.version, since: start)
     }
 
     /// Returns the OCN that an import would give a carrier that has none, or the one that it already has.
@@ -102,12 +96,7 @@ struct OCNPages: Sendable {
         var draft = OCNDraft()
         if request.form.isEdited("company") { draft.company = request.form["company"] ?? "" }
         if request.form.isEdited("state") { draft.state = .some(request.form["state"]?.uppercased()) }
-        if request.form.isEdited("companyType"), let text = request.form["companyType"] {
-            guard let type = CompanyType(rawValue: text) else {
-                throw Explanation.field("companyType", "must be selected from the list")
-            }
-            draft.companyType = type
-        }
+        if request.form.isEdited("companyType") { draft.companyType = try request.form.choice("companyType") }
         if request.form.isEdited("listedAs") {
             draft.listedAs = (request.form["listedAs"] ?? "").split(whereSeparator: \.isNewline).map {
                 FormValues.trimmed(String($0))
@@ -117,8 +106,7 @@ struct OCNPages: Sendable {
     }
 
     func ocn(_ request: PageRequest) throws -> OCN {
-        guard let ocn = OCN(written: try request.parameter("ocn")) else { throw Explanation.notFound }
-        return ocn
+        try request.parameter("ocn") { OCN(written: $0) }
     }
 
     func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
@@ -177,8 +165,21 @@ struct OCNPages: Sendable {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
             model["chain"] = HistoryModel.chain(history)
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("ocn", title: record.company, model, status: problem?.status ?? .ok)
+        return request.page("ocn", title: record.company, model, problem: problem)
+    }
+
+    /// Changes a record that belongs to the carrier, and returns to the carrier's page.
+    func change<Record>(
+        _ request: PageRequest,
+        _ notice: String,
+        _ change: (OCN, RegistryRequest) async throws -> Versioned<Record>
+    ) async throws -> Response {
+        let ocn = try ocn(request)
+        return try await request.failing(on: show) {
+            let start = ContinuousClock.now
+            let entry = try await change(ocn, request.command())
+            return request.redirect("/ocns/\(ocn)", notice: notice, decided: entry.version, since: start)
+        }
     }
 
     /// Replaces the carrier's routing.
@@ -190,7 +191,9 @@ struct OCNPages: Sendable {
             let entry = try await ocns.put(ocn, draft, mustExist: true, request.command())
             return request.redirect(
                 "/ocns/\(ocn)",
-                notice: "Routing updated.|" + DecisionWords.make(entry.version, start, request.site),
+                notice: "Routing updated.",
+                decided: entry.version,
+                since: start,
                 warnings: request.site.routes.warnings(about: draft, of: ocn).map { request.site.readable($0) }
             )
         }
@@ -210,7 +213,7 @@ struct OCNPages: Sendable {
         }
     }
 
-    private func change(_ request: PageRequest) async throws -> Response {
+    private func edit(_ request: PageRequest) async throws -> Response {
         let ocn = try ocn(request)
         return try await request.failing(on: show) {
             var draft = OCNDraft()
@@ -224,10 +227,7 @@ struct OCNPages: Sendable {
             let text =
                 entry.record.deactivation == nil
                 ? "Your changes were saved." : "Deactivation is waiting for every node to confirm."
-            return request.redirect(
-                "/ocns/\(ocn)",
-                notice: text + "|" + DecisionWords.make(entry.version, start, request.site)
-            )
+            return request.redirect("/ocns/\(ocn)", notice: text, decided: entry.version, since: start)
         }
     }
 }

@@ -53,8 +53,7 @@ struct OrderPages: Sendable {
     }
 
     private func id(_ request: PageRequest) throws -> Numbering.RequestID {
-        guard let id = Numbering.RequestID(try request.parameter("id")) else { throw Explanation.notFound }
-        return id
+        try request.parameter("id") { Numbering.RequestID($0) }
     }
 
     private func show(_ request: PageRequest) async throws -> Response {

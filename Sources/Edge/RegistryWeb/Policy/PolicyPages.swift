@@ -11,8 +11,8 @@ struct PolicyPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, "/policy", .operation(.showCluster)) { try await show($0) },
-            PageRoute(.post, "/policy/review", .operation(.managePolicy), handle: review),
-            PageRoute(.post, "/policy", .operation(.managePolicy), handle: save),
+            PageRoute(.post, "/policy/review", .operation(.managePolicy), failingOn: show, handle: review),
+            PageRoute(.post, "/policy", .operation(.managePolicy), failingOn: show, handle: save),
         ]
     }
 
@@ -30,8 +30,7 @@ struct PolicyPages: Sendable {
             model["history"] = HistoryModel.make(history, request.site, limit: 12)
             model["chain"] = HistoryModel.chain(history)
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("policy", title: "Policy", model, status: problem?.status ?? .ok)
+        return request.page("policy", title: "Policy", model, problem: problem)
     }
 
     private func row(_ setting: PolicySetting, _ report: PolicyReport, _ request: PageRequest) -> Model {
@@ -55,40 +54,36 @@ struct PolicyPages: Sendable {
     }
 
     private func review(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: show) {
-            let changes = changes(request)
-            let before = try await policies.show(to: try request.person())
-            let after = try await dryRun.set(changes, request.command())
-            let rows = PolicySetting.all.filter { changes[$0.name] != nil }.map { setting -> Model in
-                let open = before.differences.first { $0.setting == setting.name && $0.decided == nil }
-                let (old, new) = (setting.value(in: before.policy), setting.value(in: after.policy))
-                return [
-                    "name": setting.name, "label": setting.label, "value": new, "was": open == nil ? old : "",
-                    "old": open?.valuesByNode ?? setting.words(old), "new": setting.words(new),
-                ]
-            }
-            guard !rows.isEmpty || before.record == nil else {
-                return request.redirect("/policy", notice: "Nothing was changed.")
-            }
-            let erasesAfter = changes[PolicySetting.retention.name] == nil ? nil : after.policy.retentionDays
-            return request.page(
-                "policy-review",
-                title: "Review policy changes",
-                [
-                    "changes": rows, "hasChanges": !rows.isEmpty, "isFirst": before.record == nil,
-                    "version": "\(before.version)", "erasesAfter": erasesAfter.map(String.init) ?? "",
-                    "warning": request.records.warning(aboutApprovalsIn: after.policy) ?? "",
-                ]
-            )
+        let changes = changes(request)
+        let before = try await policies.show(to: try request.person())
+        let after = try await dryRun.set(changes, request.command())
+        let rows = PolicySetting.all.filter { changes[$0.name] != nil }.map { setting -> Model in
+            let open = before.differences.first { $0.setting == setting.name && $0.decided == nil }
+            let (old, new) = (setting.value(in: before.policy), setting.value(in: after.policy))
+            return [
+                "name": setting.name, "label": setting.label, "value": new, "was": open == nil ? old : "",
+                "old": open?.valuesByNode ?? setting.words(old), "new": setting.words(new),
+            ]
         }
+        guard !rows.isEmpty || before.record == nil else {
+            return request.redirect("/policy", notice: "Nothing was changed.")
+        }
+        let erasesAfter = changes[PolicySetting.retention.name] == nil ? nil : after.policy.retentionDays
+        return request.page(
+            "policy-review",
+            title: "Review policy changes",
+            [
+                "changes": rows, "hasChanges": !rows.isEmpty, "isFirst": before.record == nil,
+                "version": "\(before.version)", "erasesAfter": erasesAfter.map(String.init) ?? "",
+                "warning": request.records.warning(aboutApprovalsIn: after.policy) ?? "",
+            ]
+        )
     }
 
     private func save(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: show) {
-            let start = ContinuousClock.now
-            let report = try await policies.set(changes(request), request.command())
-            let decided = DecisionWords.make(report.version, start, request.site)
-            return request.redirect("/policy", notice: "Saved. The policy applies on every node.|" + decided)
-        }
+        let start = ContinuousClock.now
+        let report = try await policies.set(changes(request), request.command())
+        let notice = "Saved. The policy applies on every node."
+        return request.redirect("/policy", notice: notice, decided: report.version, since: start)
     }
 }

@@ -17,13 +17,8 @@ struct PortReversalPages: Sendable {
         ]
         let requests =
             requestRoutes("/numbers/{number}/reverse") { .number(try $0.number()) }
-            + requestRoutes("/port-orders/{id}/reverse") { .order(try Self.id($0)) }
+            + requestRoutes("/port-orders/{id}/reverse") { .order(try $0.identifier()) }
         return lists + requests + AnswerReversal.Step.allCases.map(answerRoute)
-    }
-
-    private static func id(_ request: PageRequest) throws -> Identifier {
-        guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
-        return id
     }
 
     /// Redirects after a change, to a page whose counts include that change.
@@ -94,9 +89,7 @@ struct PortReversalPages: Sendable {
 
     private func list(_ request: PageRequest) async throws -> Response {
         let page = try await reversals.list(
-            after: try request.query.read("cursor", "is no longer valid. Go back to the first page") {
-                Identifier(uuid: $0)
-            },
+            after: try request.query.cursor { Identifier(uuid: $0) },
             limit: Self.pageSize,
             caller: request.person()
         )
@@ -109,7 +102,7 @@ struct PortReversalPages: Sendable {
 
     private func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
-        let entry = try await reversals.show(try Self.id(request), caller: caller)
+        let entry = try await reversals.show(try request.identifier(), caller: caller)
         var model = PortReversalModel.details(entry.record, request)
         let canAnswer = reversals.allows(.decline, on: entry, caller: caller)
         model["canAnswer"] = canAnswer
@@ -120,13 +113,12 @@ struct PortReversalPages: Sendable {
             && reversals.allows(.approve, on: entry, caller: caller.proposing)
         let events = await request.site.portQueue.events(of: entry, caller: caller)
         model["steps"] = PortReversalModel.steps(events, of: entry.record, request.site)
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("port-reversal", title: "Port reversal", model, status: problem?.status ?? .ok)
+        return request.page("port-reversal", title: "Port reversal", model, problem: problem)
     }
 
     private func answerRoute(_ step: AnswerReversal.Step) -> PageRoute {
         PageRoute(.post, "/port-reversals/{id}/" + step.rawValue, .operation(.reversePort)) { request in
-            let id = try Self.id(request)
+            let id = try request.identifier()
             return try await request.failing(on: show) {
                 let entry = try await reversals.answer(id, step, request.command())
                 return Self.redirect(to: entry.record, request)

@@ -101,9 +101,7 @@ struct NumberPortPages: Sendable {
     private static func cause(_ request: PageRequest, for fits: (PortCause) -> Bool, otherwise verb: String) throws
         -> PortCause
     {
-        guard let cause = request.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
-            throw Explanation.field("cause", "must be selected from the list")
-        }
+        let cause = try request.form.choice("cause", among: PortCause.allCases)
         guard fits(cause) else {
             throw Explanation.field(
                 "cause",

@@ -40,7 +40,7 @@ struct PortAmendmentPages: Sendable {
 
     private func orderRoute(_ verb: String, _ operation: Numbering.Operation, _ read: @escaping Reader) -> PageRoute {
         PageRoute(.post, "/port-orders/{id}/" + verb, .operation(operation)) { request in
-            let id = try PortOrderPages.id(request)
+            let id = try request.identifier()
             return try await request.failing(on: order.show) {
                 let step = try read(request)
                 let shown = try await order.portOrders.show(id, caller: request.person()).record

@@ -70,11 +70,10 @@ struct PortInPages: Sendable {
         model["listColumns"] = request.listColumns(of: pins.list.text, after: problem)
         model["routingForm"] = PortRoutingForm(request: request).model(request.form)
         model["accounts"] = Self.accounts(plan, request)
-        model["problem"] = problem.map { AlertModel.make($0) }
         let title =
             request.form["corrects"] != nil
             ? "Resubmit numbers" : request.caller?.role.isServed == true ? "Port to another carrier" : "Port in"
-        return request.page("port-in", title: title, model, status: problem?.status ?? .ok)
+        return request.page("port-in", title: title, model, problem: problem)
     }
 
     /// Once there are several losing carriers, each has its own field for the account number.

@@ -29,10 +29,7 @@ struct PortOrderPages: Sendable {
             ),
             step("approve", .approvePort, "approved") { _, _ in .approve },
             step("reject", .rejectPort, "rejected") { request, _ in
-                guard let cause = request.form["cause"].flatMap({ PortCause(rawValue: $0) }) else {
-                    throw Explanation.field("cause", "must be selected from the list")
-                }
-                return .reject(cause)
+                .reject(try request.form.choice("cause", among: PortCause.allCases))
             },
             step("cancel", .cancelPort, "canceled") { _, _ in .cancel },
             step("move", .listPorts, "rescheduled") { request, zone in
@@ -43,14 +40,9 @@ struct PortOrderPages: Sendable {
 
     // MARK: - One order
 
-    static func id(_ request: PageRequest) throws -> Identifier {
-        guard let id = Identifier(uuid: try request.parameter("id")) else { throw Explanation.notFound }
-        return id
-    }
-
     func show(_ request: PageRequest, problem: Explanation? = nil) async throws -> Response {
         let caller = try request.person()
-        let entry = try await portOrders.show(Self.id(request), caller: caller)
+        let entry = try await portOrders.show(request.identifier(), caller: caller)
         let (order, zone) = (entry.record, portOrders.zone(of: entry.record))
         let first = try request.query.read("from", "must be a row number") {
             Int($0).flatMap { (0...1_000_000) ~= $0 ? $0 : nil }
@@ -92,13 +84,12 @@ struct PortOrderPages: Sendable {
             change["isUnfolded"] = isRouting
             model["routingChange"] = change
         }
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("port-page", title: "Port order", model, status: problem?.status ?? .ok)
+        return request.page("port-page", title: "Port order", model, problem: problem)
     }
 
     private func export(_ request: PageRequest) async throws -> Response {
         let caller = try request.person()
-        let order = try await portOrders.show(Self.id(request), caller: caller).record
+        let order = try await portOrders.show(request.identifier(), caller: caller).record
         let zone = portOrders.zone(of: order)
         let lines = PortOrderNumbersModel(request: request, order: order).lines()
         let customers = await queue.customers(of: lines.map(\.number), caller: caller)
@@ -119,7 +110,7 @@ struct PortOrderPages: Sendable {
     }
 
     private func dismiss(_ request: PageRequest) async throws -> Response {
-        let id = try Self.id(request)
+        let id = try request.identifier()
         return try await request.failing(on: show) {
             _ = try await queue.dismiss(.order(id), request.command())
             let notice = "The failed numbers were dismissed, and no longer need attention."
@@ -128,7 +119,7 @@ struct PortOrderPages: Sendable {
     }
 
     private func setRouting(_ request: PageRequest) async throws -> Response {
-        let id = try Self.id(request)
+        let id = try request.identifier()
         return try await request.failing(on: show) {
             let list = try Self.routedRows(request)
             let command = try request.command()
@@ -153,7 +144,7 @@ struct PortOrderPages: Sendable {
         _ read: @escaping @Sendable (PageRequest, CivilZone) throws -> ChangePortOrder.Step
     ) -> PageRoute {
         PageRoute(.post, Self.order + "/" + verb, .operation(operation), formLimit: Self.formLimit) { request in
-            let id = try Self.id(request)
+            let id = try request.identifier()
             return try await request.failing(on: show) {
                 let order = try await portOrders.show(id, caller: request.person()).record
                 let agreesToDate = verb == "approve" || verb == "move"

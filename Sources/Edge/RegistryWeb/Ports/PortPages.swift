@@ -49,15 +49,14 @@ struct PortPages: Sendable {
 
     private static func query(_ request: PageRequest, limit: Int) throws -> PortQueueQuery {
         let values = request.query
-        let choice = "must be selected from the list"
         var query = PortQueueQuery(limit: limit)
         query.text = try values.read("q", "must be at most 100 characters") { $0.count <= 100 ? $0 : nil }
         query.numbers = request.site.configuration.api.numbers(searchedBy: query.text ?? "")
         // A search can be about a closed port, so it covers all ports unless a view was chosen.
         let implied: PortQueueQuery.View = values.flag("ended") ? .closed : query.text == nil ? .open : .all
-        query.view = try values.read("view", choice) { PortQueueQuery.View(rawValue: $0) } ?? implied
+        query.view = try values.choice("view") ?? implied
         query.ocn = try request.ocn("ocn")
-        query.sort = try values.read("sort", choice) { PortQueueQuery.Sort(rawValue: $0) } ?? .deadline
+        query.sort = try values.choice("sort") ?? .deadline
         query.isDescending = values["order"] == "descending"
         return query
     }

@@ -13,7 +13,7 @@ struct SinglePortPages: Sendable {
     var routes: [PageRoute] {
         [
             PageRoute(.get, Self.root, .operation(.listPorts)) { request in try await show(request) },
-            PageRoute(.post, Self.root + "/dismiss", .operation(.resubmitPort), handle: dismiss),
+            PageRoute(.post, Self.root + "/dismiss", .operation(.resubmitPort), failingOn: show, handle: dismiss),
         ]
     }
 
@@ -61,10 +61,9 @@ struct SinglePortPages: Sendable {
             model["routingChange"] = change
         }
         if let correction = correction(shown, request) { model["correction"] = correction }
-        if let problem { model["problem"] = AlertModel.make(problem) }
         let title = "Port of " + request.site.configuration.national(number)
         (model["heading"], model["cardID"]) = (title, "port")
-        return request.page("port-page", title: title, model, status: problem?.status ?? .ok)
+        return request.page("port-page", title: title, model, problem: problem)
     }
 
     /// The form that resubmits the port, or `nil` if the visitor has nothing to correct.
@@ -101,11 +100,9 @@ struct SinglePortPages: Sendable {
     }
 
     private func dismiss(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: show) {
-            let number = try request.number()
-            _ = try await queue.dismiss(.number(number), request.command())
-            return request.redirect(afterPortChange: Self.path(number), notice: "The port was dismissed.")
-        }
+        let number = try request.number()
+        _ = try await queue.dismiss(.number(number), request.command())
+        return request.redirect(afterPortChange: Self.path(number), notice: "The port was dismissed.")
     }
 }
 

@@ -20,9 +20,7 @@ struct DisconnectionPages: Sendable {
         query.ocn = try request.ocn("ocn")
         query.since = try values.read("from", rule) { Timestamp(typed: $0, day: .beginning) }
         query.before = try values.read("through", rule) { Timestamp(typed: $0, day: .end)?.adding(milliseconds: 1) }
-        query.after = try values.read("cursor", "is no longer valid. Go back to the first page") {
-            DisconnectionCursor($0)
-        }
+        query.after = try values.cursor { DisconnectionCursor($0) }
         // Read a page before streaming a file, while a refusal can still be shown as a page.
         let page = try await reports.disconnections(query, caller: caller)
         if values["format"] != nil { return file(query, caller, request) }

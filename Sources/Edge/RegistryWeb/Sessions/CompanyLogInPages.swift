@@ -19,11 +19,10 @@ struct CompanyLogInPages: Sendable {
     }
 
     private static func form(_ request: PageRequest, mail: String? = nil, problem: Explanation? = nil) -> Response {
-        var model: Model = [
+        let model: Model = [
             "mail": mail ?? request.query["name"] ?? "", "target": request.form["next"] ?? request.query["next"] ?? "",
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("login-company", title: title, model, status: problem?.status ?? .ok)
+        return request.page("login-company", title: title, model, problem: problem)
     }
 
     private static let title = "Log in with your company"
@@ -33,8 +32,7 @@ struct CompanyLogInPages: Sendable {
     private func begin(_ request: PageRequest) async throws -> Response {
         let text = request.form["mail"] ?? ""
         do {
-            guard let mail = MailAddress(text) else { throw Explanation.field("mail", MailAddress.rule) }
-            return try await lead(request, mail)
+            return try await lead(request, request.form.mailAddress())
         } catch {
             return Self.form(request, mail: text, problem: try request.explanation(of: error))
         }

@@ -29,12 +29,11 @@ struct LogInPages: Sendable {
             "hasProviders": request.site.sessions.hasProviders,
         ]
         if let company = request.records.nodeCompany { model["nodeCompany"] = company }
-        if let problem { model["problem"] = AlertModel.make(problem) }
         // Someone who has started to use a password needs the form, not the demo's buttons above it.
         if let demo = request.demo, problem == nil, request.query["name"] == nil {
             model["demo"] = ["personas": demo.personas.map(DemoModel.persona)] as Model
         }
-        return request.page("login", title: "Log in", model, status: problem?.status ?? .ok)
+        return request.page("login", title: "Log in", model, problem: problem)
     }
 
     private func logIn(_ request: PageRequest) async throws -> Response {

@@ -14,7 +14,7 @@ struct PasskeyPages: Sendable {
             PageRoute(.post, "/login/passkey", .anybody, handle: logIn),
             PageRoute(.post, "/login/recovery", .anybody) { request in try await secondStep(request) },
             PageRoute(.post, "/me/recovery-code", .operation(.setPasskey), handle: newRecoveryCode),
-            PageRoute(.post, "/me/passkeys", .operation(.setPasskey), handle: add),
+            PageRoute(.post, "/me/passkeys", .operation(.setPasskey), failingOn: profile.page, handle: add),
             PageRoute(.post, "/me/passkeys/{id}/remove", .operation(.setPasskey), handle: remove),
         ]
     }
@@ -33,7 +33,7 @@ struct PasskeyPages: Sendable {
         }
         let usable = request.usable(account.passkeys)
         let isAdding = account.passkeys.isEmpty || code != nil
-        var model: Model = [
+        let model: Model = [
             "isAdding": isAdding, "isFirst": account.passkeys.isEmpty, "isElsewhere": !isAdding && usable.isEmpty,
             "target": request.form["next"] ?? request.query["next"] ?? "", "recoveryCode": code ?? "",
             "challenge": PasskeyChallenge.make(step, at: request.now), "host": request.host,
@@ -42,8 +42,7 @@ struct PasskeyPages: Sendable {
             "allowed": usable.map { Hexadecimal.encode($0.id) }.joined(separator: " "),
             "user": account.mail.text, "userID": request.newPasskeyUserHandle(),
         ]
-        if let problem { model["problem"] = AlertModel.make(problem) }
-        return request.page("login-passkey", title: "Log in", model, status: problem?.status ?? .ok)
+        return request.page("login-passkey", title: "Log in", model, problem: problem)
     }
 
     private func logIn(_ request: PageRequest) async throws -> Response {
@@ -122,19 +121,17 @@ struct PasskeyPages: Sendable {
     // MARK: - Managing passkeys
 
     private func add(_ request: PageRequest) async throws -> Response {
-        try await request.failing(on: profile.page) {
-            let passkey = try Self.newPasskey(request)
-            do {
-                _ = try await sessions.add(passkey, challengedBy: request.formToken, request.command())
-            } catch RequestFailure.rejected(.wrongCredentials) {
-                throw Self.notGood
-            }
-            return request.redirect("/me", notice: "Passkey added. You can now log in with this passkey.")
+        let passkey = try Self.newPasskey(request)
+        do {
+            _ = try await sessions.add(passkey, challengedBy: request.formToken, request.command())
+        } catch RequestFailure.rejected(.wrongCredentials) {
+            throw Self.notGood
         }
+        return request.redirect("/me", notice: "Passkey added. You can now log in with this passkey.")
     }
 
     private func remove(_ request: PageRequest) async throws -> Response {
-        guard let id = Hexadecimal.decode(try request.parameter("id")) else { throw Explanation.notFound }
+        let id = try request.parameter("id") { Hexadecimal.decode($0) }
         return try await request.failing(on: profile.page) {
             _ = try await sessions.removePasskey(id, request.command())
             return request.redirect("/me", notice: "Passkey removed.")

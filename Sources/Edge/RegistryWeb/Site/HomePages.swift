@@ -38,12 +38,7 @@ struct HomePages: Sendable {
                     "text": node.isReachable ? "reachable" : "unreachable",
                 ]
             },
-            "latest": pulse.latest.map { decision -> Model in
-                [
-                    "number": decision.beginning + " ••••", "state": site.stateModel(decision.state),
-                    "time": site.timeModel(decision.time), "node": "n\(decision.node)",
-                ]
-            },
+            "latest": site.latestModels(pulse),
             "decided": "\(pulse.decided)",
         ]
     }

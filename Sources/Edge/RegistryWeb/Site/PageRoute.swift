@@ -39,6 +39,17 @@ package struct PageRoute: Sendable {
         self.handle = handle
     }
 
+    /// A form whose errors are shown on `page`.
+    init(
+        _ method: HTTPRequest.Method,
+        _ path: String,
+        _ access: Access,
+        failingOn page: @escaping @Sendable (PageRequest, Explanation) async throws -> Response,
+        handle: @escaping @Sendable (PageRequest) async throws -> Response
+    ) {
+        self.init(method, path, access) { request in try await request.failing(on: page) { try await handle(request) } }
+    }
+
     /// A page's former address.
     init(moved path: String, to target: String, _ access: Access) {
         self.init(.get, path, access) { $0.redirect(target + ($0.http.uri.query.map { "?" + $0 } ?? "")) }
