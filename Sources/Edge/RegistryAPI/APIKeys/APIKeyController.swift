@@ -15,7 +15,9 @@ struct APIKeyController: Controller {
         let api = API.v1.apiKeys
         return [
             Route(api.list, list), Route(api.create, create), Route(api.show, show), Route(api.update, update),
-            Route(api.revoke, revoke), Route(api.revokeOnly, revokeOnly), Route(api.history, history),
+            Route(api.revoke) { call in try await revoke(call, keepingKeys: false) },
+            Route(api.revokeOnly) { call in try await revoke(call, keepingKeys: true) },
+            Route(api.history, history),
         ]
     }
 
@@ -73,15 +75,7 @@ struct APIKeyController: Controller {
         return Reply(entry) { Model($0) }
     }
 
-    private func revoke(_ call: APIRequest) async throws -> Reply<API.APIKey> {
-        try await revocation(call, keepingKeys: false)
-    }
-
-    private func revokeOnly(_ call: APIRequest) async throws -> Reply<API.APIKey> {
-        try await revocation(call, keepingKeys: true)
-    }
-
-    private func revocation(_ call: APIRequest, keepingKeys: Bool) async throws -> Reply<API.APIKey> {
+    private func revoke(_ call: APIRequest, keepingKeys: Bool) async throws -> Reply<API.APIKey> {
         let id = try call.parameter("id")
         let command = try call.command()
         let done: APIKeyRevocation

@@ -104,10 +104,7 @@ struct BlockRequestController: Controller {
     }
 
     private static func id(_ call: APIRequest) throws(Problem) -> BlockRequestID {
-        guard let id = BlockRequestID(try call.parameter("id")) else {
-            throw Problem(.noSuchResource, "No block request has this ID.")
-        }
-        return id
+        try call.id(of: "block request") { BlockRequestID($0) }
     }
 
     private func model(_ entry: Versioned<BlockRequestRecord>) -> Model<API.BlockRequest> {

@@ -12,8 +12,11 @@ struct ErasureController: Controller {
     var routes: [Route] {
         let api = API.v1.erasure
         return [
-            route(api.number, number), route(api.customer, customer), route(api.portOrder, portOrder),
-            route(api.account, account),
+            route(api.number) { call, command in try await erasures.erase(call.number(), command) },
+            route(api.customer) { call, command in try await erasures.erase(CustomerName(call.parameter("id")), command)
+            },
+            route(api.portOrder, portOrder),
+            route(api.account) { call, command in try await erasures.erase(account: call.mail(), command) },
             Route(api.holds, holds),
         ]
     }
@@ -48,20 +51,8 @@ struct ErasureController: Controller {
         }
     }
 
-    private func number(_ call: APIRequest, _ command: RegistryRequest) async throws -> ErasureReport {
-        try await erasures.erase(try call.number(), command)
-    }
-
-    private func customer(_ call: APIRequest, _ command: RegistryRequest) async throws -> ErasureReport {
-        try await erasures.erase(CustomerName(try call.parameter("id")), command)
-    }
-
     private func portOrder(_ call: APIRequest, _ command: RegistryRequest) async throws -> ErasureReport {
         guard let id = Identifier(uuid: try call.parameter("id")) else { throw Problem(.noSuchResource) }
         return try await erasures.erase(portOrder: id, command)
-    }
-
-    private func account(_ call: APIRequest, _ command: RegistryRequest) async throws -> ErasureReport {
-        try await erasures.erase(account: try call.mail(), command)
     }
 }

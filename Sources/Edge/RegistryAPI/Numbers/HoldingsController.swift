@@ -20,16 +20,7 @@ struct HoldingsController: Controller {
         holdings.after = try query.cursor.parsedCursor { HoldingsCursor($0) }
         let page = try await numbers.list(holdings, caller: caller)
         let controller = NumberController(registry: registry)
-        return .written { writer in
-            writer.beginObject()
-            writer.name("items")
-            writer.beginArray()
-            for entry in page.items { controller.write(entry, caller: caller, now: page.asOf, to: &writer) }
-            writer.endArray()
-            writer.member("next", page.next?.description)
-            writer.member("asOf", page.asOf)
-            writer.endObject()
-        }
+        return .written(page) { entry, writer in controller.write(entry, caller: caller, now: page.asOf, to: &writer) }
     }
 
     private func available(

@@ -1,5 +1,6 @@
 import Numbering
 import Registry
+import RegistryContract
 import RegistryHTTP
 
 extension JSONWriter {
@@ -157,5 +158,23 @@ extension JSONWriter {
         if !available.holds.isEmpty { member("lock", available.holds.names) }
         member("version", available.version)
         endObject()
+    }
+}
+
+extension Reply<API.Page<API.Number>> {
+    static func written(
+        _ page: Page<Versioned<NumberRecord>, some CustomStringConvertible>,
+        item: (Versioned<NumberRecord>, inout JSONWriter) -> Void
+    ) -> Reply {
+        .written { writer in
+            writer.beginObject()
+            writer.name("items")
+            writer.beginArray()
+            for entry in page.items { item(entry, &writer) }
+            writer.endArray()
+            writer.member("next", page.next?.description)
+            writer.member("asOf", page.asOf)
+            writer.endObject()
+        }
     }
 }

@@ -97,10 +97,7 @@ struct OrderController: Controller {
     }
 
     private func id(_ call: APIRequest) throws(Problem) -> Numbering.RequestID {
-        guard let id = Numbering.RequestID(try call.parameter("id")) else {
-            throw Problem(.noSuchResource, "No order has this ID.")
-        }
-        return id
+        try call.id(of: "order") { Numbering.RequestID($0) }
     }
 
     // MARK: - Selection

@@ -28,7 +28,7 @@ struct PortOrderController: Controller {
         _ step: @escaping @Sendable (Model<Input>) throws(Problem) -> AmendPort.Step
     ) -> Route {
         Route(endpoint) { call, body in
-            let (id, command) = (try Self.id(call), try call.command())
+            let (id, command) = (try call.identifier(of: "port order"), try call.command())
             return Reply(try await ports.amend(order: id, try step(body), command), status)
         }
     }
@@ -38,7 +38,7 @@ struct PortOrderController: Controller {
         _ read: @escaping @Sendable (Model<Input>) -> (ChangePortOrder.Step, Model<API.PortOrderStep>)
     ) -> Route {
         Route(endpoint) { call, input in
-            let (id, command) = (try Self.id(call), try call.command())
+            let (id, command) = (try call.identifier(of: "port order"), try call.command())
             let (step, body) = read(input)
             let numbers = try configuration.numbers(body.numbers, limit: PortOrderRecord.maximumCount)
             let entry = try await portOrders.change(id, step, numbers: numbers, remarks: body.remarks, command)
@@ -47,7 +47,7 @@ struct PortOrderController: Controller {
     }
 
     private func setRouting(_ call: APIRequest, _ body: Model<API.PortOrderRoutingDraft>) async throws -> Status {
-        let (id, command) = (try Self.id(call), try call.command())
+        let (id, command) = (try call.identifier(of: "port order"), try call.command())
         let plan = await portOrders.plan(of: id, for: command.caller)
         let changes = try PortOrderRouting.Changes(body, in: plan, configuration)
         let entry = try await portOrders.setRouting(of: id, changes, command)
@@ -97,7 +97,7 @@ struct PortOrderController: Controller {
 
     private func show(_ call: APIRequest) async throws -> Status {
         let caller = try call.identifiedCaller()
-        let entry = try await portOrders.show(try Self.id(call), caller: caller)
+        let entry = try await portOrders.show(try call.identifier(of: "port order"), caller: caller)
         let reversed = await registry.portReversals.reversedNumbers(of: entry.record, checksNumbers: true)
         var model = status(entry).showing(reversed: reversed, of: entry.record)
         if let verdict = await registry.portQueue.verdict(on: entry.record, for: caller) { model.show(verdict) }
@@ -112,12 +112,5 @@ struct PortOrderController: Controller {
         return Model(entry.record, zone).warning(.dateProposed(in: entry.record, zone)).warning(
             .noRoute(callRoutes.unrouted(in: entry.record), at: "the gaining carrier")
         ).warning(.notInService(callRoutes.idle(in: entry.record)))
-    }
-
-    private static func id(_ call: APIRequest) throws(Problem) -> Identifier {
-        guard let id = Identifier(uuid: try call.parameter("id")) else {
-            throw Problem(.noSuchResource, "No port order has this ID.")
-        }
-        return id
     }
 }

@@ -18,18 +18,9 @@ struct PortListController: Controller {
         wanted.isEnded = query.filter.ended
         wanted.after = try query.cursor.parsedCursor { PortsCursor($0) }
         let page = try await ports.list(wanted, caller: caller)
-        return .written { writer in
-            writer.beginObject()
-            writer.name("items")
-            writer.beginArray()
-            for entry in page.items {
-                let assignee = entry.record.ocn.flatMap(records.tables.company)
-                writer.number(entry, assignee: assignee, caller: caller, now: page.asOf, isForPortDesk: true)
-            }
-            writer.endArray()
-            writer.member("next", page.next?.description)
-            writer.member("asOf", page.asOf)
-            writer.endObject()
+        return .written(page) { entry, writer in
+            let assignee = entry.record.ocn.flatMap(records.tables.company)
+            writer.number(entry, assignee: assignee, caller: caller, now: page.asOf, isForPortDesk: true)
         }
     }
 

@@ -90,9 +90,7 @@ struct SessionController: Controller {
     }
 
     private func end(_ call: APIRequest) async throws -> Reply<API.Unparsed> {
-        guard let id = Identifier(base32: try call.parameter("id")) else {
-            throw Problem(.noSuchResource, "No session has this ID.")
-        }
+        let id = try call.id(of: "session") { Identifier(base32: $0) }
         try await sessions.end(id, try call.command())
         return ended
     }
