@@ -6,11 +6,16 @@ struct FieldTable<Message: Sendable>: Sendable {
     /// What reading starts from. It must have protobuf's default in each property that is not required.
     let blank: Message
     let fields: [Field<Message>]
+    private let numbers: [UInt32]
+    /// One bit for each required field, by its place in `fields`.
+    private let required: UInt64
 
     init(_ blank: Message, _ fields: [Field<Message>]) {
-        precondition(zip(fields, fields.dropFirst()).allSatisfy { $0.number < $1.number }, "fields must ascend")
         self.blank = blank
         self.fields = fields
+        numbers = fields.map(\.number)
+        required = fields.indices.reduce(0) { $0 | (fields[$1].isRequired ? 1 << $1 : 0) }
+        precondition(numbers == numbers.sorted() && numbers.count <= 64, "a table has up to 64 fields, in order")
     }
 
     func write(_ message: Message, to writer: inout ProtobufWriter) {
@@ -22,11 +27,11 @@ struct FieldTable<Message: Sendable>: Sendable {
         _ reader: inout ProtobufReader,
         other: (ProtobufTag, inout ProtobufReader) throws -> Void = { try $1.skip($0) }
     ) throws(WireError) -> Message {
-        var (message, missing) = (blank, fields.filter(\.isRequired))
+        var (message, missing) = (blank, required)
         do {
             while let tag = try reader.tag() {
-                if try fields.first(where: { $0.number == tag.field })?.read(&reader, tag, &message) == true {
-                    missing.removeAll { $0.number == tag.field }
+                if let place = numbers.firstIndex(of: tag.field), try fields[place].read(&reader, tag, &message) {
+                    missing &= ~(1 << place)
                 } else {
                     try other(tag, &reader)
                 }
@@ -34,7 +39,7 @@ struct FieldTable<Message: Sendable>: Sendable {
         } catch {
             throw error as? WireError ?? .malformed
         }
-        if let field = missing.first { throw .missing(field.name) }
+        guard missing == 0 else { throw .missing(fields[missing.trailingZeroBitCount].name) }
         return message
     }
 }
