@@ -1,4 +1,4 @@
-// swift-tools-version: 6.2
+// swift-tools-version: 6.2.3
 import PackageDescription
 
 /// `release` or `development` under `scripts/build`, and `nil` in a plain build or in a package that depends on this one.

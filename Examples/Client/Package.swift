@@ -1,4 +1,4 @@
-// swift-tools-version: 6.2
+// swift-tools-version: 6.2.3
 import PackageDescription
 
 let library: Target.Dependency = .product(name: "RegistryClient", package: "e164.space")

@@ -23,6 +23,7 @@ public struct CSVRecord: Hashable, Sendable {
 }
 
 /// A syntax error in a CSV record.
+@nonexhaustive(warn)
 public enum CSVProblem: String, Error, Hashable, Sendable, CustomStringConvertible {
     case quoteInsideField = "an unquoted field contains a quotation mark"
     case textAfterQuote = "text follows a closing quotation mark"

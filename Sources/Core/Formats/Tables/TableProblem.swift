@@ -1,4 +1,5 @@
 /// The reason an input cannot be read as a table.
+@nonexhaustive(warn)
 public enum TableProblem: Error, Hashable, Sendable, CustomStringConvertible {
     case empty
     /// The input is binary, such as an image.

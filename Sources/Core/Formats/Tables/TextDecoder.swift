@@ -1,4 +1,5 @@
 /// A supported character encoding.
+@nonexhaustive(warn)
 public enum TextEncoding: String, CaseIterable, Sendable {
     case utf8 = "UTF-8"
     case utf16LittleEndian = "UTF-16LE"

@@ -6,6 +6,7 @@
 /// `docs/concepts/ACCOUNTS.md`.
 public struct OneTimeCode: Hashable, Sendable {
     /// What the code is for.
+    @nonexhaustive(warn)
     public enum Purpose: String, CaseIterable, Sendable {
         /// The code was sent with an invitation from another user.
         case invitation

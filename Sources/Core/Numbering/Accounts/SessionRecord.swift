@@ -1,4 +1,5 @@
 /// The owner of a session.
+@nonexhaustive(warn)
 public enum SessionHolder: Hashable, Sendable {
     case account(MailAddress)
     /// A subscriber. The GUSI distinguishes this subscriber from the number's next one.
@@ -6,6 +7,7 @@ public enum SessionHolder: Hashable, Sendable {
 }
 
 /// How a user logged in.
+@nonexhaustive(warn)
 public enum LogInMethod: Hashable, Sendable {
     case password
     case passkey
@@ -101,6 +103,7 @@ public struct SessionRecord: RegistryRecord {
         return .open
     }
 
+    @nonexhaustive(warn)
     public enum Standing: Hashable, Sendable {
         case open
         case expired

@@ -6,6 +6,7 @@ public struct AddPasskey: Sendable {
     public var proof: Proof
 
     /// What entitles the user to add a passkey.
+    @nonexhaustive(warn)
     public enum Proof: Hashable, Sendable {
         case session
         /// The password alone, which is enough only for the first passkey.

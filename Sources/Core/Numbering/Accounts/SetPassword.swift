@@ -4,6 +4,7 @@
 /// request ID. Setting the password ends all sessions, clears any lockout and invalidates any unused one-time code.
 public struct SetPassword: Sendable {
     /// Whether the user submitted a one-time code or the current password.
+    @nonexhaustive(warn)
     public enum Proof: Sendable {
         case accessCode
         case password

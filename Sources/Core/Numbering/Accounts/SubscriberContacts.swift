@@ -1,4 +1,5 @@
 /// A way to reach a subscriber other than through the number itself.
+@nonexhaustive(warn)
 public enum ContactKind: String, CaseIterable, Sendable {
     case mail
     /// Another telephone number, such as a mobile number for a landline subscriber.
@@ -6,6 +7,7 @@ public enum ContactKind: String, CaseIterable, Sendable {
 }
 
 /// A subscriber's address and the channel used to reach it.
+@nonexhaustive(warn)
 public enum ContactAddress: Hashable, Sendable {
     case mail(MailAddress)
     /// The subscriber is reached by SMS.

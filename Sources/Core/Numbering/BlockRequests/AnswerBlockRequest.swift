@@ -2,6 +2,7 @@
 ///
 /// The block itself is granted beforehand with `PutBlock`.
 public struct AnswerBlockRequest: Sendable {
+    @nonexhaustive(warn)
     public enum Resolution: Hashable, Sendable {
         case grant(BlockPrefix)
         case refuse(reason: String)

@@ -1,5 +1,6 @@
 /// A carrier's request for a block, with its purpose and the registry's response.
 public struct BlockRequestRecord: RegistryRecord {
+    @nonexhaustive(warn)
     public enum State: String, CaseIterable, Sendable {
         /// Waiting for the registry's response.
         case open

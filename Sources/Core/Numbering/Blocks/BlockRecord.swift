@@ -46,6 +46,7 @@ public struct BlockRecord: DeactivatableRecord {
 }
 
 /// Whether numbers are allocated from a block. Under +1, every block is open.
+@nonexhaustive(warn)
 public enum BlockAvailability: String, CaseIterable, Sendable {
     /// The holder can allocate from the block. Without a holder, the block is free and can be granted.
     case open

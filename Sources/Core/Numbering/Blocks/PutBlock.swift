@@ -1,6 +1,7 @@
 /// Sets or clears the holder of a block.
 public struct PutBlock: Sendable {
     /// The reason for the change of holder. Each reason has its own preconditions.
+    @nonexhaustive(warn)
     public enum Purpose: Hashable, Sendable {
         /// The carrier receives a block that has no holder.
         case grant

@@ -10,6 +10,7 @@ public struct RevokedCertificate: Hashable, Sendable {
     public var reason: Reason
 
     /// The reason for a revocation. The raw values are the codes in RFC 5280, section 5.3.1.
+    @nonexhaustive(warn)
     public enum Reason: UInt8, Sendable {
         /// The number was ported to another carrier.
         case affiliationChanged = 3

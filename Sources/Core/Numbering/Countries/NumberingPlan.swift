@@ -1,6 +1,7 @@
 /// The rules of one country code. `docs/reference/PLANS.md` describes the file that they are read from.
 public final class NumberingPlan: Sendable {
     /// What a range of numbers is for.
+    @nonexhaustive(warn)
     public enum Kind: String, CaseIterable, Sendable {
         case geographic, mobile, nongeographic, tollFree, premium, other
     }

@@ -1,5 +1,6 @@
 /// A plain field that an administrator or a carrier has defined.
 public struct CustomField: Hashable, Sendable {
+    @nonexhaustive(warn)
     public enum Kind: String, CaseIterable, Sendable {
         case text, number
         case yesOrNo = "yes-no"

@@ -1,4 +1,5 @@
 /// A way to identify a customer: by ID or by the carrier's reference.
+@nonexhaustive(warn)
 public enum CustomerName: Hashable, Sendable {
     case id(CustomerID)
     /// The carrier's own reference for the customer, which must match exactly.

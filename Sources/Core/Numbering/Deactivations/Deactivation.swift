@@ -49,6 +49,7 @@ public struct Deactivation: Hashable, Sendable {
 }
 
 /// The steps that each voter takes, in order, during a two-phase deactivation.
+@nonexhaustive(warn)
 public enum DeactivationStep: String, CaseIterable, Sendable {
     /// Wait for all operations that began before this node learned of the deactivation.
     case confirm

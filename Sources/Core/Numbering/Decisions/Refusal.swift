@@ -1,4 +1,5 @@
 /// The reason a command made no change. Each case has a stable `code` and documents its HTTP status.
+@nonexhaustive(warn)
 public enum Refusal: Error, Hashable, Sendable {
     /// The number is already held. HTTP 409.
     case taken(holder: OCN, since: Timestamp)

@@ -5,6 +5,7 @@
 /// `docs/guides/ERASURE.md`.
 public struct ErasureRule: Hashable, Sendable {
     /// The kind of data that a rule removes. The raw value is the name used in the API.
+    @nonexhaustive(warn)
     public enum Subject: String, CaseIterable, Sendable {
         /// All data in a version of a number's record, except for the public fields.
         case formerSubscribers

@@ -1,4 +1,5 @@
 /// The privacy classes that a plain field can have, from the widest. See `docs/concepts/PRIVACY.md`.
+@nonexhaustive(warn)
 public enum FieldPrivacy: String, CaseIterable, Sendable {
     case `public`, shared, personal, audited, `private`
 

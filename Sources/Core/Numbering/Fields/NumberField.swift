@@ -1,6 +1,7 @@
 /// A field of a number's record, identified by its API name.
 ///
 /// The visibility of fields is based on RFC 8396, section 2.2.
+@nonexhaustive(warn)
 public enum NumberField: String, CaseIterable, Sendable {
     case id
     case number
@@ -67,6 +68,7 @@ public enum NumberField: String, CaseIterable, Sendable {
 }
 
 /// Who can change a field with an update. A system administrator can change anything a carrier can.
+@nonexhaustive(warn)
 public enum FieldEditors: String, CaseIterable, Sendable {
     /// No caller can edit the field with an update. Such a field is either derived or changed by dedicated commands.
     case registry

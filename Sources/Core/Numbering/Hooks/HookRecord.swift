@@ -87,6 +87,7 @@ public struct HookRecord: RegistryRecord {
 }
 
 /// Whether a webhook receives events.
+@nonexhaustive(warn)
 public enum HookState: String, CaseIterable, Sendable {
     case active
     /// The carrier paused the webhook. Events that occur while a webhook is paused are never delivered.

@@ -1,6 +1,7 @@
 /// An event about a number, as reported to carriers' own systems.
 public struct NumberEvent: Hashable, Sendable {
     /// The kinds of events that a client can subscribe to.
+    @nonexhaustive(warn)
     public enum Kind: String, CaseIterable, Sendable {
         /// The registry allocated the number to a carrier.
         case allocate

@@ -14,6 +14,7 @@ public struct LifeCycleMove: Hashable, Sendable {
 }
 
 /// A condition on a life cycle transition.
+@nonexhaustive(warn)
 public enum LifeCycleGuard: String, CaseIterable, Sendable {
     /// The carrier is eligible for the number: the carrier is in the OCN table and active, the numbering plan permits
     /// the number, its area code is open, and no other carrier holds its block (rules N1 to N9, B1, A3).

@@ -1,6 +1,7 @@
 /// A carrier merger's progress. Every step of a merger is idempotent and finds its own work, so the record needs no
 /// position for another node to take over. See `docs/guides/MERGERS.md`.
 public struct MergerRecord: DeactivatableRecord {
+    @nonexhaustive(warn)
     public enum State: String, CaseIterable, Sendable {
         /// The result of a dry run, which is never stored.
         case planned
@@ -50,6 +51,7 @@ public struct MergerRecord: DeactivatableRecord {
 
 /// How many records of each kind a merger moves.
 public struct MergerCounts: Hashable, Sendable {
+    @nonexhaustive(warn)
     public enum Kind: String, CaseIterable, Sendable {
         case blocks
         case numbers
@@ -79,6 +81,7 @@ public struct MergerCounts: Hashable, Sendable {
 
 /// Something that an administrator should know before a merger starts.
 public struct MergerConflict: Hashable, Sendable {
+    @nonexhaustive(warn)
     public enum Kind: String, CaseIterable, Sendable {
         case splitPortOrder = "split-port-order"
         case portBetweenCarriers = "port-between-carriers"

@@ -130,6 +130,7 @@ public struct MergerStep: Sendable {
     // MARK: - Port orders
 
     /// What a merger does with a port order.
+    @nonexhaustive(warn)
     public enum OrderFate: Sendable {
         case stays
         /// The receiving carrier takes the old carrier's place.

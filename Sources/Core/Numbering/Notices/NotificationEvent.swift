@@ -1,5 +1,6 @@
 /// An event that users are notified of. The associated values are inserted into message templates. Secret values appear
 /// only in messages marked secret.
+@nonexhaustive(warn)
 public enum NotificationEvent: Hashable, Sendable {
     /// An invitation, with a code for setting a password. `inviter` is the actor's name as shown in the history.
     case invitation(role: Role, inviter: String, code: String, expires: Timestamp)

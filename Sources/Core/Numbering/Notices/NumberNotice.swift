@@ -1,6 +1,7 @@
 /// A notification caused by one version of a number's record.
 public struct NumberNotice: Hashable, Sendable {
     /// The recipients of a notification.
+    @nonexhaustive(warn)
     public enum Audience: String, CaseIterable, Sendable {
         case subscriber
         /// The users and the contact of the number's customer.

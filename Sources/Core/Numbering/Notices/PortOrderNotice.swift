@@ -1,6 +1,7 @@
 /// A notification caused by one change to a port order. Each recipient gets the notification only once, regardless of
 /// how many of their numbers are in the order.
 public struct PortOrderNotice: Hashable, Sendable {
+    @nonexhaustive(warn)
     public enum Kind: Hashable, Sendable {
         /// The port was requested and can still be stopped.
         case requested

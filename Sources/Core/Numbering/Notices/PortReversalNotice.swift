@@ -1,5 +1,6 @@
 /// The notification that one version of a port reversal causes.
 public struct PortReversalNotice: Hashable, Sendable {
+    @nonexhaustive(warn)
     public enum Kind: String, CaseIterable, Sendable {
         case requested
         /// The request was declined or withdrawn, or no number could be returned.

@@ -1,5 +1,6 @@
 /// The reason that a text is not a telephone number. The HTTP status is always 422. `description` is a sentence for the
 /// user.
+@nonexhaustive(warn)
 public enum PhoneNumberError: Error, Hashable, Sendable {
     /// The text is empty or only whitespace.
     case empty

@@ -1,4 +1,5 @@
 /// The type of carrier, using the names in NANPA's CO code and block reports.
+@nonexhaustive(warn)
 public enum CompanyType: String, CaseIterable, Sendable {
     /// Regional Bell operating company.
     case rboc = "RBOC"

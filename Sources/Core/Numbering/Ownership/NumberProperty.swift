@@ -3,6 +3,7 @@
 /// Each case must define who can see the property (`access`) and what happens to it when the number changes hands
 /// (`fate(on:)`). A plain field's row does that for it, and every `NumberField` must name its property.
 /// `ClassificationTests` fails if a stored property has no case here.
+@nonexhaustive(warn)
 public enum NumberProperty: String, CaseIterable, Sendable {
     case id, number, gusi
     case state, stateUntil, locks, createdAt

@@ -1,4 +1,5 @@
 /// A way in which a number changes hands.
+@nonexhaustive(warn)
 public enum NumberTransition: CaseIterable, Sendable {
     /// The number is ported to another carrier and keeps its owner.
     case port

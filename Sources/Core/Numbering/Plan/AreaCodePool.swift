@@ -1,6 +1,7 @@
 /// The purpose of an area code under +1, such as toll-free service, as determined by the area code's digits.
 ///
 /// Source: NANPA, NPA Database report; rule N5 of `docs/concepts/RULES.md`.
+@nonexhaustive(warn)
 public enum AreaCodePool: String, CaseIterable, Sendable {
     /// All area codes that are not in another pool. Most of these area codes are geographic.
     case general

@@ -39,12 +39,14 @@ public struct AreaCodeStanding: Hashable, Sendable {
 }
 
 /// Whether an area code is in service.
+@nonexhaustive(warn)
 public enum AreaCodeStatus: String, CaseIterable, Sendable {
     case open
     case closed
 }
 
 /// Whether an area code belongs to a region or to a service.
+@nonexhaustive(warn)
 public enum AreaCodeKind: String, CaseIterable, Sendable {
     case geographic
     case nongeographic

@@ -1,6 +1,7 @@
 /// A rule of a numbering plan that a number or a block can break. N1 to N9 are described as they apply under +1.
 ///
 /// `docs/concepts/RULES.md` lists the rules and their sources.
+@nonexhaustive(warn)
 public enum NumberingPlanRule: String, CaseIterable, Sendable {
     /// A number has ten digits after the country code, in the form `NXX NXX XXXX`, where N is 2 to 9 and X is 0 to 9.
     case form = "N1"

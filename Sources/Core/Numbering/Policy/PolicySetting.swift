@@ -1,6 +1,7 @@
 /// One value of the cluster's policy, with the text form in which it is entered, stored and shown.
 public struct PolicySetting: Sendable {
     /// The kinds of values. A form needs one control for each.
+    @nonexhaustive(warn)
     public enum Kind: Sendable {
         case flag
         /// A whole number of a unit, which is named in the plural.

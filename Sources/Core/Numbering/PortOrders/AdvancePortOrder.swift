@@ -3,6 +3,7 @@
 ///
 /// The command is not added to the record's list of recent requests.
 public struct AdvancePortOrder: Sendable {
+    @nonexhaustive(warn)
     public enum Step: Sendable {
         /// Persists time-driven changes to the port order. Such changes are authoritative only after they are
         /// persisted.

@@ -1,6 +1,7 @@
 /// An action by either carrier or a subscriber on a port order, for all or some of its numbers.
 public struct ChangePortOrder: Sendable {
     /// The action to take.
+    @nonexhaustive(warn)
     public enum Step: Hashable, Sendable {
         /// The losing carrier approves numbers. An approval that names no numbers also accepts a proposed date.
         case approve

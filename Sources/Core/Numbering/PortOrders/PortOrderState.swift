@@ -1,4 +1,5 @@
 /// The state of a port order.
+@nonexhaustive(warn)
 public enum PortOrderState: String, CaseIterable, Sendable {
     /// The numbers are being bound to the order. The losing carrier has not yet been asked to approve the order.
     case placing
@@ -81,6 +82,7 @@ public struct PortOrderRemoval: Hashable, Sendable {
 }
 
 /// An order's outcome for a number that is bound to the order.
+@nonexhaustive(warn)
 public enum PortOrderFate: Hashable, Sendable {
     /// It is not yet certain whether or when the number will be ported.
     case waits

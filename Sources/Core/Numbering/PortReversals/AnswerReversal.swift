@@ -1,5 +1,6 @@
 /// Approves, declines or withdraws a request to reverse a port.
 public struct AnswerReversal: Sendable {
+    @nonexhaustive(warn)
     public enum Step: String, CaseIterable, Sendable {
         case approve
         case decline

@@ -3,6 +3,7 @@
 /// The record holds the carriers' agreement. It has no free text and nothing from the numbers' records, so both carriers
 /// can see all of it. See `docs/concepts/PORTING.md`, "Reversing a port".
 public struct PortReversalRecord: RegistryRecord {
+    @nonexhaustive(warn)
     public enum State: String, CaseIterable, Sendable {
         /// One carrier has asked, and the other has not answered.
         case requested
@@ -18,6 +19,7 @@ public struct PortReversalRecord: RegistryRecord {
     }
 
     /// Why the port was a mistake.
+    @nonexhaustive(warn)
     public enum Cause: String, CaseIterable, Sendable {
         case wrongNumber = "wrong-number"
         case notAuthorized = "not-authorized"
@@ -103,6 +105,7 @@ public struct PortReversalRecord: RegistryRecord {
 }
 
 /// What a reversal is requested for.
+@nonexhaustive(warn)
 public enum ReversalSubject: Hashable, Sendable, CustomStringConvertible {
     /// The number's latest port, which may have been part of an order.
     case number(TelephoneNumber)

@@ -4,6 +4,7 @@
 /// Nodes up to 0.5.0 count this way, and the released client library exports the type. Newer nodes use `CountWrongPINs`.
 public struct CountPortAttempt: Sendable {
     /// The stage of the attempt to count.
+    @nonexhaustive(warn)
     public enum Event: Hashable, Sendable {
         case begins
         case endsWell

@@ -1,6 +1,7 @@
 /// Moves a requested port through one of the transitions in `PortLifeCycle`.
 public struct MovePort: Sendable {
     /// The action to take.
+    @nonexhaustive(warn)
     public enum Step: Hashable, Sendable {
         /// The losing carrier approves the port. `dueAt` must not be later than the current due date, and `nil` leaves
         /// the due date unchanged.

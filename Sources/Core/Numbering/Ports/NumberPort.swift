@@ -145,6 +145,7 @@ public struct NumberPort: Hashable, Sendable {
 }
 
 /// The state of a port. `PortLifeCycle` defines the transitions.
+@nonexhaustive(warn)
 public enum PortState: String, CaseIterable, Sendable {
     /// There is no port.
     case idle
@@ -175,6 +176,7 @@ public enum PortState: String, CaseIterable, Sendable {
 }
 
 /// A party that acts on a port.
+@nonexhaustive(warn)
 public enum PortParty: String, CaseIterable, Sendable {
     /// The carrier that receives the number.
     case gaining
@@ -197,6 +199,7 @@ public enum PortSilence: String, CaseIterable, Sendable {
 /// The only permitted reasons for a losing carrier to reject or dispute a port, or for the registry to stop it.
 ///
 /// Source: 47 CFR 52.36 for the fields that can be validated; NPAC cause codes 50 to 54 (NANC 375) for conflicts.
+@nonexhaustive(warn)
 public enum PortCause: String, CaseIterable, Sendable {
     /// The losing carrier no longer serves the number (47 CFR 52.36(b)).
     case numberNotServed = "number-not-served"

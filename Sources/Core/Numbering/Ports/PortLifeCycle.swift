@@ -67,6 +67,7 @@ public struct PortMove: Hashable, Sendable {
 }
 
 /// A condition on a port transition.
+@nonexhaustive(warn)
 public enum PortGuard: String, CaseIterable, Sendable {
     /// The PIN matches and has not expired, and PIN porting is not locked out.
     case rightPIN

@@ -1,5 +1,6 @@
 /// What a version of a number did to its port, where the version's operation doesn't say. For example, a request with
 /// a PIN can complete the port at once, and nodes record every deadline that passes as `completePort`.
+@nonexhaustive(warn)
 public enum PortOutcome: String, CaseIterable, Sendable {
     case ported
     case autoApproved

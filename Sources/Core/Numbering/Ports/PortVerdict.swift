@@ -1,4 +1,5 @@
 /// How a requested number compares with the losing carrier's own record.
+@nonexhaustive(warn)
 public enum PortMatch: String, CaseIterable, Sendable {
     case match
     /// The request fits one customer, and this number has another.

@@ -5,6 +5,7 @@
 /// rules K1 to K3 of `docs/concepts/PORTING.md`; RFC 9154, sections 4 and 5.
 public struct PortingPIN: Hashable, Sendable {
     /// How the PIN was created.
+    @nonexhaustive(warn)
     public enum Kind: String, CaseIterable, Sendable {
         /// The registry generated the PIN from 60 random bits.
         case generated

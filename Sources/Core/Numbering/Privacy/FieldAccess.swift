@@ -2,6 +2,7 @@
 /// `docs/concepts/PRIVACY.md`.
 ///
 /// Source: RFC 8396, section 2.2.
+@nonexhaustive(warn)
 public enum FieldAccess: String, CaseIterable, Sendable {
     /// Anyone can see the field, even without logging in.
     case `public`

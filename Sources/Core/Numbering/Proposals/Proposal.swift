@@ -79,6 +79,7 @@ package struct Proposal: RegistryRecord {
     package func state(at now: Timestamp) -> ProposalState { state == .open && expiresAt <= now ? .expired : state }
 }
 
+@nonexhaustive(warn)
 public enum ProposalState: String, CaseIterable, Sendable {
     case open
     /// A majority has approved, and the change is being made.

@@ -1,4 +1,5 @@
 /// How recent a read must be.
+@nonexhaustive(warn)
 public enum Consistency: String, CaseIterable, Sendable {
     /// The read sees every write that completed on any node before the read began. A linearizable read costs one round
     /// trip to a quorum.

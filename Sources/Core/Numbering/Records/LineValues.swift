@@ -1,4 +1,5 @@
 /// The kind of telephone line (field `type`).
+@nonexhaustive(warn)
 public enum LineType: String, CaseIterable, Sendable {
     case mobile
     case landline
@@ -14,6 +15,7 @@ public enum CollectCalls: String, CaseIterable, Sendable {
 }
 
 /// The type of subscriber, which determines the aging period (field `business_class`).
+@nonexhaustive(warn)
 public enum BusinessClass: String, CaseIterable, Sendable {
     case residential
     case business
@@ -23,6 +25,7 @@ public enum BusinessClass: String, CaseIterable, Sendable {
 ///
 /// The values come from NANPA's list of "ANI II Digits", because the presentation that this registry's design is
 /// based on defines the field without listing any values.
+@nonexhaustive(warn)
 public enum ServiceIndicator: String, CaseIterable, Sendable {
     /// Plain old telephone service.
     case ordinary = "00"

@@ -2,6 +2,7 @@
 /// time.
 public struct NPACChange: Hashable, Sendable {
     /// The row's download reason. The raw value is the code in the file.
+    @nonexhaustive(warn)
     public enum Reason: String, Sendable {
         case new = "0"
         case deleted = "1"

@@ -1,6 +1,7 @@
 /// A number's stored life cycle state. `NumberRecord.effectiveState(at:)` also accounts for expirations.
 ///
 /// Source: 47 CFR 52.15(f)(1) for the FCC's six categories; rule S1 of `docs/concepts/RULES.md`.
+@nonexhaustive(warn)
 public enum NumberState: String, CaseIterable, Sendable {
     /// Any eligible carrier can allocate the number. A number without a record is also available.
     case available

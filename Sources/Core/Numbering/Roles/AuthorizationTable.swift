@@ -206,6 +206,7 @@ public enum AuthorizationTable {
 }
 
 /// The extent of a role's permission for an operation.
+@nonexhaustive(warn)
 public enum Permission: String, CaseIterable, Sendable {
     case denied
     /// The permission applies to any resource, regardless of its holder.
@@ -232,6 +233,7 @@ public enum Permission: String, CaseIterable, Sendable {
 }
 
 /// The reason that a caller is not allowed to perform an operation. HTTP 403.
+@nonexhaustive(warn)
 public enum AuthorizationError: Error, Hashable, Sendable {
     /// The role is never allowed to perform the operation.
     case roleNotPermitted(Role, Operation)

@@ -1,4 +1,5 @@
 /// An action that a caller can request. Operations are the unit of authorization, API key scopes and history.
+@nonexhaustive(warn)
 public enum Operation: String, CaseIterable, Sendable {
     case showNumber
     case findNumbers

@@ -1,6 +1,7 @@
 /// A caller's role in the registry.
 ///
 /// See `docs/concepts/ACCOUNTS.md`.
+@nonexhaustive(warn)
 public enum Role: String, CaseIterable, Sendable {
     /// A person who is responsible for one telephone number, and logs in with that number and a password.
     case subscriber

@@ -3,6 +3,7 @@
 /// Nodes and route servers use this type to answer every route lookup, regardless of the protocol.
 public struct NumberRoute: Hashable, Sendable {
     /// The kind of record that determines where calls to the number are routed.
+    @nonexhaustive(warn)
     public enum Source: String, CaseIterable, Sendable {
         case number
         case thousandsBlock

@@ -89,6 +89,7 @@ extension API {
     }
 
     /// Where to send a subscriber's password reset code.
+    @nonexhaustive(warn)
     public enum ResetAddress: String, CaseIterable, Sendable {
         case number, mail, telephone
     }

@@ -21,6 +21,7 @@ extension API {
     }
 
     /// Whether an area code's numbers can be allocated. It is `closing` during a two-phase deactivation.
+    @nonexhaustive(warn)
     public enum AreaCodeState: String, CaseIterable, Sendable {
         case open, closed, closing
     }

@@ -30,6 +30,7 @@ extension API {
     }
 
     /// A block is `changing` while the nodes confirm that its former holder no longer allocates from it.
+    @nonexhaustive(warn)
     public enum BlockStatus: String, CaseIterable, Sendable {
         case settled, changing
     }

@@ -3,6 +3,7 @@ import Numbering
 extension API {
     /// A certificate that a carrier uses to sign calls from any of its numbers.
     public struct SigningCertificate: ResponseBody {
+        @nonexhaustive(warn)
         public enum Status: String, CaseIterable, Sendable {
             case valid, expired, removed
             case notYetValid = "not-yet-valid"

@@ -4,6 +4,7 @@ import Numbering
 extension API {
     /// One entry of the change feed: the latest version of a record.
     public struct Change: ResponseBody {
+        @nonexhaustive(warn)
         public enum Kind: String, CaseIterable, Sendable {
             case number, block, areaCode, ocn, apiKey, account, session
         }
@@ -82,6 +83,7 @@ extension API {
     }
 
     public struct SnapshotQuery: RequestQuery {
+        @nonexhaustive(warn)
         public enum Format: String, CaseIterable, Sendable {
             case ndjson, npac
         }

@@ -88,6 +88,7 @@ extension API {
         public let storing = Member("storing", optional: .count, "The number of voters that can store changes.")
     }
 
+    @nonexhaustive(warn)
     public enum NodeStanding: String, CaseIterable, Sendable {
         case waiting, voting, quarantined
     }
@@ -162,6 +163,7 @@ extension API {
         )
     }
 
+    @nonexhaustive(warn)
     public enum ReadinessKind: String, CaseIterable, Sendable {
         case changes, reads, current
     }

@@ -8,6 +8,7 @@ extension API {
     }
 
     /// The state is `notStarted` if the node has run no such job since it started. A verification never fails.
+    @nonexhaustive(warn)
     public enum ClusterJobState: String, CaseIterable, Sendable {
         case notStarted = "none"
         case running, done, failed
@@ -36,6 +37,7 @@ extension API {
         public let isRepaired = Member("isRepaired", .boolean)
     }
 
+    @nonexhaustive(warn)
     public enum DifferenceKind: String, CaseIterable, Sendable {
         case behindHere, behindThere, conflict
     }

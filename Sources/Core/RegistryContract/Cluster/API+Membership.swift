@@ -13,6 +13,7 @@ extension API {
         public let api = Member("api", optional: .nodeAddress, "With add, the new node's API URL.")
     }
 
+    @nonexhaustive(warn)
     public enum MembershipAction: String, CaseIterable, Sendable {
         case add, promote, remove
     }

@@ -31,6 +31,7 @@ extension Member where Value == API.ListFormat {
 
 extension API {
     /// The formats of a list that can also be downloaded whole.
+    @nonexhaustive(warn)
     public enum ListFormat: String, CaseIterable, Sendable {
         case json, csv
     }

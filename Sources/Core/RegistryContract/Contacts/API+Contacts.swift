@@ -20,6 +20,7 @@ extension API {
 
     /// Either an email address, or a phone number with an optional channel.
     public struct ContactDraft: RequestBody {
+        @nonexhaustive(warn)
         public enum Channel: String, CaseIterable, Sendable {
             case sms, voice
         }

@@ -8,6 +8,7 @@ extension API {
     ///
     ///     let event = try Model<API.HookEvent>(checking: JSONValue(parsing: body))
     public struct HookEvent: ResponseBody {
+        @nonexhaustive(warn)
         public enum Kind: String, CaseIterable, Sendable {
             case allocate = "number.allocate"
             case release = "number.release"

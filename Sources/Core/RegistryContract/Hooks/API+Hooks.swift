@@ -26,6 +26,7 @@ extension API {
 
     public struct HookChange: RequestBody {
         /// The states that a caller can set.
+        @nonexhaustive(warn)
         public enum State: String, CaseIterable, Sendable {
             case active, paused
         }
@@ -38,6 +39,7 @@ extension API {
 
     /// The delivery of one event to one webhook.
     public struct HookDelivery: ResponseBody {
+        @nonexhaustive(warn)
         public enum State: String, CaseIterable, Sendable {
             case waiting, sending, sent, failed
         }

@@ -1,5 +1,6 @@
 extension API {
     public struct CallerNameQuery: RequestQuery {
+        @nonexhaustive(warn)
         public enum Format: String, CaseIterable, Sendable {
             case text
         }

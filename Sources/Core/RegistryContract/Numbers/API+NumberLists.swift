@@ -30,6 +30,7 @@ extension API {
         public let all = Member("all", optional: .boolean, "An order without any other filter needs `true` here.")
     }
 
+    @nonexhaustive(warn)
     public enum RouteFilter: String, CaseIterable, Sendable {
         case missing = "none"
     }
@@ -53,6 +54,7 @@ extension API {
         public let format = Member("format", optional: .choice(NumberExportFormat.self), "Defaults to csv.")
     }
 
+    @nonexhaustive(warn)
     public enum NumberExportFormat: String, CaseIterable, Sendable {
         case csv
         /// One JSON object per line.

@@ -25,11 +25,13 @@ extension API {
     }
 
     /// Whether a carrier can receive new numbers. It is `closing` during a two-phase deactivation.
+    @nonexhaustive(warn)
     public enum CarrierStatus: String, CaseIterable, Sendable {
         case active, inactive, closing
     }
 
     /// The statuses that a request can give to a carrier.
+    @nonexhaustive(warn)
     public enum NewCarrierStatus: String, CaseIterable, Sendable {
         case active, inactive
     }

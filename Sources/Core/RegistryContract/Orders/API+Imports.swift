@@ -3,6 +3,7 @@ import Numbering
 
 extension API {
     public struct BlockImportQuery: RequestQuery {
+        @nonexhaustive(warn)
         public enum UnknownOCNs: String, CaseIterable, Sendable {
             /// Add the OCN, using its code as the company name.
             case add
@@ -28,10 +29,12 @@ extension API {
     }
 
     public struct NumberImportQuery: RequestQuery {
+        @nonexhaustive(warn)
         public enum UnknownColumns: String, CaseIterable, Sendable {
             case reject, ignore
         }
 
+        @nonexhaustive(warn)
         public enum BlankCells: String, CaseIterable, Sendable {
             case clear, keep
         }

@@ -4,6 +4,7 @@ import Numbering
 extension API {
     /// A bulk operation. Exactly one of `numbers`, `range`, `block`, `matching` and `where` selects the numbers.
     public struct Order: RequestBody {
+        @nonexhaustive(warn)
         public enum Operation: String, CaseIterable, Sendable {
             case allocate, release, update, lock, unlock, suspend, resume, reclaim
         }
@@ -64,6 +65,7 @@ extension API {
 
     /// The results of an order that was processed immediately.
     public struct OrderReport: ResponseBody {
+        @nonexhaustive(warn)
         public enum State: String, CaseIterable, Sendable {
             case done
             case notDone = "not-done"
@@ -84,6 +86,7 @@ extension API {
 
     /// A large order's progress, and one page of its results.
     public struct OrderJob: PageBody {
+        @nonexhaustive(warn)
         public enum State: String, CaseIterable, Sendable {
             case listing, checking, working, undoing, done
             case notDone = "not-done"
@@ -148,6 +151,7 @@ extension API {
 
     /// The outcome for one number. A rejection's code can add members of its own, as in an error response.
     public struct OrderResult: ResponseBody {
+        @nonexhaustive(warn)
         public enum Outcome: String, CaseIterable, Sendable {
             case done, possible, rejected, released, skipped, unknown, unavailable
         }

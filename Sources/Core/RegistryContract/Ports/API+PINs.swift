@@ -2,6 +2,7 @@ import Numbering
 
 extension API {
     public struct PINRequest: RequestBody {
+        @nonexhaustive(warn)
         public enum Mode: String, CaseIterable, Sendable {
             case generate, set
         }

@@ -2,6 +2,7 @@ import Numbering
 
 extension API {
     public struct PortQueueQuery: RequestQuery {
+        @nonexhaustive(warn)
         public enum View: String, CaseIterable, Sendable {
             case open, attention, waiting, scheduled, closed, all
         }
@@ -35,10 +36,12 @@ extension API {
 
     /// A single port, a port order, or an unanswered request to reverse either.
     public struct PortQueueEntry: ResponseBody {
+        @nonexhaustive(warn)
         public enum Kind: String, CaseIterable, Sendable {
             case port, order, reversal
         }
 
+        @nonexhaustive(warn)
         public enum Task: String, CaseIterable, Sendable {
             case respond
             case answerDate = "answer-date"

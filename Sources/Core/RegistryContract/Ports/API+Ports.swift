@@ -72,6 +72,7 @@ extension API {
     }
 
     /// A one-word summary of a port's state, for the requester.
+    @nonexhaustive(warn)
     public enum PortSummary: String, CaseIterable, Sendable {
         case none
         /// The port can still complete.
@@ -122,6 +123,7 @@ extension API {
 
     /// The result for one number of a request for several ports.
     public struct PortResult: ResponseBody {
+        @nonexhaustive(warn)
         public enum Outcome: String, CaseIterable, Sendable {
             case completed, pending, rejected, unknown
         }

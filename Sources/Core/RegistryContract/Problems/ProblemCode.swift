@@ -1,4 +1,5 @@
 /// The stable code of every error that the API can return.
+@nonexhaustive(warn)
 public enum ProblemCode: String, CaseIterable, Sendable {
     // Errors in the request
     case malformedJSON = "malformed-json"

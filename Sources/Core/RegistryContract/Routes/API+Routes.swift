@@ -46,6 +46,7 @@ extension API {
 
     /// The query parameters that commercial LRN lookup services accept.
     public struct YetiQuery: RequestQuery {
+        @nonexhaustive(warn)
         public enum Output: String, CaseIterable, Sendable {
             case json
         }

@@ -82,6 +82,7 @@ extension API {
     }
 
     /// How a user logged in.
+    @nonexhaustive(warn)
     public enum SessionMethod: String, CaseIterable, Sendable {
         case password, passkey, identityProvider
     }

@@ -1,6 +1,7 @@
 import Numbering
 
 /// Why a request failed.
+@nonexhaustive(warn)
 public enum ClientError: Error, Sendable {
     /// A node rejected the request, and any other node would too.
     case refused(Problem)

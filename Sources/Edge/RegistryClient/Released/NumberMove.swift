@@ -1,6 +1,7 @@
 import RegistryContract
 
 /// A number lifecycle transition other than allocation or release. The raw value is the last component of its API path.
+@nonexhaustive(warn)
 public enum NumberMove: String, CaseIterable, Sendable {
     /// The request body accepts `ocn` and `days`.
     case reserve

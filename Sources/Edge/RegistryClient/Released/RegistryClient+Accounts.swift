@@ -3,6 +3,7 @@ import Numbering
 import RegistryContract
 
 /// The name that a user logs in with.
+@nonexhaustive(warn)
 public enum LogInName: Sendable {
     /// An email address.
     case account(String)

@@ -3,6 +3,7 @@ import Numbering
 import RegistryContract
 
 /// An action on a port order. The raw value is the last component of its API path.
+@nonexhaustive(warn)
 public enum PortOrderStep: String, CaseIterable, Sendable {
     case approve
     /// The request body accepts `cause`.

@@ -3,6 +3,7 @@ import Numbering
 import RegistryContract
 
 /// An action on a port. The raw value is the last component of its API path.
+@nonexhaustive(warn)
 public enum PortStep: String, CaseIterable, Sendable {
     /// The request body accepts `ocn`, the gaining carrier.
     case handOver = "hand-over"

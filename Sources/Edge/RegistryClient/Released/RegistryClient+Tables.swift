@@ -118,6 +118,7 @@ extension RegistryClient {
 }
 
 /// How a block changes holders.
+@nonexhaustive(warn)
 public enum BlockMove: Hashable, Sendable {
     case transfer(ocn: String)
     /// Donates the block to the open pool. The donation is rejected if too many of the block's numbers are in use.
