@@ -196,10 +196,11 @@ public final class APIKeys: Sendable {
         of id: String,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
+    ) async throws(RequestFailure) -> RecordHistory {
         _ = try show(id, visibleTo: caller)
         guard let key = RegisterKeys.key(apiKey: id) else { throw .rejected(.notFound) }
-        let reading = TableReading<APIKeyRecord>(key, .readHistory) { .init(ocn: $0?.ocn) }
-        return try await records.history(reading, window, caller)
+        return try await records.history(of: APIKeyRecord.self, at: key, window, as: .readHistory, caller) {
+            .init(ocn: $0?.ocn)
+        }
     }
 }

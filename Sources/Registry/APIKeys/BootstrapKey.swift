@@ -43,9 +43,7 @@ public struct BootstrapKey: Hashable, Sendable {
     ) {
         var restored = record(named: "Restore from a backup", at: time, node: node)
         restored.company = company
-        let content = restored.content(over: nil)
-        let hash = VersionHash.hash(number: 1, base: .none, content: content)
-        return (RegisterKeys.key(madeAPIKey: id), Version(number: 1, base: .none, content: content, hash: hash))
+        return (RegisterKeys.key(madeAPIKey: id), .hashed(restored.content(over: nil)))
     }
 
     var requestID: RequestID {

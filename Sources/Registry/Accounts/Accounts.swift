@@ -183,9 +183,14 @@ public struct Accounts: Sendable {
         of mail: MailAddress,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
+    ) async throws(RequestFailure) -> RecordHistory {
         _ = try show(mail, visibleTo: caller)
-        let reading = TableReading<AccountRecord>(RegisterKeys.key(mail), .readHistory) { .init(ocn: $0?.ocn) }
-        return try await records.history(reading, window, caller)
+        return try await records.history(
+            of: AccountRecord.self,
+            at: RegisterKeys.key(mail),
+            window,
+            as: .readHistory,
+            caller
+        ) { .init(ocn: $0?.ocn) }
     }
 }

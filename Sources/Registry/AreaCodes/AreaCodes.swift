@@ -77,8 +77,13 @@ public struct AreaCodes: Sendable {
         of areaCode: AreaCode,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
-        let reading = TableReading<AreaCodeRecord>(RegisterKeys.key(areaCode), .readHistory) { _ in .common }
-        return try await records.history(reading, window, caller)
+    ) async throws(RequestFailure) -> RecordHistory {
+        try await records.history(
+            of: AreaCodeRecord.self,
+            at: RegisterKeys.key(areaCode),
+            window,
+            as: .readHistory,
+            caller
+        ) { _ in .common }
     }
 }

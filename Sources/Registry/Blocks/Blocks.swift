@@ -334,8 +334,9 @@ public final class Blocks: Sendable {
         of block: BlockPrefix,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
-        let reading = TableReading<BlockRecord>(RegisterKeys.key(block), .readHistory) { .init(ocn: $0?.holder) }
-        return try await records.history(reading, window, caller)
+    ) async throws(RequestFailure) -> RecordHistory {
+        try await records.history(of: BlockRecord.self, at: RegisterKeys.key(block), window, as: .readHistory, caller) {
+            .init(ocn: $0?.holder)
+        }
     }
 }

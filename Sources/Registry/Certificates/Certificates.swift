@@ -85,12 +85,13 @@ public final class Certificates: Sendable {
         _ ocn: OCN,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
+    ) async throws(RequestFailure) -> RecordHistory {
         guard let entry = entry(name, of: ocn),
             let key = RegisterKeys.key(certificate: entry.record.certificate.fingerprintText, of: ocn)
         else { throw .rejected(.notFound) }
-        let reading = TableReading<CarrierCertificate>(key, .readHistory) { _ in .init(ocn: ocn) }
-        return try await records.history(reading, window, caller)
+        return try await records.history(of: CarrierCertificate.self, at: key, window, as: .readHistory, caller) { _ in
+            .init(ocn: ocn)
+        }
     }
 
     /// Like `show`, but includes removed certificates so that a removal can be retried.

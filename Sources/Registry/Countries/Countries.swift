@@ -51,10 +51,15 @@ public struct Countries: Sendable {
 
     /// Returns the history of a plan. Only system administrators and auditors can read it.
     public func history(of code: UInt16, _ window: HistoryWindow = .first, caller: Caller) async throws(RequestFailure)
-        -> TableHistory
+        -> RecordHistory
     {
-        let reading = TableReading<CountryRecord>(RegisterKeys.key(country: code), .readHistory) { _ in .common }
-        return try await records.history(reading, window, caller)
+        try await records.history(
+            of: CountryRecord.self,
+            at: RegisterKeys.key(country: code),
+            window,
+            as: .readHistory,
+            caller
+        ) { _ in .common }
     }
 
     private static func entry(_ stored: Versioned<CountryRecord>) -> Entry {

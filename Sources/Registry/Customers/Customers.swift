@@ -136,12 +136,17 @@ public final class Customers: Sendable {
         of id: CustomerID,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
+    ) async throws(RequestFailure) -> RecordHistory {
         try refuse(denial(of: caller, id))
-        let reading = TableReading<CustomerRecord>(RegisterKeys.key(id), .manageCustomers) { _ in
+        try await records.history(
+            of: CustomerRecord.self,
+            at: RegisterKeys.key(id),
+            window,
+            as: .manageCustomers,
+            caller
+        ) { _ in
             .init(ocn: id.ocn, customer: id)
         }
-        return try await records.history(reading, window, caller)
     }
 
     func local(_ id: CustomerID) -> Versioned<CustomerRecord>? {

@@ -13,13 +13,18 @@ extension Accounts {
     /// Returns the history of an erased account if the caller is allowed to erase that account. Returns `nil` in every
     /// other case.
     public func history(ofErased mail: MailAddress, _ window: HistoryWindow, caller: Caller)
-        async throws(RequestFailure) -> TableHistory?
+        async throws(RequestFailure) -> RecordHistory?
     {
         guard let account = records.tables.account(mail)?.record, account.isErased,
             caller.role.mayAdminister(account.role),
             records.denial(of: account.administration, caller: caller, resource: account.resource) == nil
         else { return nil }
-        let reading = TableReading<AccountRecord>(RegisterKeys.key(mail), .readHistory) { .init(ocn: $0?.ocn) }
-        return try await records.history(reading, window, caller)
+        return try await records.history(
+            of: AccountRecord.self,
+            at: RegisterKeys.key(mail),
+            window,
+            as: .readHistory,
+            caller
+        ) { .init(ocn: $0?.ocn) }
     }
 }

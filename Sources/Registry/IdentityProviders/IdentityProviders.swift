@@ -133,10 +133,11 @@ public final class IdentityProviders: Sendable {
         of ocn: OCN,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
+    ) async throws(RequestFailure) -> RecordHistory {
         let key = RegisterKeys.key(identityProviderOf: ocn)
-        let reading = TableReading<IdentityProviderRecord>(key, .readHistory) { _ in .init(ocn: ocn) }
-        return try await records.history(reading, window, caller)
+        return try await records.history(of: IdentityProviderRecord.self, at: key, window, as: .readHistory, caller) {
+            _ in .init(ocn: ocn)
+        }
     }
 
     /// Checks the identity provider's configuration as far as possible without a login. The result is `nil` if no

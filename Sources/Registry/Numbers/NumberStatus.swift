@@ -23,10 +23,3 @@ extension FieldError {
     /// The error for a caller that has no carrier of its own and did not specify one.
     static let missingOCN = FieldError(field: "ocn", value: "", rule: "is required for callers without an OCN")
 }
-
-extension RequestFailure {
-    /// The rejection of a request because one of its fields breaks a rule.
-    static func invalid(_ field: String, value: String = "", rule: String) -> RequestFailure {
-        .rejected(.field(FieldError(field: field, value: value, rule: rule)))
-    }
-}

@@ -15,14 +15,14 @@ extension Numbers {
         of number: TelephoneNumber,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> NumberHistory {
+    ) async throws(RequestFailure) -> RecordHistory {
         let key = RegisterKeys.key(number)
         try await checkHistoryAccess(to: number, caller)
         guard records.registers.local(key) != nil else { throw .rejected(.notAssigned) }
         guard let part = await records.part(of: key, window, as: NumberRecord.self) else {
-            return NumberHistory(entries: [], flaw: nil, next: nil, asOf: records.now)
+            return RecordHistory(entries: [], flaw: nil, next: nil, asOf: records.now)
         }
-        var entries: [HistoryEntry<TableChange>] = []
+        var entries: [HistoryEntry] = []
         var versions: [NumberRecord] = []
         let shown = await view(of: key, for: caller)
         var previous = part.base.flatMap { base in base.record.flatMap { shown($0, base.version.number) } }
@@ -42,7 +42,7 @@ extension Numbers {
                 entries[index].initiator?.actor = Role.customer.words
             }
         }
-        return NumberHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: records.now)
+        return RecordHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: records.now)
     }
 
     /// Whether a number has a history that the caller may read.
@@ -80,7 +80,7 @@ extension Numbers {
         _ record: NumberRecord,
         after previous: NumberRecord?,
         caller: Caller
-    ) -> HistoryEntry<TableChange> {
+    ) -> HistoryEntry {
         HistoryEntry(
             version: version.number,
             provenance: records.visibleAuthor(of: record, to: caller),

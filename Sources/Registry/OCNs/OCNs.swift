@@ -88,8 +88,9 @@ public struct OCNs: Sendable {
         of ocn: OCN,
         _ window: HistoryWindow = .first,
         caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
-        let reading = TableReading<OCNRecord>(RegisterKeys.key(ocn), .readHistory) { .init(ocn: $0?.ocn) }
-        return try await records.history(reading, window, caller)
+    ) async throws(RequestFailure) -> RecordHistory {
+        try await records.history(of: OCNRecord.self, at: RegisterKeys.key(ocn), window, as: .readHistory, caller) {
+            .init(ocn: $0?.ocn)
+        }
     }
 }

@@ -79,13 +79,19 @@ public struct Policies: Sendable {
         return report(entry.record.policy, entry)
     }
 
-    public func history(_ window: HistoryWindow = .first, caller: Caller) async throws(RequestFailure) -> TableHistory {
-        let reading = TableReading<PolicyRecord>(RegisterKeys.policy, .showCluster) { _ in .common }
+    public func history(_ window: HistoryWindow = .first, caller: Caller) async throws(RequestFailure) -> RecordHistory
+    {
         do throws(RequestFailure) {
-            return try await records.history(reading, window, caller)
+            return try await records.history(
+                of: PolicyRecord.self,
+                at: RegisterKeys.policy,
+                window,
+                as: .showCluster,
+                caller
+            ) { _ in .common }
         } catch {
             guard error.refusal == .notFound else { throw error }
-            return TableHistory(entries: [], flaw: nil, next: nil, asOf: records.now)
+            return RecordHistory(entries: [], flaw: nil, next: nil, asOf: records.now)
         }
     }
 

@@ -33,15 +33,7 @@ struct DryRunRegisters: Registers {
         guard let content = change.next(base) else {
             return .unchanged(base.map { Accepted(ballot: .zero, version: $0) })
         }
-        let number = (base?.number ?? 0) + 1
-        let hash = base?.hash ?? .none
-        let version = Version(
-            number: number,
-            base: hash,
-            content: content,
-            hash: VersionHash.hash(number: number, base: hash, content: content)
-        )
-        return .chosen(Accepted(ballot: .zero, version: version))
+        return .chosen(Accepted(ballot: .zero, version: .hashed(content, after: base)))
     }
 
     /// A dry run never needs to fence off older proposals.

@@ -2,11 +2,11 @@ import Numbering
 import Paxos
 
 /// One version of a record, as the history shows it.
-public struct HistoryEntry<Change: Sendable>: Sendable {
+public struct HistoryEntry: Sendable {
     public let version: UInt64
     public let provenance: Provenance
     /// What changed, as far as the reader is allowed to see the changes. Secrets appear as "changed".
-    public let changes: [Change]
+    public let changes: [TableChange]
     public let hash: ValueHash
     /// The hash of the previous version, or `.none` for the first version.
     public let base: ValueHash
@@ -17,9 +17,9 @@ public struct HistoryEntry<Change: Sendable>: Sendable {
 }
 
 /// A page of a record's versions, oldest first.
-public struct RecordHistory<Change: Sendable>: Sendable {
+public struct RecordHistory: Sendable {
     /// The versions that the reader may see.
-    public let entries: [HistoryEntry<Change>]
+    public let entries: [HistoryEntry]
     /// The flaw in this page's hash chain, or `nil` if every version follows from the previous one. The first version
     /// on this page is checked against the last version of the previous page.
     public let flaw: HistoryFlaw?
@@ -29,12 +29,6 @@ public struct RecordHistory<Change: Sendable>: Sendable {
     /// When the history page was read.
     public let asOf: Timestamp
 }
-
-/// The versions of a number's record.
-public typealias NumberHistory = RecordHistory<TableChange>
-
-/// The versions of a reference data record, such as a block, an area code, an OCN or an API key.
-public typealias TableHistory = RecordHistory<TableChange>
 
 /// A change that one version made to one field of a record.
 public struct TableChange: Hashable, Sendable {

@@ -4,19 +4,23 @@ import Replication
 import Wire
 
 extension Records {
-    /// Returns the history of a reference data record or a block.
+    /// Returns the history of a reference data record or a block. The caller needs `operation` on the `resource` of the
+    /// current record.
     func history<Record: AuditedRecord>(
-        _ reading: TableReading<Record>,
+        of type: Record.Type,
+        at key: RegisterKey,
         _ window: HistoryWindow,
-        _ caller: Caller
-    ) async throws(RequestFailure) -> TableHistory {
-        let present = local(reading.key, as: Record.self)?.record
-        try authorize(reading.operation, caller: caller, resource: reading.resource(present))
-        guard registers.local(reading.key) != nil else { throw .rejected(.notFound) }
-        guard let part = await part(of: reading.key, window, as: Record.self) else {
-            return TableHistory(entries: [], flaw: nil, next: nil, asOf: now)
+        as operation: Numbering.Operation,
+        _ caller: Caller,
+        resource: (Record?) -> AuthorizationTable.Resource
+    ) async throws(RequestFailure) -> RecordHistory {
+        let present = local(key, as: Record.self)?.record
+        try authorize(operation, caller: caller, resource: resource(present))
+        guard registers.local(key) != nil else { throw .rejected(.notFound) }
+        guard let part = await part(of: key, window, as: Record.self) else {
+            return RecordHistory(entries: [], flaw: nil, next: nil, asOf: now)
         }
-        var entries: [HistoryEntry<TableChange>] = []
+        var entries: [HistoryEntry] = []
         // An account can move to another carrier. The new carrier must not see the versions from the account's time
         // with the previous carrier.
         var previous = part.base?.record.flatMap { $0.isReadable(by: caller) ? $0.visible(to: caller) : nil }
@@ -29,7 +33,7 @@ extension Records {
             // If the account's own user made the change, show the author, because the reader already knows the
             // account's email address.
             let isByOwner = (record as? AccountRecord)?.mail.text == record.provenance.actor
-            let shown = visible(record.provenance, to: caller, actingOn: [reading.resource(stored).ocn])
+            let shown = visible(record.provenance, to: caller, actingOn: [resource(stored).ocn])
             entries.append(
                 HistoryEntry(
                     version: version.number,
@@ -42,7 +46,7 @@ extension Records {
             )
             previous = record
         }
-        return TableHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: now)
+        return RecordHistory(entries: entries, flaw: part.flaw, next: part.next, asOf: now)
     }
 
     static func changes(from old: (any AuditedRecord)?, to new: any AuditedRecord) -> [TableChange] {
@@ -78,23 +82,5 @@ extension Records {
             }
         }
         if last >= current.number, let record = Record(content: current.content) { body(record, current.number) }
-    }
-}
-
-/// Describes which record's history to read, and the permission that reading it requires.
-struct TableReading<Record: AuditedRecord> {
-    let key: RegisterKey
-    let operation: Numbering.Operation
-    /// Returns the resource that the caller needs access to, given the current record.
-    let resource: (Record?) -> AuthorizationTable.Resource
-
-    init(
-        _ key: RegisterKey,
-        _ operation: Numbering.Operation,
-        _ resource: @escaping (Record?) -> AuthorizationTable.Resource
-    ) {
-        self.key = key
-        self.operation = operation
-        self.resource = resource
     }
 }

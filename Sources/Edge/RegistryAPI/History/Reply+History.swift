@@ -11,7 +11,7 @@ extension Model<API.HistoryQuery> {
 extension Reply<API.History> {
     /// Returns a page of a record's versions. `identify` sets the member that identifies the record.
     init(
-        _ history: RecordHistory<TableChange>,
+        _ history: RecordHistory,
         _ query: Model<API.HistoryQuery>,
         identify: (inout Model<API.History>) -> Void
     ) {
@@ -26,7 +26,7 @@ extension Reply<API.History> {
         }
     }
 
-    private static func model(_ entry: HistoryEntry<TableChange>) -> Model<API.HistoryVersion> {
+    private static func model(_ entry: HistoryEntry) -> Model<API.HistoryVersion> {
         let provenance = entry.provenance
         return Model {
             $0.version = entry.version

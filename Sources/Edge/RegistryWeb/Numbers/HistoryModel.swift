@@ -6,7 +6,7 @@ enum HistoryModel {
     /// The fields that are folded away, because they mean nothing to most readers.
     private static let internals: [String] = [NumberField.id, .gusi, .number, .createdAt].map(\.name)
 
-    static func make(ofNumber history: NumberHistory, _ request: PageRequest, limit: Int) -> [Model] {
+    static func make(ofNumber history: RecordHistory, _ request: PageRequest, limit: Int) -> [Model] {
         let (site, words) = (request.site, LossWords(request: request))
         return history.entries.reversed().prefix(limit).map { entry in
             var model = frame(entry, site)
@@ -18,7 +18,7 @@ enum HistoryModel {
         }
     }
 
-    static func make(_ history: TableHistory, _ site: Site, limit: Int) -> [Model] {
+    static func make(_ history: RecordHistory, _ site: Site, limit: Int) -> [Model] {
         history.entries.reversed().prefix(limit).map { entry in
             var model = frame(entry, site)
             model["changes"] = rows(entry.changes, site)
@@ -57,7 +57,7 @@ enum HistoryModel {
         ]
     }
 
-    private static func frame<Change>(_ entry: HistoryEntry<Change>, _ site: Site) -> Model {
+    private static func frame(_ entry: HistoryEntry, _ site: Site) -> Model {
         var model = event(entry.provenance, initiator: entry.initiator, outcome: entry.portOutcome, site)
         model["version"] = "\(entry.version)"
         if let sentence = entry.erasure.sentence { model["erasure"] = sentence }
@@ -113,7 +113,7 @@ enum HistoryModel {
     }
 
     /// Describes whether the history's hash chain is intact.
-    static func chain<Change>(_ history: RecordHistory<Change>) -> Model {
+    static func chain(_ history: RecordHistory) -> Model {
         let text: String
         switch history.flaw {
         case nil: text = "Chain verified: no change is missing or altered."

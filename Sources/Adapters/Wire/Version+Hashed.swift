@@ -1,8 +1,7 @@
 import Paxos
-import Wire
 
 extension Version {
-    /// Returns the successor of `base`, or the first version if `base` is `nil`, for writing directly to a store.
+    /// Returns the successor of `base`, or the first version if `base` is `nil`.
     package static func hashed(_ content: [UInt8], after base: Version? = nil) -> Version {
         let number = (base?.number ?? 0) + 1
         let baseHash = base?.hash ?? .none
