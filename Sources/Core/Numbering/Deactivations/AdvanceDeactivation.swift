@@ -32,27 +32,26 @@ public struct AdvanceDeactivation: Sendable {
 
     /// Decides the outcome from the current record and its version.
     public func decide<Record: DeactivatableRecord>(current: Record?, version: UInt64) -> Decision<Record> {
-        if let denial = context.denial(of: operation, resource: .common) {
-            return .refuse(denial)
+        context.decideOnExisting(operation, current, orElse: .notFound) { current in
+            guard var deactivation = current.deactivation, deactivation.began == began else {
+                return .refuse(.notFound)
+            }
+            guard epoch >= deactivation.epoch else { return .repeated(current) }
+            if step == .fence { deactivation.enter(epoch) }
+            guard deactivation.next(for: context.node, voters: voters) == step else {
+                return .repeated(current)
+            }
+            switch step {
+            case .confirm: deactivation.confirmed = (deactivation.confirmed + [context.node]).sorted()
+            case .fence: deactivation.fenced = (deactivation.fenced + [context.node]).sorted()
+            }
+            var record = current
+            record.deactivation = deactivation.waitingFor(.fence, voters: voters).isEmpty ? nil : deactivation
+            // A merger's record goes on saying which node ran it.
+            if operation != .mergeCarriers {
+                record.provenance = context.provenance(of: operation, after: current.provenance)
+            }
+            return .write(record)
         }
-        guard let current, var deactivation = current.deactivation, deactivation.began == began else {
-            return .refuse(.notFound)
-        }
-        guard epoch >= deactivation.epoch else { return .repeated(current) }
-        if step == .fence { deactivation.enter(epoch) }
-        guard deactivation.next(for: context.node, voters: voters) == step else {
-            return .repeated(current)
-        }
-        switch step {
-        case .confirm: deactivation.confirmed = (deactivation.confirmed + [context.node]).sorted()
-        case .fence: deactivation.fenced = (deactivation.fenced + [context.node]).sorted()
-        }
-        var record = current
-        record.deactivation = deactivation.waitingFor(.fence, voters: voters).isEmpty ? nil : deactivation
-        // A merger's record goes on saying which node ran it.
-        if operation != .mergeCarriers {
-            record.provenance = context.provenance(of: operation, after: current.provenance)
-        }
-        return .write(record)
     }
 }
