@@ -331,6 +331,8 @@ class E164(Cluster):
         """`existing`: addresses and key of a cluster that lies in `directory`/cluster already."""
         super().__init__(directory)
         self.binary = binary
+        # By node number, the command that runs the node's command.
+        self.wrappers: dict[int, list[str]] = {}
         if existing:
             self.api, self.key = existing
             return
@@ -342,7 +344,7 @@ class E164(Cluster):
         self.key = made.stdout.strip()
 
     def spawn_node(self, number):
-        self.spawn([self.binary, "node", "--config", f"{self.directory}/cluster/node-{number}/node.yaml"], f"e164-{number}")
+        self.spawn([*self.wrappers.get(number, []), self.binary, "node", "--config", f"{self.directory}/cluster/node-{number}/node.yaml"], f"e164-{number}")
 
     def start(self):
         for number in range(1, len(self.api) + 1):
