@@ -7,22 +7,11 @@ import RegistryHTTP
 
 /// The registry's HTTP API: JSON resources under `/v1`, RFC 9457 error responses, and health check endpoints.
 public enum RegistryAPI {
-    /// Returns a router that serves the whole API, with `ExchangeMiddleware` as the outermost middleware. More routes
-    /// can be added afterward.
-    public static func router(registry: Registry, configuration: APIConfiguration) -> Router<APIRequestContext> {
+    /// Returns a responder that serves the whole API.
+    public static func responder(registry: Registry, configuration: APIConfiguration) -> APIResponder {
         let router = Router(context: APIRequestContext.self, options: .autoGenerateHeadEndpoints)
-        addRoutes(to: router, registry: registry, configuration: configuration)
-        return router
-    }
-
-    /// Adds the API to a router. The router must have no routes yet, because middleware applies only to routes that are
-    /// added later.
-    public static func addRoutes(
-        to router: Router<APIRequestContext>,
-        registry: Registry,
-        configuration: APIConfiguration
-    ) {
-        let methods = addEndpoints(to: router, registry: registry, configuration: configuration)
+        let (middleware, responders) = endpoints(registry: registry, configuration: configuration)
+        let methods = add(responders, behind: middleware, to: router)
         RDAPErrors.addFallback(to: router)
         for (path, own) in methods {
             // The router adds a HEAD route for every GET route.
@@ -32,15 +21,40 @@ public enum RegistryAPI {
                 router.on(parsed, method: method, responder: MethodNotAllowedResponder(allowed: allowed))
             }
         }
+        return APIResponder(router: router.buildResponder(), middleware: middleware, responders: responders)
     }
 
-    /// Adds the declared endpoints without the routes that only refuse, and returns each path's methods.
-    @discardableResult
+    /// Adds the declared endpoints without the routes that only refuse. The router must have no routes yet, because
+    /// middleware applies only to routes that are added later.
     package static func addEndpoints(
         to router: Router<APIRequestContext>,
         registry: Registry,
         configuration: APIConfiguration
+    ) {
+        let (middleware, responders) = endpoints(registry: registry, configuration: configuration)
+        _ = add(responders, behind: middleware, to: router)
+    }
+
+    /// Returns each path's methods.
+    private static func add(
+        _ responders: [RouteResponder],
+        behind middleware: ExchangeMiddleware,
+        to router: Router<APIRequestContext>
     ) -> [String: [HTTPRequest.Method]] {
+        router.add(middleware: middleware)
+        var methods: [String: [HTTPRequest.Method]] = [:]
+        for responder in responders {
+            for path in responder.route.paths {
+                router.on(RouterPath(path), method: responder.route.method, responder: responder)
+                methods[path, default: []].append(responder.route.method)
+            }
+        }
+        return methods
+    }
+
+    private static func endpoints(registry: Registry, configuration: APIConfiguration) -> (
+        ExchangeMiddleware, [RouteResponder]
+    ) {
         let unmeasured = Self.table(registry: registry, configuration: configuration, metrics: RequestMetrics([]))
         let document = OpenAPIController.route(describing: unmeasured.map(\.endpoint))
         let metrics = RequestMetrics(
@@ -50,23 +64,10 @@ public enum RegistryAPI {
         // The dry-run versions of the routes, backed by a registry that writes nothing.
         let dryRun =
             Self.table(registry: registry.dryRun(), configuration: configuration, metrics: metrics) + [document]
-        router.add(middleware: ExchangeMiddleware(metrics: metrics))
-        var methods: [String: [HTTPRequest.Method]] = [:]
-        for (route, dryRunRoute) in zip(table, dryRun) {
-            let responder = RouteResponder(
-                route: route,
-                dryRunRoute: dryRunRoute,
-                records: registry.records,
-                callRoutes: registry.routes,
-                sessions: registry.sessions,
-                configuration: configuration
-            )
-            for path in route.paths {
-                router.on(RouterPath(path), method: route.method, responder: responder)
-                methods[path, default: []].append(route.method)
-            }
+        let responders = zip(table, dryRun).map {
+            RouteResponder(route: $0, dryRunRoute: $1, registry: registry, configuration: configuration)
         }
-        return methods
+        return (ExchangeMiddleware(metrics: metrics), responders)
     }
 
     /// Returns every API route except the route that serves the OpenAPI document.

@@ -37,7 +37,7 @@ extension NodeService {
         api.isSignedByCA = { certificates.peers.isSignedByIssuer($0, signature: $1) }
         api.proxies = configuration.api.proxies.flatMap { TrustedProxies($0) } ?? .nobody
         let site = RegistryWeb.responder(
-            api: RegistryAPI.router(registry: registry, configuration: api).buildResponder(),
+            api: RegistryAPI.responder(registry: registry, configuration: api),
             registry: registry,
             configuration: webConfiguration(api, gate),
             logger: logger

@@ -26,6 +26,8 @@ struct Command<Record: StoredRecord>: Sendable {
     ) -> Change {
         let decide = decide
         return Change(remembered: UInt64(RequestRing.capacity)) { base in
+            // The replica asks twice for a first version, unless it holds the number's range.
+            if base == nil, let last = written?.last, last.isFirst { return last.content }
             // Leave an unreadable record unchanged. `result` reports that the record is unreadable.
             let current = base.map { Record(content: $0.content) }
             if case .some(.none) = current { return nil }
@@ -35,7 +37,7 @@ struct Command<Record: StoredRecord>: Sendable {
                 record.follow(former, version: base.number, hasOlderMembers: hasOlderMembers)
             }
             let content = record.content(over: base?.content)
-            written?.note(record, content)
+            written?.last = .init(record, content: content, isFirst: base == nil)
             return content
         }
     }
@@ -80,8 +82,10 @@ struct Command<Record: StoredRecord>: Sendable {
             guard entry.isReplay else { throw .unknown }
             return entry
         }
-        guard let record = written?.record(of: accepted.version.content) else { return try Versioned(accepted.version) }
-        return Versioned(record, version: accepted.version.number)
+        guard let last = written?.last, last.content == accepted.version.content else {
+            return try Versioned(accepted.version)
+        }
+        return Versioned(last.record, version: accepted.version.number)
     }
 
     /// Decides on the version that a read returned. The result has that version's number.

@@ -36,9 +36,11 @@ public final class ReferenceData: Sendable {
     }
 
     /// An API key together with the `Caller` that it represents, so that the `Caller` is built only once.
-    struct KnownAPIKey: Sendable {
+    final class KnownAPIKey: Sendable {
         let key: Versioned<APIKeyRecord>
         let caller: Caller
+
+        init(_ key: Versioned<APIKeyRecord>) { (self.key, caller) = (key, key.record.caller) }
     }
 
     /// Creates empty tables. `policy` applies until the cluster's record is found.
@@ -81,7 +83,7 @@ public final class ReferenceData: Sendable {
 
     /// Returns the company's name (field `assignee`), or `nil` if the OCN has no record.
     public func company(of ocn: OCN) -> String? {
-        tables.withLock { $0.ocns[ocn]?.record.company }
+        tables.withLock { tables in tables.ocns.index(forKey: ocn).map { tables.ocns.values[$0].record.company } }
     }
 
     /// All OCNs, ascending.
@@ -250,7 +252,7 @@ public final class ReferenceData: Sendable {
     func note(_ record: APIKeyRecord, _ version: UInt64) {
         tables.withLock { tables in
             guard tables.apiKeys[record.id]?.key.version ?? 0 < version else { return }
-            tables.apiKeys[record.id] = KnownAPIKey(key: Versioned(record, version: version), caller: record.caller)
+            tables.apiKeys[record.id] = KnownAPIKey(Versioned(record, version: version))
         }
     }
 }

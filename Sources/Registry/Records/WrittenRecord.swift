@@ -2,14 +2,24 @@ import Synchronization
 
 /// The record that a command last tried to write. If that value is chosen, it does not need to be decoded again.
 final class WrittenRecord<Record: StoredRecord>: Sendable {
-    private let last = Mutex<(record: Record, content: [UInt8])?>(nil)
+    /// A class, so that the record isn't copied on its way into and out of the lock.
+    final class Attempt: Sendable {
+        let record: Record
+        let content: [UInt8]
+        /// Whether it creates the record.
+        let isFirst: Bool
 
-    func note(_ record: Record, _ content: [UInt8]) {
-        last.withLock { $0 = (record, content) }
+        init(_ record: consuming Record, content: [UInt8], isFirst: Bool) {
+            self.record = record
+            self.content = content
+            self.isFirst = isFirst
+        }
     }
 
-    /// Returns the record that was written, or `nil` if different content was chosen.
-    func record(of content: [UInt8]) -> Record? {
-        last.withLock { $0?.content == content ? $0?.record : nil }
+    private let attempt = Mutex<Attempt?>(nil)
+
+    var last: Attempt? {
+        get { attempt.withLock { $0 } }
+        set { attempt.withLock { $0 = newValue } }
     }
 }

@@ -18,9 +18,10 @@ final class UseRecorder: Sendable {
 
     /// Records an API key's use in the background, if an update is due.
     func note(_ key: Versioned<APIKeyRecord>, by caller: Caller, at now: Timestamp) {
-        let register = RegisterKeys.key(madeAPIKey: key.record.id)
         let interval = RecordUse.apiKeyInterval
-        guard isDue(register, after: key.record.lastUsedAt, interval, at: now) else { return }
+        guard isDue(after: key.record.lastUsedAt, interval, at: now) else { return }
+        let register = RegisterKeys.key(madeAPIKey: key.record.id)
+        guard begins(register, at: now) else { return }
         let use = RecordUse(context: records.context(records.ownRequest(of: caller)), interval: interval)
         // The task ends when its consensus round ends, and nothing waits for the task.
         Task { [records] in
@@ -30,17 +31,17 @@ final class UseRecorder: Sendable {
 
     /// Records a session's use, unless its previous use was recorded within `interval` milliseconds.
     func note(_ session: Versioned<SessionRecord>, by caller: Caller, at now: Timestamp, every interval: Int64) {
+        guard isDue(after: session.record.lastUsedAt, interval, at: now) else { return }
         let register = RegisterKeys.key(session: session.record.id)
-        guard isDue(register, after: session.record.lastUsedAt, interval, at: now) else { return }
+        guard begins(register, at: now) else { return }
         let use = RecordUse(context: records.context(records.ownRequest(of: caller)), interval: interval)
         Task { [records] in
             let _: Versioned<SessionRecord>? = try? await records.run(register, use.decide)
         }
     }
 
-    private func isDue(_ key: RegisterKey, after last: Timestamp?, _ interval: Int64, at now: Timestamp) -> Bool {
+    private func isDue(after last: Timestamp?, _ interval: Int64, at now: Timestamp) -> Bool {
         records.limits.recordsUse && last.map { $0.adding(milliseconds: interval) <= now } ?? true
-            && begins(key, at: now)
     }
 
     /// Whether this request should be the one to record the use of an API key or session.

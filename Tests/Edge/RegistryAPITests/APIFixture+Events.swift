@@ -17,7 +17,7 @@ extension APIFixture {
     ) async throws -> [String] {
         var configuration = APIConfiguration()
         (configuration.streams.pause, configuration.streams.heartbeat) = (.milliseconds(10), .milliseconds(20))
-        let api = RegistryAPI.router(registry: core.registry, configuration: configuration).buildResponder()
+        let api = RegistryAPI.responder(registry: core.registry, configuration: configuration)
         let responder = CallbackResponder<APIRequestContext> { request, context in
             var response = try await api.respond(to: request, context: context)
             do {

@@ -15,7 +15,7 @@ import Testing
 /// The complete API on an in-memory registry, with helpers for sending requests.
 struct APIFixture: Sendable {
     let core: RegistryFixture
-    let app: Application<RouterResponder<APIRequestContext>>
+    let app: Application<APIResponder>
 
     init(
         limits: RegistryLimits = RegistryFixture.limits,
@@ -58,9 +58,9 @@ struct APIFixture: Sendable {
         configuration.streams = streams
         configuration.cluster = cluster
         if let orderQueue { configuration.orderQueue = orderQueue }
-        let router = RegistryAPI.router(registry: registry, configuration: configuration)
+        let responder = RegistryAPI.responder(registry: registry, configuration: configuration)
         let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
-        app = Application(router: router, logger: logger)
+        app = Application(responder: responder, logger: logger)
     }
 
     /// Sends one request.

@@ -75,7 +75,9 @@ struct StreamGuardTests {
         var configuration = Self.configuration
         configuration.streams.heartbeat = .seconds(3_600)
         let slots = configuration.streamSlots
-        let app = Application(router: RegistryAPI.router(registry: api.core.registry, configuration: configuration))
+        let app = Application(
+            responder: RegistryAPI.responder(registry: api.core.registry, configuration: configuration)
+        )
         let headers: HTTPFields = [.accept: "text/event-stream", .authorization: "Bearer " + api.core.verizonToken]
         async let status = app.test(.router) {
             try await $0.execute(uri: "/v1/changes", method: .get, headers: headers).status

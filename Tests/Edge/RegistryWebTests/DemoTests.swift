@@ -54,7 +54,7 @@ struct DemoTests {
             )
             let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
             let responder = RegistryWeb.responder(
-                api: RegistryAPI.router(registry: web.core.registry, configuration: api).buildResponder(),
+                api: RegistryAPI.responder(registry: web.core.registry, configuration: api),
                 registry: web.core.registry,
                 configuration: configuration,
                 logger: logger

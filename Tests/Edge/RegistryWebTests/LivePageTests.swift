@@ -24,7 +24,7 @@ struct LivePageTests {
         var configuration = WebConfiguration(api: api, isSecure: false)
         configuration.assetFolders = []
         let responder = RegistryWeb.responder(
-            api: RegistryAPI.router(registry: web.core.registry, configuration: api).buildResponder(),
+            api: RegistryAPI.responder(registry: web.core.registry, configuration: api),
             registry: web.core.registry,
             configuration: configuration,
             logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }

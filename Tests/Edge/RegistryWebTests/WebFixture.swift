@@ -55,7 +55,7 @@ struct WebFixture: Sendable {
         configuration.templates = TemplateKeys.checked
         configuration.registrar = RegistryFixture.verizon
         let responder = RegistryWeb.responder(
-            api: RegistryAPI.router(registry: core.registry, configuration: api).buildResponder(),
+            api: RegistryAPI.responder(registry: core.registry, configuration: api),
             registry: core.registry,
             configuration: configuration,
             logger: logger
@@ -72,7 +72,7 @@ struct WebFixture: Sendable {
         configuration.assetFolders = []
         configuration.templates = TemplateKeys.checked
         let responder = RegistryWeb.responder(
-            api: RegistryAPI.router(registry: registry, configuration: configuration.api).buildResponder(),
+            api: RegistryAPI.responder(registry: registry, configuration: configuration.api),
             registry: registry,
             configuration: configuration,
             logger: other.app.logger

@@ -31,7 +31,7 @@ public struct PlaceTable: Sendable {
         guard let key = Self.key(of: postalCode), let row = row(of: key) else { return nil }
         var place = place(at: row)
         if key < Self.firstArea {
-            place.postalCode = String(postalCode.prefix(5))
+            place.postalCode = postalCode.utf8.count == 5 ? postalCode : String(postalCode.prefix(5))
         } else if postalCode.utf8.count == 6 {
             place.postalCode = postalCode.prefix(3) + " " + postalCode.suffix(3)
         } else {
@@ -126,7 +126,11 @@ public struct PlaceTable: Sendable {
     // MARK: - Codes
 
     private static func key(of postalCode: String) -> Int? {
-        let bytes = Array(postalCode.utf8.prefix(11))
+        var postalCode = postalCode
+        return postalCode.withUTF8(key(of:))
+    }
+
+    private static func key(of bytes: UnsafeBufferPointer<UInt8>) -> Int? {
         if bytes.count == 5 || (bytes.count == 10 && bytes[5] == 0x2D) {
             guard bytes.prefix(5).allSatisfy({ (0x30...0x39).contains($0) }) else { return nil }
             return bytes.prefix(5).reduce(0) { $0 * 10 + Int($1 - 0x30) }

@@ -37,6 +37,14 @@ struct RangeRun {
         return (RangeRun(kind: found.0, range: place.range, ballot: found.2), place.index)
     }
 
+    private static func ballot(of message: PeerMessage) -> Ballot? {
+        switch message {
+        case .accept(_, let accepted): accepted.ballot
+        case .accepted(_, let ballot), .chosen(_, let ballot): ballot
+        default: nil
+        }
+    }
+
     func isSame(as other: RangeRun) -> Bool {
         kind == other.kind && ballot == other.ballot && range == other.range
     }
@@ -44,7 +52,9 @@ struct RangeRun {
     /// Returns the run that starts at `first` and the range index of each of its messages, or `nil` if no run of at
     /// least two messages starts there.
     static func places(_ messages: [PeerMessage], from first: Int) -> (run: RangeRun, places: [UInt16])? {
-        guard first + 1 < messages.count, let (run, place) = of(messages[first]), let second = of(messages[first + 1]),
+        // Scattered numbers have different ballots, which is quicker to see than their ranges.
+        guard first + 1 < messages.count, ballot(of: messages[first]) == ballot(of: messages[first + 1]),
+            let (run, place) = of(messages[first]), let second = of(messages[first + 1]),
             run.isSame(as: second.run)
         else { return nil }
         var places = [UInt16(place), UInt16(second.place)]

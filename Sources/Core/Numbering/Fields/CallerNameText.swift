@@ -21,7 +21,9 @@ enum CallerNameText {
     /// Returns the requirement that a caller name fails if a switch or a shell would expand a part of it as a variable
     /// or a command. Other punctuation is common in names, and so is a lone `$`.
     static func problemForSwitches(in name: String) -> String? {
-        let expands = zip(name, name.dropFirst()).contains { $0 == "$" && "{[(".contains($1) }
+        let expands = zip(name.utf8, name.utf8.dropFirst()).contains {
+            $0 == UInt8(ascii: "$") && "{[(".utf8.contains($1)
+        }
         return expands ? "must not contain ${, $[ or $(, which switches can run as a command" : nil
     }
 

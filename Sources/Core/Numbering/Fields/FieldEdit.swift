@@ -8,8 +8,8 @@ public struct FieldEdit: Hashable, Sendable {
     /// might derive a different value.
     let isDerived: Bool
 
-    /// The new value. `nil` or an empty list clears the field.
-    enum Value: Hashable, Sendable {
+    /// The new value. `nil` or an empty list clears the field. It is boxed, because edits are copied often.
+    indirect enum Value: Hashable, Sendable {
         case plain(PlainField, String?)
         case cnam(String?)
         case certificate(CheckedCertificate?)

@@ -15,14 +15,14 @@ public struct Identifier: Hashable, Sendable {
     /// The lowercase UUID form used for an `id`, such as `"0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10"`.
     public var uuid: String {
         String(unsafeUninitializedCapacity: 36) { text in
-            var position = 128
+            var rest = bits
             for index in 0..<36 {
                 guard index != 8, index != 13, index != 18, index != 23 else {
                     text[index] = 0x2D
                     continue
                 }
-                position -= 4
-                let digit = UInt8(bits(at: position, count: 4))
+                let digit = UInt8(rest >> 124)
+                rest <<= 4
                 text[index] = digit < 10 ? 0x30 + digit : 0x57 + digit
             }
             return 36
@@ -48,7 +48,11 @@ public struct Identifier: Hashable, Sendable {
     public var base32: String {
         let alphabet = CrockfordBase32.alphabet
         return String(unsafeUninitializedCapacity: 26) { text in
-            for index in 0..<26 { text[index] = alphabet[Int(bits(at: 125 - 5 * index, count: 5))] }
+            var rest = bits
+            for index in (0..<26).reversed() {
+                text[index] = alphabet[Int(rest & 31)]
+                rest >>= 5
+            }
             return 26
         }
     }
@@ -71,10 +75,5 @@ public struct Identifier: Hashable, Sendable {
         self.init(high: high, low: low)
     }
 
-    /// Returns `count` bits starting at bit `position`, counted from the lowest. Bits above 127 read as 0.
-    private func bits(at position: Int, count: Int) -> UInt64 {
-        let shifted = position >= 64 ? high >> UInt64(position - 64) : low >> UInt64(position)
-        let spill = position < 64 && position > 0 ? high << UInt64(64 - position) : 0
-        return (shifted | spill) & ((1 << UInt64(count)) - 1)
-    }
+    private var bits: UInt128 { UInt128(high) << 64 | UInt128(low) }
 }

@@ -40,17 +40,19 @@ public struct Place: Hashable, Sendable {
 
     /// The place in the format of the `location` field, such as `New York, NY 10025, USA`.
     public var text: String {
-        var text = ""
-        text.reserveCapacity(64)
-        func add(_ part: String, after separator: String) {
-            guard !part.isEmpty else { return }
-            if !text.isEmpty { text += separator }
-            text += part
+        let length = city.utf8.count + region.utf8.count + postalCode.utf8.count + country.utf8.count
+        return String(unsafeUninitializedCapacity: length + 6) { text in
+            var count = 0
+            func add(_ part: String, after separator: String) {
+                guard !part.isEmpty else { return }
+                if count > 0 { count = text[count...].initialize(fromContentsOf: separator.utf8) }
+                count = text[count...].initialize(fromContentsOf: part.utf8)
+            }
+            add(city, after: "")
+            add(region, after: ", ")
+            add(postalCode, after: region.isEmpty ? ", " : " ")
+            add(country, after: ", ")
+            return count
         }
-        add(city, after: "")
-        add(region, after: ", ")
-        add(postalCode, after: region.isEmpty ? ", " : " ")
-        add(country, after: ", ")
-        return text
     }
 }

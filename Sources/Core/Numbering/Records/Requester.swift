@@ -24,7 +24,8 @@ public struct Requester: Hashable, Sendable {
         }
         // Use 64-bit FNV-1a, which gives the same hash on every node.
         var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-        for byte in caller.principal.utf8 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
+        var principal = caller.principal
+        principal.withUTF8 { for byte in $0 { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3 } }
         value = hash | 1 << 63
     }
 

@@ -10,7 +10,6 @@ import RegistryHTTP
 /// An HTTP request as a route's handler sees it: the caller, the parameters and the body.
 struct APIRequest: Sendable {
     let request: Request
-    let parameters: Parameters
     /// The authenticated caller, or `nil` for an anonymous request.
     let caller: Caller?
     /// The caller's session, or `nil` for anonymous requests and API keys.
@@ -20,9 +19,12 @@ struct APIRequest: Sendable {
     let requestID: Numbering.RequestID?
     /// Whether the query asks for a dry run that is a member of the body.
     let setsDryRunInBody: Bool
+    let responder: RouteResponder
+
+    var parameters: Parameters { context.parameters }
     /// Provides the clock and the limits.
-    let records: Records
-    let configuration: APIConfiguration
+    var records: Records { responder.records }
+    var configuration: APIConfiguration { responder.configuration }
 
     // MARK: - Caller
 
@@ -80,7 +82,9 @@ struct APIRequest: Sendable {
 
     /// Returns a percent-decoded path parameter.
     func parameter(_ name: String) throws(Problem) -> String {
-        guard let raw = parameters[name[...]], let text = raw.percentDecoded else { throw Problem(.noSuchResource) }
+        guard let raw = parameters[name[...]], let text = raw.percentDecoded else {
+            throw Problem(.noSuchResource)
+        }
         return text
     }
 

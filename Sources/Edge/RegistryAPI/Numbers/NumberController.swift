@@ -129,7 +129,9 @@ struct NumberController: Controller {
         var fields = try await Self.members(call)
         var ocn: OCN?
         if let index = fields.firstIndex(where: { $0.name == NumberField.ocn.name }) {
-            ocn = try Model<API.ForCarrier>(requested: .object([fields.remove(at: index)])).ocn
+            let member = fields.remove(at: index)
+            // The contract is slower, and needed only to word an error.
+            ocn = try member.value.string.flatMap { OCN($0) } ?? Model<API.ForCarrier>(requested: .object([member])).ocn
         }
         let changes = try await NumberFieldValues.changes(fields, plan: records.tables.policy.plan(of: number), call)
         return reply(try await numbers.allocate(number, to: ocn, changes: changes, command), command)

@@ -14,11 +14,17 @@ public struct ExchangeMiddleware: RouterMiddleware {
         _ request: Request,
         context: APIRequestContext,
         next: @concurrent (Request, APIRequestContext) async throws -> Response
-    ) async throws -> Response {
+    ) async -> Response {
+        await exchange(request, context) { try await next(request, context) }
+    }
+
+    func exchange(_ request: Request, _ context: APIRequestContext, _ next: () async throws -> Response) async
+        -> Response
+    {
         let start = ContinuousClock.now
         var response: Response
         do {
-            response = try await next(request, context)
+            response = try await next()
         } catch {
             response = Self.problem(error, request: request, context: context).response()
         }

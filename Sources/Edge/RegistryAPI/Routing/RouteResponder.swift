@@ -8,7 +8,7 @@ import RegistryHTTP
 import Replication
 
 /// Handles the requests for one route: authenticates the caller and converts problems and failures to responses.
-struct RouteResponder: HTTPResponder {
+final class RouteResponder: HTTPResponder {
     typealias Context = APIRequestContext
 
     let route: Route
@@ -18,6 +18,11 @@ struct RouteResponder: HTTPResponder {
     let callRoutes: Routes
     let sessions: Sessions
     let configuration: APIConfiguration
+
+    init(route: Route, dryRunRoute: Route, registry: Registry, configuration: APIConfiguration) {
+        (self.route, self.dryRunRoute, self.configuration) = (route, dryRunRoute, configuration)
+        (records, callRoutes, sessions) = (registry.records, registry.routes, registry.sessions)
+    }
 
     /// A removed node never has a quorum again. The code stays `no-quorum`, so that clients try another node.
     private static let removal = Problem(
@@ -60,14 +65,12 @@ struct RouteResponder: HTTPResponder {
             let setsDryRun = isDryRun && !isPreview && route.endpoint.hasDryRunInBody
             let call = APIRequest(
                 request: request,
-                parameters: context.parameters,
                 caller: authentication?.caller,
                 session: authentication?.session,
                 context: context,
                 requestID: requestID,
                 setsDryRunInBody: setsDryRun,
-                records: records,
-                configuration: configuration
+                responder: self
             )
             let chosen = isDryRun && !setsDryRun ? dryRunRoute : route
             var response =
@@ -151,7 +154,8 @@ struct RouteResponder: HTTPResponder {
     /// case-insensitive.
     static func bearerToken(_ header: String) -> Substring? {
         let scheme = "bearer ".utf8
-        let matches = header.utf8.count > scheme.count && zip(header.utf8, scheme).allSatisfy { $0 | 0x20 == $1 }
+        var header = header
+        let matches = header.withUTF8 { $0.count > scheme.count && zip($0, scheme).allSatisfy { $0 | 0x20 == $1 } }
         return matches ? header[header.utf8.index(header.startIndex, offsetBy: scheme.count)...] : nil
     }
 

@@ -4,8 +4,11 @@ extension StringProtocol {
     /// The text with percent escapes decoded, or `nil` if an escape is malformed or the result is not UTF-8.
     ///
     /// A plus sign is preserved, because phone numbers begin with one.
-    package var percentDecoded: String? {
-        guard utf8.contains(UInt8(ascii: "%")) else { return String(self) }
+    @inlinable
+    package var percentDecoded: String? { utf8.contains(UInt8(ascii: "%")) ? unescaped : String(self) }
+
+    @usableFromInline
+    var unescaped: String? {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(utf8.count)
         var rest = utf8.makeIterator()

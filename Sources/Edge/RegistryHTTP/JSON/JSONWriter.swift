@@ -12,7 +12,8 @@ public struct JSONWriter: Sendable {
     /// Whether the current array or object already has an element.
     private var needsComma = false
 
-    public init(capacity: Int = 1_024) {
+    /// The default capacity is the most that the C library allocates from a thread's own cache.
+    public init(capacity: Int = 1_000) {
         bytes = [UInt8](repeating: 0, count: capacity)
     }
 
@@ -67,8 +68,9 @@ public struct JSONWriter: Sendable {
         digits(String(value))
     }
 
+    /// Writes a number that is already formatted.
     @usableFromInline
-    mutating func digits(_ text: String) {
+    package mutating func digits(_ text: String) {
         var text = text
         text.withUTF8 { put("", $0) }
     }
@@ -137,13 +139,18 @@ public struct JSONWriter: Sendable {
     private mutating func quote(_ text: String, end: StaticString) {
         var text = text
         text.withUTF8 { source in
-            guard source.contains(where: JSONEscape.isNeeded) else { return put("\"", source, end) }
+            guard Self.needsEscapes(source) else { return put("\"", source, end) }
             var escaped: [UInt8] = []
             for byte in source {
                 if JSONEscape.isNeeded(byte) { escaped += JSONEscape.sequence(byte) } else { escaped.append(byte) }
             }
             escaped.withUnsafeBufferPointer { put("\"", $0, end) }
         }
+    }
+
+    /// It has no early exit, so that the compiler can check many bytes at once.
+    private static func needsEscapes(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
+        text.reduce(0 as UInt8) { $0 | (JSONEscape.isNeeded($1) ? 1 : 0) } != 0
     }
 
     /// Appends three pieces of output in order, preceded by a comma if one is needed.

@@ -7,7 +7,7 @@ import RegistryHTTP
 public enum RegistryWeb {
     /// Serves the API and the console on one address. Paths outside the API go to the console.
     public static func responder(
-        api: RouterResponder<APIRequestContext>,
+        api: any HTTPResponder<APIRequestContext>,
         registry: Registry,
         configuration: WebConfiguration,
         logger: Logger

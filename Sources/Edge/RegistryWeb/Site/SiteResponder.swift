@@ -8,7 +8,7 @@ import RegistryHTTP
 public struct SiteResponder: HTTPResponder {
     public typealias Context = APIRequestContext
 
-    @usableFromInline let api: RouterResponder<APIRequestContext>
+    @usableFromInline let api: any HTTPResponder<APIRequestContext>
     let pages: RouterResponder<APIRequestContext>
     package let site: Site
 

@@ -142,7 +142,7 @@ final class RequestCollector: ChannelDuplexHandler {
     private static func isShort(_ head: HTTPRequest) -> Bool {
         let fields = head.headerFields
         guard !fields.contains(.transferEncoding), !fields.contains(.expect) else { return false }
-        guard let length = fields[.contentLength] else { return true }
+        guard let length = fields.first(where: { $0.name == .contentLength })?.value else { return true }
         return Int(length).map { $0 <= longest } ?? false
     }
 

@@ -7,44 +7,49 @@ import NIOHTTPTypesHTTP1
 /// A client sends nearly the same headers each time, so those that match the previous request are not validated and
 /// converted again.
 struct RequestHeads {
-    private struct Header {
-        let name: String
-        let value: String
-        /// The converted header, or `nil` if its name is invalid.
-        let field: HTTPField?
-    }
-
-    private var known: [Header] = []
+    private var headers = HTTPHeaders()
+    /// The previous request. Its fields are `headers` without `Host`.
+    private var previous: HTTPRequest?
 
     /// Converts a request head, and throws if its method is invalid.
     mutating func request(_ head: HTTPRequestHead) throws -> HTTPRequest {
+        defer { headers = head.headers }
+        var known = previous.take()
         // Let the library parse absolute URLs, which proxies may send.
         guard head.uri.utf8.first == UInt8(ascii: "/") else {
             return try HTTPRequest(head, secure: false, splitCookie: false)
         }
-        var authority: String?
-        var fields: [HTTPField] = []
-        fields.reserveCapacity(head.headers.count)
-        for (index, (name, value)) in head.headers.enumerated() {
-            guard let field = field(name, value, at: index) else { continue }
-            if authority == nil, field.name.canonicalName == "host" { authority = value } else { fields.append(field) }
+        let method = try HTTPRequest.Method(head.method)
+        if var request = known.take(), update(&request.headerFields, to: head.headers) {
+            (request.method, request.path) = (method, head.uri)
+            previous = request
+            return request
         }
-        known.removeLast(known.count - head.headers.count)
-        return HTTPRequest(
-            method: try HTTPRequest.Method(head.method),
+        let (hosts, fields) = (head.headers["host"], HTTPFields(head.headers, splitCookie: false))
+        let request = HTTPRequest(
+            method: method,
             scheme: "http",
-            authority: authority,
+            authority: hosts.first,
             path: head.uri,
-            headerFields: HTTPFields(fields)
+            headerFields: fields
         )
+        if hosts.count == 1, fields.count == head.headers.count - 1 { previous = request }
+        return request
     }
 
-    private mutating func field(_ name: String, _ value: String, at index: Int) -> HTTPField? {
-        let before = index < known.count && known[index].name == name ? known[index] : nil
-        if let before, before.value == value { return before.field }
-        let field = (before?.field?.name ?? HTTPField.Name(name)).map { HTTPField(name: $0, value: value) }
-        let header = Header(name: name, value: value, field: field)
-        if index < known.count { known[index] = header } else { known.append(header) }
-        return field
+    /// Returns `false` if the names or the host differ from the previous request's.
+    private func update(_ fields: inout HTTPFields, to new: HTTPHeaders) -> Bool {
+        guard new.count == headers.count else { return false }
+        var place = fields.startIndex
+        for (old, new) in zip(headers, new) {
+            guard old.name == new.name else { return false }
+            if new.name.utf8.count == 4, new.name.lowercased() == "host" {
+                guard old.value == new.value else { return false }
+                continue
+            }
+            if old.value != new.value { fields[place].value = new.value }
+            place += 1
+        }
+        return true
     }
 }
