@@ -138,7 +138,7 @@ public final class Customers: Sendable {
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
         try refuse(denial(of: caller, id))
-        try await records.history(
+        return try await records.history(
             of: CustomerRecord.self,
             at: RegisterKeys.key(id),
             window,
