@@ -37,6 +37,8 @@ func settings(_ optimization: Optimization) -> [SwiftSetting] {
     // SwiftPM would use the name of the clone's folder, and then clones could not share compiled modules.
     if build != nil { settings.append(.unsafeFlags(["-package-name", "e164"])) }
     if build == "development", optimization != .once { settings.append(.define("DEVELOPMENT")) }
+    // Generic and small functions are then specialized and inlined in the modules that call them.
+    if build == "release", optimization == .inRelease { settings.append(.unsafeFlags(["-cross-module-optimization"])) }
     if optimization == .never || optimization == .inRelease && build == "development" {
         // Assertions stay off, so that the module behaves as it does when optimized.
         settings.append(.unsafeFlags(["-Onone", "-assert-config", "Release"], .when(configuration: .release)))

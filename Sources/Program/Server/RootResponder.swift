@@ -27,20 +27,20 @@ final class RootResponder<Responder: HTTPResponder<APIRequestContext>>: Sendable
             logger.error("Request failed unexpectedly", metadata: context.metadata(["error": "\(error)"]))
             response = Response(status: .internalServerError)
         }
-        response.headers[.date] = clock.text
+        response.headers.append(clock.field)
         return response
     }
 }
 
-/// The current time in HTTP header format, computed once per second.
+/// The `Date` header, computed once per second.
 private final class HeaderClock: Sendable {
-    private let last = Mutex((second: time_t(0), text: ""))
+    private let last = Mutex((second: time_t(0), field: HTTPField(name: .date, value: "")))
 
-    var text: String {
+    var field: HTTPField {
         let now = time(nil)
         return last.withLock { last in
-            if last.second != now { last = (now, Self.text(at: now)) }
-            return last.text
+            if last.second != now { last = (now, HTTPField(name: .date, value: Self.text(at: now))) }
+            return last.field
         }
     }
 

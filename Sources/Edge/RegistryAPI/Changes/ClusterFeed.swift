@@ -7,17 +7,13 @@ import RegistryHTTP
 /// Reads this cluster's change feed, and writes its entries with their records, limited to the fields that the caller may see.
 ///
 /// This writes `API.Change` and `API.ChangePage` by hand, because a snapshot has millions of number records.
-struct ClusterFeed: Sendable {
+struct ClusterFeed: Controller {
     let cluster: String?
-    private let changes: Changes
-    private let records: Records
-    private let orderBook: OrderBook
-    private let numbers: Numbers
+    let registry: Registry
 
     init(_ registry: Registry, _ configuration: APIConfiguration) {
         cluster = configuration.clusterID
-        (changes, records) = (registry.changes, registry.records)
-        (orderBook, numbers) = (registry.orderBook, registry.numbers)
+        self.registry = registry
     }
 
     func list(
@@ -64,15 +60,7 @@ struct ClusterFeed: Sendable {
         }
         writer.name("record")
         switch change.content {
-        case .number(let entry):
-            writer.number(
-                entry,
-                assignee: entry.record.ocn.flatMap(records.tables.company),
-                position: numbers.position(of: entry.record),
-                orderReference: orderBook.reference(of: entry.record, for: caller),
-                caller: caller,
-                now: now
-            )
+        case .number(let entry): writer.number(entry, in: registry, caller: caller, now: now)
         case .block(let entry): writer.value(Model<API.Block>(entry, voters: records.voters).json)
         case .areaCode(let entry): writer.value(Model<API.AreaCodeDetails>(entry, voters: records.voters).json)
         case .ocn(let entry): writer.value(Model<API.Carrier>(entry, caller: caller, voters: records.voters).json)

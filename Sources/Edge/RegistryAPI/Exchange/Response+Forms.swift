@@ -18,10 +18,11 @@ extension Response {
         var headers = jsonHeaders
         // Leave room for the headers that middleware adds.
         headers.reserveCapacity(8)
-        if let version { headers[.eTag] = "\"" + String(version) + "\"" }
+        // Appending doesn't search for a field to replace.
+        if let version { headers.append(HTTPField(name: .eTag, value: "\"" + String(version) + "\"")) }
         if isReplay { headers[.idempotencyReplayed] = "true" }
         let body = writer.buffer
-        headers[.contentLength] = String(body.readableBytes)
+        headers.append(HTTPField(name: .contentLength, value: String(body.readableBytes)))
         return Response(status: status, headers: headers, body: .init(byteBuffer: body))
     }
 

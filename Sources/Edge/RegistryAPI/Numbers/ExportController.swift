@@ -48,11 +48,10 @@ struct ExportController: Controller {
         caller: Caller,
         _ table: inout TableWriter?
     ) -> ByteBuffer {
-        let controller = NumberController(registry: registry)
         guard table != nil else {
             var writer = JSONWriter(capacity: page.items.count * 800)
             for entry in page.items {
-                controller.write(entry, caller: caller, now: page.asOf, to: &writer)
+                writer.number(entry, in: registry, caller: caller, now: page.asOf)
                 writer.endLine()
             }
             return writer.buffer

@@ -19,8 +19,7 @@ struct HoldingsController: Controller {
         if query.ownCarriers == true { holdings.limit(toCompanyOf: caller) }
         holdings.after = try query.cursor.parsedCursor { HoldingsCursor($0) }
         let page = try await numbers.list(holdings, caller: caller)
-        let controller = NumberController(registry: registry)
-        return .written(page) { entry, writer in controller.write(entry, caller: caller, now: page.asOf, to: &writer) }
+        return .written(page) { entry, writer in writer.number(entry, in: registry, caller: caller, now: page.asOf) }
     }
 
     private func available(

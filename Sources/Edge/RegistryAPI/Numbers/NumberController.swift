@@ -103,19 +103,6 @@ struct NumberController: Controller {
         }
     }
 
-    /// Writes a record as it appears in lists and exports.
-    func write(_ entry: Versioned<NumberRecord>, caller: Caller, now: Timestamp, to writer: inout JSONWriter) {
-        let assignee = entry.record.ocn.flatMap(records.tables.company)
-        writer.number(
-            entry,
-            assignee: assignee,
-            position: numbers.position(of: entry.record),
-            orderReference: registry.orderBook.reference(of: entry.record, for: caller),
-            caller: caller,
-            now: now
-        )
-    }
-
     private func history(_ call: APIRequest, _ query: Model<API.HistoryQuery>) async throws -> Reply<API.History> {
         let number = try call.number()
         let history = try await numbers.history(of: number, query.window, caller: try call.identifiedCaller())
@@ -177,21 +164,9 @@ struct NumberController: Controller {
         now: Timestamp? = nil,
         warning: ReclaimWarning? = nil
     ) -> Reply<API.Number> {
-        let assignee = entry.record.ocn.flatMap(records.tables.company)
-        let position = numbers.position(of: entry.record)
-        let now = now ?? records.now
-        return .written(version: entry.version, isReplay: isReplay) { writer in
-            writer.number(
-                entry,
-                assignee: assignee,
-                position: position,
-                certificateAddress: entry.record.certificate.flatMap {
-                    registry.certificates.address(of: $0, entry.record.number)
-                },
-                orderReference: registry.orderBook.reference(of: entry.record, for: caller),
-                caller: caller,
-                now: now
-            )
+        .written(version: entry.version, isReplay: isReplay) { writer in
+            let address = entry.record.certificate.flatMap { certificates.address(of: $0, entry.record.number) }
+            writer.number(entry, in: registry, certificateAddress: address, caller: caller, now: now ?? records.now)
             if let warning { writer.add(warnings: [warning.model.json]) }
         }
     }

@@ -4,6 +4,25 @@ import RegistryContract
 import RegistryHTTP
 
 extension JSONWriter {
+    /// Writes a number's record with what the registry knows about its carrier, place and port order.
+    mutating func number(
+        _ entry: Versioned<NumberRecord>,
+        in registry: Registry,
+        certificateAddress: String? = nil,
+        caller: Caller?,
+        now: Timestamp
+    ) {
+        number(
+            entry,
+            assignee: entry.record.ocn.flatMap(registry.records.tables.company),
+            position: registry.numbers.position(of: entry.record),
+            certificateAddress: certificateAddress,
+            orderReference: registry.orderBook.reference(of: entry.record, for: caller),
+            caller: caller,
+            now: now
+        )
+    }
+
     /// Writes a number's record. Fields that the caller may not see are omitted, and fields without a value are null.
     /// Secrets are never written.
     ///

@@ -37,7 +37,7 @@ public struct APIResponder: HTTPResponder {
             let action = actions[Action(method: request.method, suffix: suffix)]
         else { return try await router.respond(to: request, context: context) }
         var context = context
-        context.coreContext.parameters = ["number": number[...]]
+        context.coreContext.parameters.append(key: "number", value: number[...])
         context.coreContext.endpointPath.value = action.path
         return await middleware.exchange(request, context) {
             try await action.responder.respond(to: request, context: context)
