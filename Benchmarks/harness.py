@@ -290,14 +290,14 @@ class Cluster:
         self.processes.append(subprocess.Popen(command, stdout=log, stderr=log, start_new_session=True))
 
     def freeze(self) -> None:
-        """Keeps the nodes' background work out of another cluster's measurement, and leaves it for this cluster's next one."""
+        """Keeps the nodes' background work out of another cluster's measurement."""
         for process in self.processes:
             process.send_signal(signal.SIGSTOP)
 
     def thaw(self) -> None:
         for process in self.processes:
             process.send_signal(signal.SIGCONT)
-        # The nodes find that their connections have timed out, and open new ones.
+        # The nodes find that their connections have timed out, and open new ones. No system is timed meanwhile.
         time.sleep(2)
         for url in self.api:
             wait_for(url + self.readiness)

@@ -26,12 +26,12 @@ public struct Accounts: Sendable {
     let records: Records
     let customers: Customers
     let numbers: Numbers
+    /// Performs dry runs of allocations.
     let dryRunNumbers: Numbers
     let secrets: Secrets
     let messenger: any Messenger
     let subscriptions = PendingSubscriptions()
 
-    /// Creates the service. `dryRunNumbers` performs dry runs of allocations.
     /// Creates an account. Before logging in, the account's user must accept an invitation and set a password.
     @discardableResult
     public func make(

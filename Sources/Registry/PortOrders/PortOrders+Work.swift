@@ -90,7 +90,7 @@ extension PortOrders {
         let claims = RouteClaims(records: records)
         let turn = try await claims.take(RouteScope(ordering: entry.record.asked, to: entry.record.gaining))
         let setback = await Setback.of { _ = try await records.deciding(confirming: []) { try await bind(entry) } }
-        await claims.end(turn, isUnknown: setback == Answer<Void>.failure(.unknown).setback)
+        await claims.end(turn, isUnknown: setback == Setback(.unknown))
         if let setback { throw setback }
     }
 

@@ -16,10 +16,9 @@ package struct Proposals: Sendable {
     /// Lists the proposals in the local replica, newest first.
     package func list(for caller: Caller) throws(RequestFailure) -> [Versioned<Proposal>] {
         try refuse(denial(of: caller))
-        let all = records.tables.companies.proposals.sorted {
+        return records.tables.companies.proposals.sorted {
             ($1.record.createdAt, $0.record.id) < ($0.record.createdAt, $1.record.id)
         }
-        return all
     }
 
     package func show(_ id: String, to caller: Caller) async throws(RequestFailure) -> Versioned<Proposal> {

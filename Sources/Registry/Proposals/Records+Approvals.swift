@@ -32,7 +32,7 @@ extension Records {
         let current = try await latest(command.key, as: Record.self)
         let decision = Record.guarding(command, at: now).decide(current?.record, current?.version ?? 0)
         // The answer to a dry run, or to a request that changes nothing, would show the record. A retry would show what
-        // has happened since, unless `firstAnswer` goes back to its own version.
+        // has happened since, unless `firstResult` goes back to its own version.
         let isHidden = (current?.record as? any AuditedRecord)?.isReadable(by: caller) == false
         if isHidden, case .repeated(_, let first) = decision,
             first == nil || first != current?.version && !(Record.self is any TransferableRecord.Type)

@@ -4,7 +4,7 @@ import Replication
 
 /// A command on one record, consisting of the record's key and a function that decides the change.
 ///
-/// `decide` must depend only on its arguments and captured values. `decide` runs on every attempt. If nothing was
+/// `decide` must depend only on its arguments and captured values. `decide` may run on every attempt. If nothing was
 /// written, `decide` runs once more on the version that a quorum agreed on, to determine why the command wrote nothing.
 struct Command<Record: StoredRecord>: Sendable {
     typealias Variant = @Sendable (Command) -> Command

@@ -7,7 +7,7 @@ extension Records {
     /// Runs a command on one record. `decide` receives the current record and its version, and returns the next record
     /// or a refusal. `refusal` applies only if the command would write, so authorization and retries come first.
     ///
-    /// `decide` must depend only on its arguments and captured values. `decide` runs on every attempt. If nothing was
+    /// `decide` must depend only on its arguments and captured values. `decide` may run on every attempt. If nothing was
     /// written, `decide` runs once more on the version that a quorum agreed on, to determine why the command wrote
     /// nothing.
     @discardableResult

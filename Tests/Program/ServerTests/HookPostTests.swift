@@ -298,8 +298,7 @@ struct HookPostTests {
             // The event is resent with the same ID, once per request.
             for _ in 0..<2 {
                 let request = RegistryFixture.request("again", caller)
-                let again = try await cluster.fixture.registry.hooks.resend(delivery.id, of: hook.id, request)
-                let sent = again
+                let sent = try await cluster.fixture.registry.hooks.resend(delivery.id, of: hook.id, request)
                 #expect(sent.state == "sent" && sent.event == delivery.event)
             }
             #expect(try server.asked.map(Self.id) == [delivery.event, delivery.event])

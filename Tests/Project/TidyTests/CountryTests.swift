@@ -25,7 +25,7 @@ struct CountryTests {
             "have North America's own formats, or a released name or format",
             [
                 "NPACRecord", "InventoryParser", "BlockPlan", "ReleasedNames", "BlockRequestRecord", "RequestBlock",
-                "RecordCodec+BlockRequests", "AvailableCursor", "BenchSetup", "SampleRoutes",
+                "Layouts+Carriers", "Layouts+ReferenceData", "AvailableCursor", "BenchSetup", "SampleRoutes",
                 "FieldEdit", "RoutingNumber", "ColumnMapping", "CountryBlockList", "ImportController", "AreaImport",
                 "BlockImportCommand", "Routes+Feed",
             ]

@@ -12,43 +12,43 @@ struct Field<Message>: Sendable {
 
 extension Field {
     /// A field that is left out if it has protobuf's default value.
-    init<Value>(_ number: UInt32, _ name: String, _ property: Property<Value>, _ type: FieldType<Value>) {
+    init<Value>(_ number: UInt32, _ name: String, _ property: Property<Value>, _ type: ValueCodec<Value>) {
         self.init(number, name, type, store: { $0[keyPath: property] = $1 }) { writer, message in
             let value = message[keyPath: property]
             if !type.isDefault(value) { type.write(&writer, number, value) }
         }
     }
 
-    init<Value>(_ number: UInt32, _ name: String, required property: Property<Value>, _ type: FieldType<Value>) {
+    init<Value>(_ number: UInt32, _ name: String, required property: Property<Value>, _ type: ValueCodec<Value>) {
         self.init(number, name, property, type)
         isRequired = true
     }
 
-    init<Value>(_ number: UInt32, _ name: String, optional property: Property<Value?>, _ type: FieldType<Value>) {
+    init<Value>(_ number: UInt32, _ name: String, optional property: Property<Value?>, _ type: ValueCodec<Value>) {
         self.init(number, name, type, store: { $0[keyPath: property] = $1 }) { writer, message in
             if let value = message[keyPath: property] { type.write(&writer, number, value) }
         }
     }
 
-    init<Value>(_ number: UInt32, _ name: String, repeated property: Property<[Value]>, _ type: FieldType<Value>) {
+    init<Value>(_ number: UInt32, _ name: String, repeated property: Property<[Value]>, _ type: ValueCodec<Value>) {
         self.init(number, name, type, store: { $0[keyPath: property].append($1) }) { writer, message in
             for value in message[keyPath: property] { type.write(&writer, number, value) }
         }
     }
 
     /// An optional property in a field that is not optional, so that an empty value is left out, like `nil`.
-    init<Value>(_ number: UInt32, _ name: String, unlessEmpty property: Property<Value?>, _ type: FieldType<Value>) {
+    init<Value>(_ number: UInt32, _ name: String, unlessEmpty property: Property<Value?>, _ type: ValueCodec<Value>) {
         self.init(number, name, type, store: { $0[keyPath: property] = $1 }) { writer, message in
             if let value = message[keyPath: property], !type.isDefault(value) { type.write(&writer, number, value) }
         }
     }
 
     init<Code: WireCoded>(_ number: UInt32, _ name: String, packed property: Property<[Code]>) {
-        self.init(number, name, packed: property, FieldType<Code>.code) { UInt16($0.wireCode) }
+        self.init(number, name, packed: property, ValueCodec<Code>.code) { UInt16($0.wireCode) }
     }
 
     init(_ number: UInt32, _ name: String, packed property: Property<[UInt16]>) {
-        self.init(number, name, packed: property, FieldType<UInt16>.number) { $0 }
+        self.init(number, name, packed: property, ValueCodec<UInt16>.number) { $0 }
     }
 
     /// One message for each entry, sorted by name so that a record has only one encoding.
@@ -70,7 +70,7 @@ extension Field {
         _ number: UInt32,
         _ name: String,
         packed property: Property<[Value]>,
-        _ type: FieldType<Value>,
+        _ type: ValueCodec<Value>,
         store: @escaping @Sendable (Value) -> UInt16
     ) {
         self.init(number: number, name: name) { writer, message in
@@ -92,7 +92,7 @@ extension Field {
     private init<Value>(
         _ number: UInt32,
         _ name: String,
-        _ type: FieldType<Value>,
+        _ type: ValueCodec<Value>,
         store: @escaping @Sendable (inout Message, Value) -> Void,
         write: @escaping @Sendable (inout ProtobufWriter, Message) -> Void
     ) {

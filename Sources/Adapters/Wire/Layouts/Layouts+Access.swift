@@ -50,8 +50,8 @@ extension AttemptCounter {
         [Field(1, "failures", \.failures, .number), Field(2, "locked_until", optional: \.lockedUntil, .time)]
     )
 
-    static var unlessNone: FieldType<Self> {
-        var type = FieldType.message(table)
+    static var unlessNone: ValueCodec<Self> {
+        var type = ValueCodec.message(table)
         type.isDefault = { $0 == .none }
         return type
     }
@@ -84,7 +84,7 @@ extension APIKeyRecord: WireRecord {
             provenance: .blank
         ),
         [
-            Field(3, "id", required: \.id, .string),
+            Field(3, "id", required: \.id, .nonEmptyString),
             Field(4, "name", \.name, .string),
             Field(5, "role", \.role, .code),
             Field(6, "ocn", optional: \.ocn, .ocn),

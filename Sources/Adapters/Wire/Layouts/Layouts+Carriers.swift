@@ -78,18 +78,18 @@ extension BlockRequestRecord: WireRecord {
         "block_request",
         Self(id: BlockRequestID(bits: 0), ocn: .blank, areaCode: 0, purpose: "", createdAt: .epoch, provenance: .blank),
         [
-            Field(3, "id", required: \.id, FieldType.string.map({ BlockRequestID($0) }, \.text)),
+            Field(3, "id", required: \.id, ValueCodec.string.map({ BlockRequestID($0) }, \.text)),
             Field(4, "ocn", required: \.ocn, .ocn),
-            Field(5, "area_code", \.areaCode, FieldType<UInt16>.number.map({ $0 <= 999 ? $0 : nil }, \.self)),
+            Field(5, "area_code", \.areaCode, ValueCodec<UInt16>.number.map({ $0 <= 999 ? $0 : nil }, \.self)),
             Field(6, "place", optional: \.place, .string),
             Field(7, "is_whole_code", \.isWholeCode, .flag),
             Field(8, "purpose", \.purpose, .string),
             Field(9, "state", \.state, .code),
-            Field(10, "block", optional: \.block, FieldType.string.map({ BlockPrefix($0) }, \.description)),
+            Field(10, "block", optional: \.block, ValueCodec.string.map({ BlockPrefix($0) }, \.description)),
             Field(11, "reason", optional: \.reason, .string),
             Field(12, "account", optional: \.account, .mailAddress),
             Field(13, "created_at", \.createdAt, .time),
-            Field(14, "area", optional: \.otherArea, FieldType.string.map({ AreaCode($0) }, \.description)),
+            Field(14, "area", optional: \.otherArea, ValueCodec.string.map({ AreaCode($0) }, \.description)),
         ]
     )
 
@@ -114,7 +114,7 @@ extension HookRecord: WireRecord {
             provenance: .blank
         ),
         [
-            Field(3, "id", required: \.id, .string),
+            Field(3, "id", required: \.id, .nonEmptyString),
             Field(4, "ocn", optional: \.ocn, .ocn),
             Field(5, "url", \.url, .string),
             Field(6, "subscriptions", repeated: \.subscriptions, .message(subscription)),
@@ -124,7 +124,7 @@ extension HookRecord: WireRecord {
             Field(10, "former_secret_until", \.formerUntil, .time),
             Field(11, "created_at", \.createdAt, .time),
             Field(12, "made_by", \.madeBy, .string),
-            Field(13, "company", optional: \.company, .string),
+            Field(13, "company", unlessEmpty: \.company, .string),
         ]
     )
 

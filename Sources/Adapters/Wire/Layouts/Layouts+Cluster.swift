@@ -5,7 +5,7 @@ private let setting = FieldTable<NamedValue<String>>(
     [Field(1, "name", \.name, .string), Field(2, "value", \.value, .string)]
 )
 
-private let companyKey: FieldType<CompanyPublicKey> = FieldType.bytes.map({ CompanyPublicKey($0) }, \.bytes)
+private let companyKey: ValueCodec<CompanyPublicKey> = ValueCodec.bytes.map({ CompanyPublicKey($0) }, \.bytes)
 
 extension PolicyRecord: WireRecord {
     package static let layout = RecordLayout<Self>(
@@ -39,11 +39,11 @@ extension Proposal: WireRecord {
             Field(7, "preview", repeated: \.request.preview, .message(difference)),
             Field(8, "author", \.author, .string),
             Field(9, "company", \.company, .string),
-            Field(10, "request_id", required: \.requestID, FieldType.string.map({ RequestID($0) }, \.text)),
+            Field(10, "request_id", required: \.requestID, ValueCodec.string.map({ RequestID($0) }, \.text)),
             Field(11, "created_at", \.createdAt, .time),
             Field(12, "approvals", repeated: \.approvals, .string),
             Field(13, "rejections", repeated: \.rejections, .string),
-            Field(14, "state", required: \.state, FieldType.string.map({ ProposalState(rawValue: $0) }, \.rawValue)),
+            Field(14, "state", required: \.state, ValueCodec.string.map({ ProposalState(rawValue: $0) }, \.rawValue)),
             Field(15, "failure", optional: \.failure, .string),
         ]
     )
@@ -69,7 +69,7 @@ extension Charter: WireRecord {
         ]
     )
 
-    private static let company: FieldType<MemberCompany> = FieldType.message(carriersOfCompany).map(
+    private static let company: ValueCodec<MemberCompany> = ValueCodec.message(carriersOfCompany).map(
         { MemberCompany(name: $0.name, carriers: $0.value) },
         { NamedValue(name: $0.name, value: $0.carriers) }
     )
@@ -97,7 +97,7 @@ private struct StoredNode {
             Field(1, "node", \.record.node, .clamped),
             Field(2, "store", \.record.store, .number),
             Field(3, "version", optional: \.record.program.version, .string),
-            Field(4, "feature_level", \.record.program.level, FieldType.clamped.map({ FeatureLevel($0) }, \.rawValue)),
+            Field(4, "feature_level", \.record.program.level, ValueCodec.clamped.map({ FeatureLevel($0) }, \.rawValue)),
             Field(5, "has_file", \.hasFile, .flag),
             Field(6, "policy", entries: \.file.policy, setting),
             Field(7, "settings", entries: \.file.settings, setting),

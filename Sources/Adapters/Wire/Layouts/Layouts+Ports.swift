@@ -44,7 +44,7 @@ extension PortOrderRemoval {
         ]
     )
 
-    private static let ascending = FieldType<[TelephoneNumber]>(
+    private static let ascending = ValueCodec<[TelephoneNumber]>(
         tag: ProtobufTag.bytes,
         write: { $0.numbers($1, $2) },
         read: { try $0.numbers($1) }

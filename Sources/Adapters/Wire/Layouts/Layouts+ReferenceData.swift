@@ -15,7 +15,7 @@ private struct StoredCarrier: StoredForm {
             Field(4, "company", \.record.company, .string),
             Field(5, "state", optional: \.record.state, .string),
             Field(6, "company_type", \.record.companyType, .code),
-            Field(7, "is_inactive", \.record.isActive, FieldType.flag.map({ !$0 }, { !$0 })),
+            Field(7, "is_inactive", \.record.isActive, ValueCodec.flag.map({ !$0 }, { !$0 })),
             Field(8, "contacts", repeated: \.record.contacts, .message(OCNRecord.Contact.table)),
             Field(9, "deactivation", optional: \.record.deactivation, .message(Deactivation.table)),
             Field(60, "port_attempts", optional: \.record.portAttempts, .message(PortAttempts.table)),
@@ -45,7 +45,7 @@ private struct StoredAreaRouting {
     var digits = ""
     var lrn: TelephoneNumber?
 
-    static let type: FieldType<CarrierRouting.Area> = FieldType.message(table).map(\.area) {
+    static let type: ValueCodec<CarrierRouting.Area> = ValueCodec.message(table).map(\.area) {
         Self(countryCode: $0.areaCode.countryCode, digits: $0.areaCode.digits, lrn: $0.routingNumber)
     }
 
@@ -93,7 +93,7 @@ private struct StoredAreaCode {
         ]
     )
 
-    private static let position = FieldType<GeographicPosition>.message(
+    private static let position = ValueCodec<GeographicPosition>.message(
         { $0.write($1) },
         { try $0.geographicPosition() }
     )

@@ -131,7 +131,7 @@ extension ErasureRule {
         ]
     )
 
-    private static let digestType = FieldType<UInt32>(
+    private static let digestType = ValueCodec<UInt32>(
         tag: ProtobufTag.fixed32,
         write: { $0.presentFixed32($1, $2) },
         read: { reader, _ in try reader.fixed32() }

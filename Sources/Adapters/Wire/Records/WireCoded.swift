@@ -87,8 +87,10 @@ extension Operation: WireCoded {
         }
     }
 
-    /// Every record names several operations, and there are too many to search. A stored scope has one byte.
-    private static let byCode: [Operation?] = (0..<128).map { code in allCases.first { $0.wireCode == code } }
+    /// Every record names several operations, and there are too many to search.
+    private static let byCode: [Operation?] = (0...allCases.reduce(0) { max($0, $1.wireCode) }).map { code in
+        allCases.first { $0.wireCode == code }
+    }
 
     init?(wireCode: UInt64) {
         guard wireCode < Self.byCode.count, let operation = Self.byCode[Int(wireCode)] else { return nil }

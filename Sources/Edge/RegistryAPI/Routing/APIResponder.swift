@@ -23,6 +23,8 @@ public struct APIResponder: HTTPResponder {
     init(router: RouterResponder<APIRequestContext>, middleware: ExchangeMiddleware, responders: [RouteResponder]) {
         self.router = router
         self.middleware = middleware
+        let paths = responders.flatMap(\.route.paths)
+        precondition(paths.allSatisfy { Self.split($0) == nil }, "no route's path goes on like a number")
         for responder in responders {
             for path in responder.route.paths where path.hasPrefix(Self.pattern) {
                 let suffix = String(path.dropFirst(Self.pattern.count))

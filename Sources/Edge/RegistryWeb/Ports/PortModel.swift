@@ -59,10 +59,7 @@ struct PortModel {
                 request
             )
         }
-        // The port's own page gets this from `PortDeskModel`, which leaves it out once the button is there.
-        if !isOwnPage {
-            model["earlyStart"] = PortWords.earlyStart(port.portNowFrom, port.state, by: port.gaining, zone, request)
-        }
+        model["earlyStart"] = PortWords.earlyStart(port.portNowFrom, port.state, by: port.gaining, zone, request)
         if port.isOpen, let cause = port.formerCause { model["formerCause"] = PortWords.cause(cause).lowercasedFirst }
         model.merge(choices) { _, new in new }
         return model

@@ -1,4 +1,3 @@
-import Node
 import Numbering
 import Paxos
 import Wire

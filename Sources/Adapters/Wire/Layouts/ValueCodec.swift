@@ -1,7 +1,7 @@
 import Numbering
 
 /// How one value is stored in a protobuf field.
-struct FieldType<Value>: Sendable {
+struct ValueCodec<Value>: Sendable {
     let tag: @Sendable (_ field: UInt32) -> ProtobufTag
     /// Whether protobuf leaves the value out of a field that is neither optional nor repeated.
     var isDefault: @Sendable (Value) -> Bool = { _ in false }
@@ -12,9 +12,9 @@ struct FieldType<Value>: Sendable {
 
     /// A type that is stored as this one. A stored value is invalid if `parse` returns `nil`.
     func map<Other>(_ parse: @escaping @Sendable (Value) -> Other?, _ store: @escaping @Sendable (Other) -> Value)
-        -> FieldType<Other>
+        -> ValueCodec<Other>
     {
-        FieldType<Other>(tag: tag, isDefault: { isDefault(store($0)) }, write: { write(&$0, $1, store($2)) }) {
+        ValueCodec<Other>(tag: tag, isDefault: { isDefault(store($0)) }, write: { write(&$0, $1, store($2)) }) {
             guard let value = parse(try read(&$0, $1)) else { throw WireError.invalid($1) }
             return value
         }
@@ -66,48 +66,49 @@ struct FieldType<Value>: Sendable {
     }
 }
 
-extension FieldType where Value: FixedWidthInteger & Sendable {
+extension ValueCodec where Value: FixedWidthInteger & Sendable {
     static var number: Self { varint({ UInt64($0) }, { try $0.number($1) }) }
 
     /// A number that is clamped, not invalid, if it is out of range.
     static var clamped: Self { varint({ UInt64(clamping: $0) }, { reader, _ in Value(clamping: try reader.varint()) }) }
 }
 
-extension FieldType where Value: WireCoded {
+extension ValueCodec where Value: WireCoded {
     static var code: Self { varint(\.wireCode) { try $0.code($1) } }
 }
 
-extension FieldType where Value == Bool {
+extension ValueCodec where Value == Bool {
     static var flag: Self { varint({ $0 ? 1 : 0 }, { reader, _ in try reader.flag() }) }
 }
 
-extension FieldType where Value == Timestamp {
+extension ValueCodec where Value == Timestamp {
     static var time: Self { varint(\.millisecondsSinceEpoch) { try $0.time($1) } }
 }
 
-extension FieldType where Value == TelephoneNumber {
+extension ValueCodec where Value == TelephoneNumber {
     static var telephoneNumber: Self { varint(\.value) { try $0.telephoneNumber($1) } }
 }
 
-extension FieldType where Value == String {
+extension ValueCodec where Value == String {
     static var string: Self { text(\.self) { reader, _ in try reader.string() } }
+    static var nonEmptyString: Self { string.map({ $0.isEmpty ? nil : $0 }, \.self) }
 }
 
-extension FieldType where Value == MailAddress {
+extension ValueCodec where Value == MailAddress {
     static var mailAddress: Self { text(\.text) { try $0.mailAddress($1) } }
 }
 
-extension FieldType where Value == CustomerID {
+extension ValueCodec where Value == CustomerID {
     static var customerID: Self { text(\.description) { try $0.customerID($1) } }
 }
 
-extension FieldType where Value == OCN {
+extension ValueCodec where Value == OCN {
     static var ocn: Self {
         Self(tag: ProtobufTag.fixed32, write: { $0.presentFixed32($1, $2.packed) }, read: { try $0.ocn($1) })
     }
 }
 
-extension FieldType where Value == Identifier {
+extension ValueCodec where Value == Identifier {
     static var identifier: Self {
         Self(tag: ProtobufTag.bytes, write: { $0.presentBytes($1, high: $2.high, low: $2.low) }) {
             try $0.identifier($1)
@@ -115,7 +116,7 @@ extension FieldType where Value == Identifier {
     }
 }
 
-extension FieldType where Value == [UInt8] {
+extension ValueCodec where Value == [UInt8] {
     static var bytes: Self {
         Self(tag: ProtobufTag.bytes, isDefault: \.isEmpty, write: { $0.presentBytes($1, $2) }) { reader, _ in
             try reader.byteArray()
