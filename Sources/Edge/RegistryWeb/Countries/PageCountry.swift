@@ -97,16 +97,12 @@ extension PageRequest {
         return plan
     }
 
-    func areaCode(_ values: FormValues, _ name: String = "areaCode") throws(Explanation) -> AreaCode? {
+    func areaCode(_ values: FormValues, _ name: String = "areaCode") throws -> AreaCode? {
         let rule =
             country.hasSeveral
             ? "must have a country code and a hyphen, such as 44-20 or 1-212" : "must be three digits, such as 212"
         let areaCode = try values.read(name, rule) { country.areaCode($0) }
-        do throws(Problem) {
-            try country.policy.requireNoTrunkPrefix(in: areaCode, field: name)
-        } catch {
-            throw Explanation(error)
-        }
+        try country.policy.requireNoTrunkPrefix(in: areaCode, field: name)
         return areaCode
     }
 }

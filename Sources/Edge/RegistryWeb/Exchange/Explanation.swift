@@ -87,11 +87,13 @@ package struct Explanation: Error, Sendable {
         }
     }
 
-    /// Explains what a page or a service threw, or returns `nil` if the error is unexpected. `reader` and `zone` are
+    /// Explains what a page, a parser or a service threw, or returns `nil` if the error is unexpected. `reader` and `zone` are
     /// for the wording of a refusal.
     init?(_ error: any Error, site: Site, reader: Caller? = nil, zone: CivilZone? = nil) {
         switch error {
         case let explanation as Explanation: self = explanation
+        case let problem as Problem: self = Explanation(problem)
+        case let error as FieldError: self = Explanation(Problem(error))
         case let refusal as Refusal: self = Explanation(refusal, site: site, reader: reader, zone: zone)
         case RequestFailure.rejected(let refusal):
             self = Explanation(refusal, site: site, reader: reader, zone: zone)
@@ -124,18 +126,5 @@ extension String {
     var lowercasedFirst: String {
         // Keep acronyms such as OCN and PIN uppercase.
         dropFirst().first?.isUppercase == true ? self : prefix(1).lowercased() + dropFirst()
-    }
-}
-
-extension NumberChanges {
-    /// Validates a form's values.
-    static func reading(_ values: [String: String], plan: NumberingPlan?, fields: [CustomField] = [])
-        throws(Explanation) -> NumberChanges
-    {
-        do throws(FieldError) {
-            return try NumberChanges(values, plan: plan, fields: fields)
-        } catch {
-            throw Explanation(Problem(error))
-        }
     }
 }

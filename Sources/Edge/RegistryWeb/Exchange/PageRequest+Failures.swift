@@ -2,8 +2,8 @@ import Hummingbird
 import Numbering
 import Registry
 
-/// Pages throw an `Explanation`, and services throw a `RequestFailure`. These helpers handle both, whereas
-/// `catch let explanation as Explanation` would miss the second.
+/// Pages throw an `Explanation`, parsers a `Problem` or a `FieldError`, and services a `RequestFailure`. These helpers
+/// handle them all, whereas `catch let explanation as Explanation` would miss most.
 extension PageRequest {
     /// Explains an error, or throws it again if it is unexpected.
     func explanation(of error: any Error) throws -> Explanation {

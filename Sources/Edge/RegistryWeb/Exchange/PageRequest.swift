@@ -101,13 +101,9 @@ package struct PageRequest: Sendable {
 
     /// The telephone number in the path.
     func number() throws -> TelephoneNumber {
-        do {
-            let number = try site.configuration.api.number(try parameter("number"))
-            country.follow(number: number)
-            return number
-        } catch let problem as Problem {
-            throw Explanation(problem)
-        }
+        let number = try site.configuration.api.number(try parameter("number"))
+        country.follow(number: number)
+        return number
     }
 
     /// Reads a number from a form, and marks its field if it is invalid.

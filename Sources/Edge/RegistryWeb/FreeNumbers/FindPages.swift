@@ -73,12 +73,7 @@ struct FindPages: Sendable {
 
     private func search(_ request: PageRequest) throws -> (AvailableQuery, NumberSpelling) {
         let spelling = try Self.spelling(request.query)
-        var search: AvailableQuery
-        do {
-            search = AvailableQuery(place: try place(request), pattern: spelling.pattern, limit: Self.pageSize)
-        } catch let problem as Problem {
-            throw Explanation(problem)
-        }
+        var search = AvailableQuery(place: try place(request), pattern: spelling.pattern, limit: Self.pageSize)
         // Without an open pool, an administrator's search needs a carrier whose blocks it covers.
         if let text = request.query["holder"] { search.ocn = try request.carrier(named: text, field: "holder") }
         if let count = try Self.runLength(request.query) { (search.limit, search.isConsecutive) = (count, true) }
@@ -190,15 +185,11 @@ struct FindPages: Sendable {
     }
 
     private static func spelling(_ query: FormValues) throws -> NumberSpelling {
-        do {
-            return try NumberSpelling(
-                startsWith: query["startsWith"] ?? "",
-                endsWith: query["endsWith"] ?? "",
-                contains: query["contains"] ?? ""
-            )
-        } catch {
-            throw Explanation(Problem(error))
-        }
+        try NumberSpelling(
+            startsWith: query["startsWith"] ?? "",
+            endsWith: query["endsWith"] ?? "",
+            contains: query["contains"] ?? ""
+        )
     }
 
     /// Allocates the selected numbers, and shows the outcome for each.

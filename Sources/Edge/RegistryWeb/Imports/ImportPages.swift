@@ -58,10 +58,7 @@ struct ImportPages: Sendable {
         (options.addsCustomers, options.fields) = (request.form.flag("addCustomers"), request.customFields)
         (options.ocn, options.lines) = (try upload.carrier(of: table), upload.lines)
         let configuration = site.configuration.api.reading(in: request.country.plan)
-        let parser: NumberImportParser
-        do { parser = try NumberImportParser(table, options, configuration: configuration, at: request.now) } catch {
-            throw Explanation(error)
-        }
+        let parser = try NumberImportParser(table, options, configuration: configuration, at: request.now)
         let report = try await (isDryRun ? dryRun : orders).importNumbers(
             parser.rows,
             listsOverwrites: isDryRun,

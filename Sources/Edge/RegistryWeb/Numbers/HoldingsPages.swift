@@ -137,7 +137,7 @@ struct HoldingsPages: Sendable {
     }
 
     /// Reads the filters from the page's query or from one of its forms.
-    static func filters(_ values: FormValues, _ request: PageRequest, limit: Int) async throws(Explanation)
+    static func filters(_ values: FormValues, _ request: PageRequest, limit: Int) async throws
         -> HoldingsQuery
     {
         var holdings = HoldingsQuery(limit: limit)
@@ -157,7 +157,7 @@ struct HoldingsPages: Sendable {
         if holdings.custom == nil, values["customValue"] != nil {
             throw Explanation.field("field", "must be selected for that value")
         }
-        do throws(Problem) { try holdings.readRange(request.site.configuration.api) } catch { throw Explanation(error) }
+        try holdings.readRange(request.site.configuration.api)
         holdings.lacksRoute = try values.read("route", "must be none") { $0 == "none" ? true : nil } ?? false
         if let text = values["customer"] { holdings.customer = try await request.customer(named: text) }
         return holdings

@@ -34,18 +34,13 @@ struct LookUpListPages: Sendable {
                 Timestamp(typed: $0, day: .beginning)
             }
             let caller = try request.person()
-            let rows: [LookUp.Row]
-            do throws(Problem) {
-                rows = try await LookUp.rows(
-                    texts,
-                    since: since,
-                    caller: caller,
-                    numbers: numbers,
-                    configuration: request.site.configuration.api
-                )
-            } catch {
-                throw Explanation(error)
-            }
+            let rows = try await LookUp.rows(
+                texts,
+                since: since,
+                caller: caller,
+                numbers: numbers,
+                configuration: request.site.configuration.api
+            )
             if request.form["run"] == "csv" || request.form["format"] != nil { return Self.file(rows, request) }
             return form(request, results: Self.model(rows, request.site, saysSince: since != nil))
         } catch {

@@ -50,8 +50,8 @@ extension PageRequest {
     }
 
     /// Validates the number fields of a form, in which the customer and the alternative provider may be names.
-    func numberChanges(_ values: [String: String], plan: NumberingPlan?) async throws(Explanation) -> NumberChanges {
-        try NumberChanges.reading(
+    func numberChanges(_ values: [String: String], plan: NumberingPlan?) async throws -> NumberChanges {
+        try NumberChanges(
             await resolvingNames(in: values),
             plan: plan,
             fields: await records.customFields.fields(for: values, caller)
@@ -59,7 +59,7 @@ extension PageRequest {
     }
 
     /// The fields that a form gives the numbers that it allocates.
-    func allocationChanges(plan: NumberingPlan?) async throws(Explanation) -> NumberChanges {
+    func allocationChanges(plan: NumberingPlan?) async throws -> NumberChanges {
         var values: [String: String] = [:]
         for field in [NumberField.customer, .tags, .cnam, .type, .locationZIP] { values[field.name] = form[field.name] }
         return try await numberChanges(values, plan: plan)

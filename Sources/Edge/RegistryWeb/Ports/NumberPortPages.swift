@@ -38,11 +38,7 @@ struct NumberPortPages: Sendable {
         return try await request.failing(on: page.show) {
             var chosen: PINText?
             if request.form["mode"] == "set" {
-                do throws(FieldError) {
-                    chosen = try PINText(request.form["pin"] ?? "")
-                } catch {
-                    throw Explanation(Problem(error))
-                }
+                chosen = try PINText(request.form["pin"] ?? "")
             }
             let issued = try await ports.setPIN(of: number, chosen: chosen, request.command())
             return request.page(

@@ -39,16 +39,12 @@ enum PortDetailsModel {
 extension PageRequest {
     /// Reads the customer service record (CSR) details from the form.
     func portDetails() throws -> PortDetails {
-        do throws(FieldError) {
-            return try PortDetails(
-                name: form["name"],
-                accountNumber: form["accountNumber"],
-                postalCode: form["postalCode"],
-                authorizedOn: form["authorisedOn"],
-                documentsURL: form["documentsURL"]
-            )
-        } catch {
-            throw Explanation(Problem(error))
-        }
+        try PortDetails(
+            name: form["name"],
+            accountNumber: form["accountNumber"],
+            postalCode: form["postalCode"],
+            authorizedOn: form["authorisedOn"],
+            documentsURL: form["documentsURL"]
+        )
     }
 }

@@ -56,10 +56,6 @@ struct PortInForm {
                 isNew: form.flag("addCustomer"),
                 reference: form.flag("addCustomer") ? form["customerReference"] : nil
             )
-        } catch let error as FieldError {
-            throw Explanation(Problem(error))
-        } catch let problem as Problem {
-            throw Explanation(problem)
         } catch let problem as NumberTexts.Problem {
             throw Explanation.field("csv", "can't be read: " + request.country.reworded("\(problem)"))
         }

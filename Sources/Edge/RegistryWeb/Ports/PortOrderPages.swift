@@ -181,15 +181,11 @@ struct PortOrderPages: Sendable {
     /// Reads numbers from a pasted list or table.
     private static func numbers(_ request: PageRequest) throws -> [TelephoneNumber] {
         guard request.form["csv"] != nil else { return [] }
-        do {
-            let texts = try request.numberTexts(limit: PortOrderRecord.maximumCount)
-            let numbers = try texts.map { try request.site.configuration.api.number($0) }
-            // Reject an empty list, which would otherwise be treated as selecting all numbers.
-            guard !numbers.isEmpty else { throw Explanation.field("csv", "must contain a telephone number") }
-            return numbers
-        } catch let problem as Problem {
-            throw Explanation(problem)
-        }
+        let texts = try request.numberTexts(limit: PortOrderRecord.maximumCount)
+        let numbers = try texts.map { try request.site.configuration.api.number($0) }
+        // Reject an empty list, which would otherwise be treated as selecting all numbers.
+        guard !numbers.isEmpty else { throw Explanation.field("csv", "must contain a telephone number") }
+        return numbers
     }
 
     /// Reads the table of numbers' own routing, or returns `nil` if the form has none.

@@ -108,11 +108,7 @@ struct PortRoutingForm {
             if text != original { edited[field.name] = text }
         }
         let values = request.form.flag("addCustomer") ? edited : try await request.resolvingNames(in: edited)
-        do throws(FieldError) {
-            return try PortRouting.Changes(NumberChanges(anywhere: values, preferring: plan ?? request.country.plan))
-        } catch {
-            throw Explanation(Problem(error))
-        }
+        return try PortRouting.Changes(NumberChanges(anywhere: values, preferring: plan ?? request.country.plan))
     }
 
     // MARK: - An order's list

@@ -53,12 +53,8 @@ enum RoutingForm {
 
     /// The LRN entered in the form, or `nil` if the field is empty.
     static func routingNumber(_ request: PageRequest) throws -> TelephoneNumber? {
-        do throws(Problem) {
-            return try request.site.configuration.api.reading(in: request.country.plan).lrn(
-                request.form["routingNumber"]
-            )
-        } catch {
-            throw Explanation(error)
-        }
+        try request.site.configuration.api.reading(in: request.country.plan).lrn(
+            request.form["routingNumber"]
+        )
     }
 }

@@ -67,16 +67,12 @@ struct PageResponder: HTTPResponder {
         return await request.keepForm(for: holder)
     }
 
-    private func guarding(_ stream: Response, of request: PageRequest) throws(Explanation) -> Response {
+    private func guarding(_ stream: Response, of request: PageRequest) throws -> Response {
         // Do not recheck the session while streaming to a public page. Checking a session renews it, so a page that is
         // left open would keep the session from expiring.
         let caller = route.access == .anybody ? nil : request.caller
         let token = Substring(request.sessionToken ?? "")
-        do throws(Problem) {
-            return try site.streams.guarding(stream, for: caller.map { ($0, token) }, eventKind: .livePages)
-        } catch {
-            throw Explanation(error)
-        }
+        return try site.streams.guarding(stream, for: caller.map { ($0, token) }, eventKind: .livePages)
     }
 
     /// Redirects anonymous visitors to the login page, which sends them back to the requested page after they log in.
