@@ -199,8 +199,8 @@ public final class APIKeys: Sendable {
     ) async throws(RequestFailure) -> RecordHistory {
         _ = try show(id, visibleTo: caller)
         guard let key = RegisterKeys.key(apiKey: id) else { throw .rejected(.notFound) }
-        return try await records.history(of: APIKeyRecord.self, at: key, window, as: .readHistory, caller) {
-            .init(ocn: $0?.ocn)
+        return try await records.history(at: key, window, caller) { (stored: APIKeyRecord?) in
+            .init(ocn: stored?.ocn)
         }
     }
 }

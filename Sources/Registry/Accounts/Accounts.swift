@@ -185,12 +185,8 @@ public struct Accounts: Sendable {
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
         _ = try show(mail, visibleTo: caller)
-        return try await records.history(
-            of: AccountRecord.self,
-            at: RegisterKeys.key(mail),
-            window,
-            as: .readHistory,
-            caller
-        ) { .init(ocn: $0?.ocn) }
+        return try await records.history(at: RegisterKeys.key(mail), window, caller) { (stored: AccountRecord?) in
+            .init(ocn: stored?.ocn)
+        }
     }
 }

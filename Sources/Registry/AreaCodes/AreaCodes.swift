@@ -78,12 +78,8 @@ public struct AreaCodes: Sendable {
         _ window: HistoryWindow = .first,
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
-        try await records.history(
-            of: AreaCodeRecord.self,
-            at: RegisterKeys.key(areaCode),
-            window,
-            as: .readHistory,
-            caller
-        ) { _ in .common }
+        try await records.history(at: RegisterKeys.key(areaCode), window, caller) { (_: AreaCodeRecord?) in
+            .common
+        }
     }
 }

@@ -335,8 +335,8 @@ public final class Blocks: Sendable {
         _ window: HistoryWindow = .first,
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
-        try await records.history(of: BlockRecord.self, at: RegisterKeys.key(block), window, as: .readHistory, caller) {
-            .init(ocn: $0?.holder)
+        try await records.history(at: RegisterKeys.key(block), window, caller) { (stored: BlockRecord?) in
+            .init(ocn: stored?.holder)
         }
     }
 }

@@ -89,7 +89,7 @@ public final class Certificates: Sendable {
         guard let entry = entry(name, of: ocn),
             let key = RegisterKeys.key(certificate: entry.record.certificate.fingerprintText, of: ocn)
         else { throw .rejected(.notFound) }
-        return try await records.history(of: CarrierCertificate.self, at: key, window, as: .readHistory, caller) { _ in
+        return try await records.history(at: key, window, caller) { (_: CarrierCertificate?) in
             .init(ocn: ocn)
         }
     }

@@ -53,13 +53,9 @@ public struct Countries: Sendable {
     public func history(of code: UInt16, _ window: HistoryWindow = .first, caller: Caller) async throws(RequestFailure)
         -> RecordHistory
     {
-        try await records.history(
-            of: CountryRecord.self,
-            at: RegisterKeys.key(country: code),
-            window,
-            as: .readHistory,
-            caller
-        ) { _ in .common }
+        try await records.history(at: RegisterKeys.key(country: code), window, caller) { (_: CountryRecord?) in
+            .common
+        }
     }
 
     private static func entry(_ stored: Versioned<CountryRecord>) -> Entry {

@@ -138,13 +138,8 @@ public final class Customers: Sendable {
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
         try refuse(denial(of: caller, id))
-        return try await records.history(
-            of: CustomerRecord.self,
-            at: RegisterKeys.key(id),
-            window,
-            as: .manageCustomers,
-            caller
-        ) { _ in
+        return try await records.history(at: RegisterKeys.key(id), window, caller, as: .manageCustomers) {
+            (_: CustomerRecord?) in
             .init(ocn: id.ocn, customer: id)
         }
     }

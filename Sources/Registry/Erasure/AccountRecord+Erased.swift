@@ -19,12 +19,8 @@ extension Accounts {
             caller.role.mayAdminister(account.role),
             records.denial(of: account.administration, caller: caller, resource: account.resource) == nil
         else { return nil }
-        return try await records.history(
-            of: AccountRecord.self,
-            at: RegisterKeys.key(mail),
-            window,
-            as: .readHistory,
-            caller
-        ) { .init(ocn: $0?.ocn) }
+        return try await records.history(at: RegisterKeys.key(mail), window, caller) { (stored: AccountRecord?) in
+            .init(ocn: stored?.ocn)
+        }
     }
 }

@@ -135,8 +135,8 @@ public final class IdentityProviders: Sendable {
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
         let key = RegisterKeys.key(identityProviderOf: ocn)
-        return try await records.history(of: IdentityProviderRecord.self, at: key, window, as: .readHistory, caller) {
-            _ in .init(ocn: ocn)
+        return try await records.history(at: key, window, caller) { (_: IdentityProviderRecord?) in
+            .init(ocn: ocn)
         }
     }
 

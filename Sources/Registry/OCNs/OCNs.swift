@@ -89,8 +89,8 @@ public struct OCNs: Sendable {
         _ window: HistoryWindow = .first,
         caller: Caller
     ) async throws(RequestFailure) -> RecordHistory {
-        try await records.history(of: OCNRecord.self, at: RegisterKeys.key(ocn), window, as: .readHistory, caller) {
-            .init(ocn: $0?.ocn)
+        try await records.history(at: RegisterKeys.key(ocn), window, caller) { (stored: OCNRecord?) in
+            .init(ocn: stored?.ocn)
         }
     }
 }

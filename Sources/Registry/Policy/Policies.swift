@@ -82,13 +82,10 @@ public struct Policies: Sendable {
     public func history(_ window: HistoryWindow = .first, caller: Caller) async throws(RequestFailure) -> RecordHistory
     {
         do throws(RequestFailure) {
-            return try await records.history(
-                of: PolicyRecord.self,
-                at: RegisterKeys.policy,
-                window,
-                as: .showCluster,
-                caller
-            ) { _ in .common }
+            return try await records.history(at: RegisterKeys.policy, window, caller, as: .showCluster) {
+                (_: PolicyRecord?) in
+                .common
+            }
         } catch {
             guard error.refusal == .notFound else { throw error }
             return RecordHistory(entries: [], flaw: nil, next: nil, asOf: records.now)

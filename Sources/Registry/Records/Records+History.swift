@@ -7,11 +7,10 @@ extension Records {
     /// Returns the history of a reference data record or a block. The caller needs `operation` on the `resource` of the
     /// current record.
     func history<Record: AuditedRecord>(
-        of type: Record.Type,
         at key: RegisterKey,
         _ window: HistoryWindow,
-        as operation: Numbering.Operation,
         _ caller: Caller,
+        as operation: Numbering.Operation = .readHistory,
         resource: (Record?) -> AuthorizationTable.Resource
     ) async throws(RequestFailure) -> RecordHistory {
         let present = local(key, as: Record.self)?.record
