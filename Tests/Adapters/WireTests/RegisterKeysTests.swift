@@ -134,9 +134,15 @@ struct RegisterKeysTests {
         #expect(RegisterKeys.hook(key) == nil)
     }
 
-    @Test("Each kind has its own letter")
+    @Test("Each kind has its own prefix, by which its keys are recognized")
     func kinds() {
         #expect(Set(RegisterKind.allCases.map(RegisterKeys.prefix)).count == RegisterKind.allCases.count)
-        #expect(RegisterKeys.kind(of: RegisterKey("x1")) == nil)
+        for kind in RegisterKind.allCases {
+            let key = kind == .policy ? RegisterKeys.policy : RegisterKey(RegisterKeys.prefix(kind) + "1")
+            #expect(RegisterKeys.kind(of: key) == kind)
+        }
+        for text in ["x1", "q0a", RegisterKeys.secretSeal.text] {
+            #expect(RegisterKeys.kind(of: RegisterKey(text)) == nil)
+        }
     }
 }

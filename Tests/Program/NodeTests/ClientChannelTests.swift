@@ -142,6 +142,8 @@ struct ClientChannelTests {
         let requests = [
             ["/1", "Host: a", "Authorization: one"], ["/2", "Host: a", "Authorization: two"], ["/3", "Host: b"],
             ["/4", "Accept: b", "HOST: c", "Accept: d"], ["http://e/5", "Host: e"], ["/6"],
+            ["/7", "Accept: a", "Host: f", "Authorization: one"], ["/8", "Accept: b", "Host: f", "Authorization: two"],
+            ["/9", "Accept: b", "Host: g", "Authorization: two"], ["/10", "Accept: c", "Host: g", "Cookie: two"],
         ]
         let text = try await conversation(answer) { client in
             for request in requests {
@@ -152,6 +154,8 @@ struct ClientChannelTests {
         }
         let expected = [
             "a /1 authorization=one", "a /2 authorization=two", "b /3", "c /4 accept=b accept=d", "e /5", "- /6",
+            "f /7 accept=a authorization=one", "f /8 accept=b authorization=two", "g /9 accept=b authorization=two",
+            "g /10 accept=c cookie=two",
         ]
         #expect(Self.bodies(text) == expected)
     }
