@@ -27,20 +27,20 @@ final class RootResponder<Responder: HTTPResponder<APIRequestContext>>: Sendable
             logger.error("Request failed unexpectedly", metadata: context.metadata(["error": "\(error)"]))
             response = Response(status: .internalServerError)
         }
-        response.headers.append(clock.field)
+        response.headers[.date] = clock.text
         return response
     }
 }
 
-/// The `Date` header, computed once per second.
+/// The current time in HTTP header format, computed once per second.
 private final class HeaderClock: Sendable {
-    private let last = Mutex((second: time_t(0), field: HTTPField(name: .date, value: "")))
+    private let last = Mutex((second: time_t(0), text: ""))
 
-    var field: HTTPField {
+    var text: String {
         let now = time(nil)
         return last.withLock { last in
-            if last.second != now { last = (now, HTTPField(name: .date, value: Self.text(at: now))) }
-            return last.field
+            if last.second != now { last = (now, Self.text(at: now)) }
+            return last.text
         }
     }
 

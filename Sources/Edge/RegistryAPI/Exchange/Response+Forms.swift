@@ -18,11 +18,10 @@ extension Response {
         var headers = jsonHeaders
         // Leave room for the headers that middleware adds.
         headers.reserveCapacity(8)
-        // Appending doesn't search for a field to replace.
-        if let version { headers.append(HTTPField(name: .eTag, value: "\"" + String(version) + "\"")) }
+        if let version { headers[.eTag] = "\"" + String(version) + "\"" }
         if isReplay { headers[.idempotencyReplayed] = "true" }
         let body = writer.buffer
-        headers.append(HTTPField(name: .contentLength, value: String(body.readableBytes)))
+        headers[.contentLength] = String(body.readableBytes)
         return Response(status: status, headers: headers, body: .init(byteBuffer: body))
     }
 

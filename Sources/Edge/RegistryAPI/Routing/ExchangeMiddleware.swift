@@ -30,7 +30,7 @@ public struct ExchangeMiddleware: RouterMiddleware {
         }
         let route = context.endpointPath ?? ""
         if response.status.code >= 400 { CallerNameLookUp.silence(&response, to: request, route: route) }
-        response.headers.append(HTTPField(name: .requestID, value: context.id))
+        response.headers[.requestID] = context.id
         metrics.count(request.method, route: route, status: response.status.code, duration: .now - start)
         context.logger.debug(
             "Request answered",

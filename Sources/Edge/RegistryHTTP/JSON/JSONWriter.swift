@@ -139,18 +139,13 @@ public struct JSONWriter: Sendable {
     private mutating func quote(_ text: String, end: StaticString) {
         var text = text
         text.withUTF8 { source in
-            guard Self.needsEscapes(source) else { return put("\"", source, end) }
+            guard source.contains(where: JSONEscape.isNeeded) else { return put("\"", source, end) }
             var escaped: [UInt8] = []
             for byte in source {
                 if JSONEscape.isNeeded(byte) { escaped += JSONEscape.sequence(byte) } else { escaped.append(byte) }
             }
             escaped.withUnsafeBufferPointer { put("\"", $0, end) }
         }
-    }
-
-    /// It has no early exit, so that the compiler can check many bytes at once.
-    private static func needsEscapes(_ text: UnsafeBufferPointer<UInt8>) -> Bool {
-        text.reduce(0 as UInt8) { $0 | (JSONEscape.isNeeded($1) ? 1 : 0) } != 0
     }
 
     /// Appends three pieces of output in order, preceded by a comma if one is needed.

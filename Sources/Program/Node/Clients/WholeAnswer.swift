@@ -20,33 +20,31 @@ final class WholeAnswer: ResponseBodyWriter {
         guard let length = response.body.contentLength, length <= Self.longest, code >= 200, code != 204, code != 304,
             response.headers.contains(.contentLength)
         else { return nil }
-        bytes = ByteBufferAllocator().buffer(capacity: Self.headBytes + length)
-        bytes.writeString("HTTP/1.1 \(code) ")
-        bytes.writeString(response.status.reasonPhrase)
+        var head: [UInt8] = []
+        head.reserveCapacity(Self.headBytes)
+        head.append("HTTP/1.1 ")
+        head.append(String(code))
+        head.append(" ")
+        head.append(response.status.reasonPhrase)
         for field in response.headers {
-            var name = field.name.rawName
-            name.withUTF8 { name in field.withUnsafeBytesOfValue { writeField(name, $0) } }
+            head.append("\r\n")
+            head.append(field.name.rawName)
+            head.append(": ")
+            field.withUnsafeBytesOfValue { head.append(contentsOf: $0) }
         }
-        bytes.writeStaticString("\r\n\r\n")
-    }
-
-    /// Takes one write, because each has a cost of its own.
-    private func writeField(_ name: UnsafeBufferPointer<UInt8>, _ value: UnsafeBufferPointer<UInt8>) {
-        bytes.writeWithUnsafeMutableBytes(minimumWritableBytes: name.count + value.count + 4) { room in
-            var count = 0
-            func put(_ piece: UnsafeBufferPointer<UInt8>) {
-                UnsafeMutableRawBufferPointer(rebasing: room[count...]).copyMemory(from: UnsafeRawBufferPointer(piece))
-                count += piece.count
-            }
-            ("\r\n" as StaticString).withUTF8Buffer(put)
-            put(name)
-            (": " as StaticString).withUTF8Buffer(put)
-            put(value)
-            return count
-        }
+        head.append("\r\n\r\n")
+        bytes = ByteBufferAllocator().buffer(capacity: head.count + length)
+        bytes.writeBytes(head)
     }
 
     func write(_ buffer: ByteBuffer) { bytes.writeImmutableBuffer(buffer) }
 
     func finish(_ trailingHeaders: HTTPFields?) {}
+}
+
+extension [UInt8] {
+    fileprivate mutating func append(_ text: String) {
+        var text = text
+        text.withUTF8 { append(contentsOf: $0) }
+    }
 }
