@@ -74,24 +74,16 @@ extension Cluster {
     }
 
     private func propose(_ outlook: MembershipOutlook) async -> Result<MembershipOutlook, MembershipFailure> {
-        let next = outlook.membership
-        switch await records.registers.propose(
-            Membership.key(next.epoch),
-            next.change,
-            timeout: records.limits.deactivationStep
-        ) {
-        case .chosen:
-            return .success(outlook)
-        case .unchanged(let found):
+        let (next, timeout) = (outlook.membership, records.limits.deactivationStep)
+        do {
+            let found = try await records.update(Membership.key(next.epoch), timeout: timeout, next.change.next)
             // The membership change also counts as successful if another node completed this node's proposal.
-            guard found.flatMap({ Membership(content: $0.version.content) }) == next else {
-                return .failure(.overtaken(epoch: next.epoch))
-            }
-            return .success(outlook)
-        case .refused:
-            return .failure(.unavailable)
-        case .unknown:
+            let isChosen = found.isWritten || found.version.flatMap { Membership(content: $0.content) } == next
+            return isChosen ? .success(outlook) : .failure(.overtaken(epoch: next.epoch))
+        } catch .unknown {
             return .failure(.unknown)
+        } catch {
+            return .failure(.unavailable)
         }
     }
 }

@@ -83,8 +83,7 @@ package final class Forks: Sendable {
         _ key: RegisterKey,
         _ next: @escaping @Sendable (Version?) -> [UInt8]?
     ) async throws(RequestFailure) -> Version? {
-        let change = Change(remembered: nil, next: next)
-        let version = try await records.stored.propose(key, change, timeout: records.limits.commandTimeout).version()
+        let version = try await records.update(key, asStored: true, next).version
         if let version, key.text.hasPrefix(RegisterKeys.displacedPrefix) { records.forks.note(key, version) }
         return version
     }

@@ -1,16 +1,20 @@
 import Paxos
 import Replication
 
-/// Writes registers that hold no record, such as jobs, claims and the marks of sent messages.
+/// Writes registers that hold no record, such as memberships, jobs, claims and the marks of sent messages.
 extension Records {
     /// Replaces a register's content, unless `next` returns `nil`. Returns the version that the register then has.
-    /// `next` runs on every attempt. See `Change` for `remembered`.
+    /// `next` runs on every attempt. See `Change` for `remembered`. `asStored` neither opens nor seals private values.
     @discardableResult
-    func update(_ key: RegisterKey, remembered: UInt64? = nil, _ next: @escaping @Sendable (Version?) -> [UInt8]?)
-        async throws(RequestFailure) -> (version: Version?, isWritten: Bool)
-    {
-        let change = Change(remembered: remembered, next: next)
-        let outcome = await registers.propose(key, change, timeout: limits.commandTimeout)
+    func update(
+        _ key: RegisterKey,
+        remembered: UInt64? = nil,
+        asStored: Bool = false,
+        timeout: Duration? = nil,
+        _ next: @escaping @Sendable (Version?) -> [UInt8]?
+    ) async throws(RequestFailure) -> (version: Version?, isWritten: Bool) {
+        let (layer, change) = (asStored ? stored : registers, Change(remembered: remembered, next: next))
+        let outcome = await layer.propose(key, change, timeout: timeout ?? limits.commandTimeout)
         if case .chosen(let accepted) = outcome { return (accepted.version, true) }
         return (try outcome.version(), false)
     }
