@@ -28,7 +28,7 @@ public enum RequestFailure: Error, Hashable, Sendable {
 
     /// The rejection of a request because one of its fields breaks a rule.
     static func invalid(_ field: String, value: String = "", rule: String) -> RequestFailure {
-        .rejected(.field(FieldError(field: field, value: value, rule: rule)))
+        .rejected(.invalid(field, value, rule))
     }
 
     package var refusal: Refusal? {

@@ -118,7 +118,7 @@ public enum Refusal: Error, Hashable, Sendable {
     case proposalClosed(ProposalState)
 
     /// Returns the refusal of a field's value that breaks a rule.
-    static func invalid(_ field: String, _ value: String, _ rule: String) -> Refusal {
+    package static func invalid(_ field: String, _ value: String, _ rule: String) -> Refusal {
         .field(FieldError(field: field, value: value, rule: rule))
     }
 

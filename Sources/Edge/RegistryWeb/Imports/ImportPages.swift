@@ -36,6 +36,7 @@ struct ImportPages: Sendable {
         model["migrate"] = request.form.flag("migrate") || request.query.flag("migrate")
         model["isSample"] = request.http.method == .get && values["csv"] as? String != ""
         (model["part"], model["sizeLimit"]) = ("\(TableForm.rowsOfPart)", "\(TableForm.sizeLimit)")
+        model["mark"] = RequestID.importMark
         return request.page("import", title: "Import", model, status: status)
     }
 

@@ -13,6 +13,8 @@ enum TableForm {
     /// The fewest rows per batch when the browser's script imports a large file in batches.
     static let rowsOfPart = 2_000
     static let sizeLimit = 8 << 20
+    /// The largest file that fits into a form in base64, with room for the other fields.
+    static let largestFile: Int = (sizeLimit - 2_048) / 4 * 3
     private static let warningField = HTTPField.Name("E164-File-Warning")
 
     /// What the form's menus say, and the `guesses` about other columns.

@@ -300,9 +300,6 @@ const prepareTicks = root => {
   }
 };
 
-// With the rest of its form, a larger file would exceed the node's 8 MB in base64.
-const largestUpload = 6_290_000;
-
 // Decodes a file that is too large for the node, by the node's rules. Its rows can then be sent in batches.
 const decodeText = bytes => {
   const first = bytes.findIndex(byte => byte > 127), mark = bytes[0] << 8 | bytes[1];
@@ -318,7 +315,7 @@ const decodeText = bytes => {
 // Returns the text of a dropped or chosen file. The node decodes it, decompresses it, or converts a sheet to CSV.
 const readTable = async (file, form, sheet, warn) => {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  if (bytes.length > largestUpload) return decodeText(bytes);
+  if (bytes.length > Number(document.body.dataset.largestFile)) return decodeText(bytes);
   let binary = "";
   for (let start = 0; start < bytes.length; start += 8192) binary += String.fromCharCode(...bytes.subarray(start, start + 8192));
   const body = new URLSearchParams({ token: form.elements.token.value, csv: btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "") });

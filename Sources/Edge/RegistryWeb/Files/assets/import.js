@@ -60,6 +60,7 @@ const addResults = (sum, part) => {
 // Each batch's request ID is derived from the form's, so sending the form again repeats nothing.
 const sendInBatches = async (form, run, records, size) => {
   const values = new FormData(form), bar = document.getElementById("import-progress");
+  const { mark } = document.getElementById("import-form").dataset;
   Object.assign(bar, { hidden: false, max: records.length, value: 0 });
   bar.scrollIntoView({ block: "nearest" });
   let results, mapping, head = [], failure;
@@ -69,7 +70,7 @@ const sendInBatches = async (form, run, records, size) => {
     const body = new URLSearchParams(values);
     body.set("firstLine", records[first].line);
     if (records[first + size]) body.set("lastLine", records[first + size].line - 1);
-    body.set("request", values.get("request").slice(0, 40) + ".import-" + first);
+    body.set("request", values.get("request").slice(0, 40) + `${mark}-${first}`);
     body.set("run", run);
     body.set("remaining", Math.max(0, records.length - first - size));
     const rows = `${count(first - head.length)} of ${count(records.length - head.length)} rows`;
