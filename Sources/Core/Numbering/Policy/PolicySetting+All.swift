@@ -45,7 +45,7 @@ extension PolicySetting {
         .flag(
             "porting.requireRoute",
             \.porting.requiresRoute,
-            ("Required routes", "A port is refused if it would leave a number without a route")
+            ("Required routes", "A port or other change is refused if it would leave a number without a route")
         ),
         .number(
             "porting.reversalDays",
