@@ -232,10 +232,13 @@ public enum NumberTexts {
 
     /// Splits a cell at its spaces if every word has too many digits to be a part of a number.
     private static func wholeNumbers(in cell: String) -> [String] {
+        let fewestDigits = 9
+        // Most cells are too short for two numbers, and splitting them all slows a large order.
+        guard cell.utf8.count > 2 * fewestDigits else { return [cell] }
         let words = cell.split(whereSeparator: \.isWhitespace)
         // A dash next to a space belongs to a range.
         let isWhole = { (word: Substring) in
-            word.count(where: \.isNumber) >= 9 && word.last?.isNumber == true
+            word.count(where: \.isNumber) >= fewestDigits && word.last?.isNumber == true
                 && word.first.map { $0.isNumber || "+(\\".contains($0) } == true
         }
         return words.count > 1 && words.allSatisfy(isWhole) ? words.map(String.init) : [cell]
