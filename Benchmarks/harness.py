@@ -86,6 +86,18 @@ def install(*packages):
     subprocess.run([ROOT / "scripts" / "install-dependencies", *packages], check=True)
 
 
+def install_etcd(is_published: bool) -> None:
+    """Installs Debian's etcd unless the PATH has one. Figures against 3.4 would flatter e164, so they aren't published."""
+    if not shutil.which("etcd"):
+        install("etcd-server")
+    version = subprocess.run(["etcd", "--version"], stdout=subprocess.PIPE, text=True, check=True).stdout.split()[2]
+    if tuple(map(int, version.split(".")[:2])) < (3, 5):
+        advice = f"etcd {version} is much slower than 3.5. Put a newer one first on the PATH, such as Debian 13's."
+        if is_published:
+            sys.exit(advice)
+        say(advice)
+
+
 def build():
     """Builds in release; the program's path."""
     subprocess.run([ROOT / "scripts" / "build"], check=True, stdout=sys.stderr)
@@ -422,8 +434,10 @@ class Etcd(Cluster):
         cluster = ",".join(f"e{i}=https://127.0.0.1:{self.ports[i]}" for i in range(len(self.api)))
         for i in range(len(self.api)):
             own = f"{self.certificates}/node-{i + 1}"
+            # Fewer garbage collections and fewer commits of its database make etcd faster. It still syncs its log for each change.
             self.spawn([
-                "etcd", "--name", f"e{i}", "--data-dir", f"{self.directory}/etcd-{i}", "--initial-cluster", cluster,
+                "env", "GOGC=400", "GOMEMLIMIT=3GiB", "etcd", "--backend-batch-interval=1s", "--backend-batch-limit=100000",
+                "--name", f"e{i}", "--data-dir", f"{self.directory}/etcd-{i}", "--initial-cluster", cluster,
                 "--listen-peer-urls", f"https://127.0.0.1:{self.listen_ports[i]}",
                 "--initial-advertise-peer-urls", f"https://127.0.0.1:{self.ports[i]}",
                 "--listen-client-urls", self.api[i], "--advertise-client-urls", self.api[i],
