@@ -26,6 +26,14 @@ struct TaskTests {
         #expect(csv.text.split(separator: "\n").contains { $0.contains("+12122200555,ACME & SONS,9104") })
     }
 
+    @Test("A removed node doesn't count among those that decide")
+    func removedNode() async throws {
+        let web = try await WebFixture()
+        web.core.registers.hearPeer(with: .removed)
+        let taken = try await web.post("/numbers/+12122200555/allocate", as: .carrier)
+        #expect(taken.notice.contains("agreed by 1 of 1 nodes"), "\(taken.notice)")
+    }
+
     @Test("A user who loses the race is told who won, and is offered similar numbers")
     func tooLate() async throws {
         let web = try await WebFixture()
