@@ -18,6 +18,16 @@ struct ImportMappingTests {
         }
     }
 
+    @Test("The page tells its script how to mark an import's batches, and which files fit into a form")
+    func scriptValues() async throws {
+        let page = try await web.ask(.get, "/import", as: .carrier).text
+        let mark = try #require(page.firstMatch(of: /data-mark="([^"]*)"/)).1
+        #expect(RequestID("a\(mark)-2000")?.undoableImport.text == "a\(mark)")
+        let largest = try #require(page.firstMatch(of: /data-largest-file="(\d+)"/).flatMap { Int($0.1) })
+        let limit = try #require(page.firstMatch(of: /data-size-limit="(\d+)"/).flatMap { Int($0.1) })
+        #expect((1_000...10_000).contains(limit - largest * 4 / 3))
+    }
+
     @Test("The first preview starts with the guessed columns, and its button imports what was guessed")
     func guesses() async throws {
         let file = "Svc ID,Cust Name,Product,Svc Zip,Plan\n212-220-0900,ACME CORP,Wireless,10025,Gold"
