@@ -47,6 +47,8 @@ struct CommandLineTests {
         defer { shell.end() }
         let (_, text) = try shell.run(shell.local("E164_NODES=http://127.0.0.1:8441 e164 cluster status --demo gone"))
         #expect(text.contains("No demo is running in gone"), "\(text)")
+        let (_, asCarrier) = try shell.run(shell.local("e164 cluster status --demo gone --as 9104"))
+        #expect(asCarrier.contains("use the carrier's API key"), "\(asCarrier)")
     }
 
     @Test("Three nodes seeded with the same sample records reach consensus", .timeLimit(.minutes(2)))

@@ -124,7 +124,7 @@ extension NumberRecord {
 extension FieldError {
     /// The error for a port to the carrier that already has the number.
     fileprivate init(portingTo holder: OCN) {
-        self.init(field: "ocn", value: holder.description, rule: "must not be the current carrier")
+        self.init(field: "ocn", value: holder.description, rule: "names the carrier that already has this number")
     }
 
     /// The number's carrier, if the error is that a port was requested to that same carrier.

@@ -140,7 +140,8 @@ package struct ClientOptions: ParsableArguments, Sendable {
                     """
                 return source
             }
-            throw UsageProblem("No demo is running in \(directory): demo.json is missing.")
+            let advice = carrier == nil ? "" : " Outside a demo, leave out --as and use the carrier's API key."
+            throw UsageProblem("No demo is running in \(directory): demo.json is missing." + advice)
         }
         let nodes = file.nodes.map(\.api)
         guard let carrier else { return Source(nodes: nodes, key: file.apiKeys.systemAdministrator) }

@@ -99,7 +99,7 @@ extension DemoLoader {
         } catch let error as ClientError {
             guard let problem = error.problem, let code = ProblemCode(rawValue: problem.code) else { throw error }
             // A port that has completed since the interrupted run is refused as a port to the number's own carrier.
-            let isPorted = code == .field && problem.detail?.hasSuffix("must not be the current carrier") == true
+            let isPorted = code == .field && problem.detail?.hasSuffix("already has this number") == true
             guard isPorted || repeats.contains(code) || others.contains(code) else { throw error }
         }
     }
