@@ -1,7 +1,7 @@
 import Paxos
 import Replication
 
-/// Writes registers that hold no record, such as memberships, jobs, claims and the marks of sent messages.
+/// Writes registers as bytes, without a command: memberships, jobs, claims, the marks of sent messages, and forks.
 extension Records {
     /// Replaces a register's content, unless `next` returns `nil`. Returns the version that the register then has.
     /// `next` runs on every attempt. See `Change` for `remembered`. `asStored` neither opens nor seals private values.
