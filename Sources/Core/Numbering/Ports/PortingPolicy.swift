@@ -17,7 +17,7 @@ public struct PortingPolicy: Hashable, Sendable {
     public var carefulDays = 7
     /// What happens if the losing carrier does not respond.
     public var silence = PortSilence.approves
-    /// Whether a port or other change is refused if it would leave a number without a route, instead of warned of.
+    /// Whether a change that would leave a number without a route is refused. Otherwise, it gets a warning.
     package var requiresRoute = false
     /// The number of business days that the losing carrier has to respond.
     public var responseDays = 1
