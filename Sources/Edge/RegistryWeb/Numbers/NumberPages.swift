@@ -159,7 +159,7 @@ extension PageRequest {
         let elapsed = (ContinuousClock.now - start).components
         let milliseconds = Double(elapsed.seconds) * 1_000 + Double(elapsed.attoseconds) / 1e15
         let shown = milliseconds < 10 ? "\((milliseconds * 10).rounded() / 10)" : "\(Int(milliseconds.rounded()))"
-        let nodes = status.membership.members.count(where: \.isVoter)
+        let nodes = status.membership.quorum.voters.count
         let details =
             "version \(version), agreed by \(status.quorumSize) of \(nodes) nodes, "
             + "decided at n\(status.node.rawValue) in \(shown) ms"
