@@ -5,11 +5,17 @@ import Wire
 
 /// Keeps the ports that 0.6.0 accepted without a route from completing.
 ///
-/// Nothing can stop a port once it is due, so each is postponed shortly before that. Both carriers and the subscriber are
-/// told, as for any new date.
+/// Each is postponed shortly before it is due. Both carriers and the subscriber are told, as for any new date. In case
+/// the cluster has no majority then, each is also marked to expire, as soon as every node is upgraded.
 struct UnroutedPorts: Sendable {
+    private static let feature: String = "ports that wait for a route"
     /// How many milliseconds before its due date a port is postponed.
     private static let notice: Int64 = 3_600_000
+
+    private enum Step {
+        case postpone(from: Timestamp)
+        case mark(isUnrouted: Bool)
+    }
 
     let orders: PortOrders
     private var ports: Ports { orders.ports }
@@ -21,60 +27,76 @@ struct UnroutedPorts: Sendable {
             on: records,
             .init(every: .seconds(30), concurrency: 4),
             list: .keys { await listed() },
-            due: { item in
-                dueDate(of: item).map { Due(since: $0.adding(milliseconds: -Self.notice), by: .inTurn(0)) }
-            },
-            step: { item in await Setback.of { try await postpone(item) } }
+            due: { item in step(for: item).map { Due(since: $0.since, by: .inTurn(0)) } },
+            step: { item in await Setback.of { try await takeStep(for: item) } }
         )
     }
 
     private func listed() async -> [RegisterKey] {
-        let end: Timestamp = records.now.adding(milliseconds: Self.notice)
         let lists: [WorkList] = [
-            .index(RegistryIndex.timedPorts, through: { _ in RegistryIndex.timedPorts(through: end) }) { row in
-                RegistryIndex.portNumber(of: row).map { RegisterKeys.key($0) }
-            },
-            .index(RegistryIndex.duePortOrders, through: { _ in RegistryIndex.duePortOrders(through: end) }) { row in
-                RegistryIndex.portOrder(of: row).map { RegisterKeys.key(portOrder: $0) }
+            .index(RegistryIndex.timedPorts) { RegistryIndex.portNumber(of: $0).map { RegisterKeys.key($0) } },
+            .index(RegistryIndex.duePortOrders) {
+                RegistryIndex.portOrder(of: $0).map { RegisterKeys.key(portOrder: $0) }
             },
         ]
         var keys: [RegisterKey] = []
         for list in lists {
             _ = await list.forEachPage(in: records) { items in
-                keys += items.filter { dueDate(of: $0).map { $0 <= end } == true }.map(\.key)
+                keys += items.filter { step(for: $0) != nil }.map(\.key)
                 return true
             }
         }
         return keys
     }
 
-    /// Returns `nil` unless the item is a port without a route whose date can still change.
-    private func dueDate(of item: WorkItem) -> Timestamp? {
+    private func step(for item: WorkItem) -> (step: Step, since: Timestamp)? {
         let now: Timestamp = records.now
-        guard RegisterKeys.number(item.key) != nil else {
+        let (isUnrouted, dueAt, mark, changedAt): (Bool, Timestamp, Timestamp?, Timestamp)
+        if RegisterKeys.number(item.key) == nil {
             guard let order = item.record(as: PortOrderRecord.self)?.settled(at: now),
-                [.requested, .approved].contains(order.state), !ports.routes.unrouted(in: order).isEmpty
+                [.requested, .approved].contains(order.state)
             else { return nil }
-            return order.dueAt
+            isUnrouted = !ports.routes.unrouted(in: order).isEmpty
+            (dueAt, mark, changedAt) = (order.dueAt, order.unroutedFrom, order.updatedAt)
+        } else {
+            guard let record = item.record(as: NumberRecord.self)?.settled(at: now), let port = record.port,
+                port.order == nil, port.isOpen, port.state != .conflict
+            else { return nil }
+            isUnrouted = ports.routes.lacksRoute(afterPortOf: record)
+            (dueAt, mark, changedAt) = (port.dueAt, port.unroutedFrom, record.updatedAt)
         }
-        guard let record = item.record(as: NumberRecord.self)?.settled(at: now), let port = record.port,
-            port.order == nil, port.state != .conflict, ports.routes.lacksRoute(afterPortOf: record)
-        else { return nil }
-        return port.dueAt
+        let late: Timestamp = dueAt.adding(milliseconds: -Self.notice)
+        if isUnrouted, late <= now { return (.postpone(from: dueAt), late) }
+        guard mark != (isUnrouted ? dueAt : nil), records.isUpgraded else { return nil }
+        return (.mark(isUnrouted: isUnrouted), changedAt)
     }
 
-    private func postpone(_ item: WorkItem) async throws {
-        guard let dueAt = dueDate(of: item) else { return }
-        let step: AmendPort.Step = .move(to: dueAt.adding(days: 1))
+    private func takeStep(for item: WorkItem) async throws {
         var request: RegistryRequest = records.ownRequest
         request.expectedVersion = item.version?.number
-        let failure: RequestFailure? =
-            if let number = RegisterKeys.number(item.key) {
-                await Answer.of { try await ports.amend(portOf: number, step, request) }.failure
-            } else if let id = RegisterKeys.portOrder(item.key) {
-                await Answer.of { try await ports.amend(order: id, step, request) }.failure
-            } else { nil }
-        // A refusal means that the port has changed, and the next pass looks at it again.
-        if let failure, failure.refusal == nil { throw failure }
+        let number: TelephoneNumber? = RegisterKeys.number(item.key)
+        do throws(RequestFailure) {
+            switch step(for: item)?.step {
+            case .postpone(let dueAt):
+                let move: AmendPort.Step = .move(to: dueAt.adding(days: 1))
+                if let number {
+                    _ = try await ports.amend(portOf: number, move, request)
+                } else if let id = RegisterKeys.portOrder(item.key) {
+                    _ = try await ports.amend(order: id, move, request)
+                }
+            case .mark(let isUnrouted):
+                try await records.startUsing(Self.feature)
+                let mark = MarkUnrouted(context: records.context(request), isUnrouted: isUnrouted)
+                if number == nil {
+                    try await records.run(item.key, mark.decide(order:version:))
+                } else {
+                    try await records.run(item.key, mark.decide(number:version:))
+                }
+            case nil: break
+            }
+        } catch {
+            // A refusal means that the port has changed, and the next pass looks at it again.
+            if error.refusal == nil { throw error }
+        }
     }
 }

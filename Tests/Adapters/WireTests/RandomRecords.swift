@@ -212,6 +212,7 @@ extension Maker {
         port.didSetCallerName = chance()
         port.proposedDueAt = optional { $0.time() }
         port.stoppableUntil = optional { $0.time() }
+        port.unroutedFrom = optional { $0.time() }
         return port
     }
 
@@ -277,6 +278,7 @@ extension Maker {
         record.hasIdleNumbers = chance()
         record.needsAnswer = chance()
         record.stoppableUntil = optional { $0.time() }
+        record.unroutedFrom = optional { $0.time() }
         if record.state == .approved { record.proposedDueAt = time() }
         record.reschedulings = element([0, 1, 300])
         record.corrects = optional { $0.identifier() }

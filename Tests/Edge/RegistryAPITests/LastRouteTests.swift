@@ -438,8 +438,12 @@ struct LastRouteTests {
         }
     }
 
-    @Test("A port that 0.6.0 accepted without a route waits for one", arguments: [false, true])
-    func earlierRelease(isOrder: Bool) async throws {
+    @Test(
+        "A port that 0.6.0 accepted without a route waits for one, or else expires",
+        arguments: [false, true],
+        [false, true]
+    )
+    func earlierRelease(isOrder: Bool, losesMajority: Bool) async throws {
         let (number, clock) = ("/v1/numbers/+12127360002", api.core.clock)
         try await api.must(.post, number + "/allocate", as: verizon)
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
@@ -468,6 +472,14 @@ struct LastRouteTests {
                 await api.core.registry.runDueWork()
             }
             return try await api.must(.get, number, as: root)["ocn"]
+        }
+        if losesMajority {
+            await api.core.registry.runDueWork()
+            clock.advance(seconds: 5 * 86_400)
+            #expect(try await api.must(.get, number, as: root)["ocn"] == "9104")
+            let shown = try await api.must(.get, port, as: telnyx)
+            #expect((isOrder ? shown["state"] : shown["port"]?["state"]) == "expired", "\(shown.text)")
+            return
         }
         #expect(try await wait(days: 5) == "9104")
         #expect(warnings(try await api.must(.get, port, as: telnyx)) == ["no-route"])

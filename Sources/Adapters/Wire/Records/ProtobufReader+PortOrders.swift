@@ -37,6 +37,7 @@ extension ProtobufReader {
             case .varint(30): fields.needsAnswer = try flag()
             case .varint(31): fields.stoppableUntil = try time("stoppable_until")
             case .varint(32): fields.stoppableFor = try time("stoppable_for")
+            case .varint(33): fields.unroutedFrom = try time("unrouted_from")
             default: try skip(tag)
             }
         }
@@ -88,6 +89,7 @@ private struct PortOrderFields {
     var needsAnswer: Bool = false
     var stoppableUntil: Timestamp?
     var stoppableFor: Timestamp?
+    var unroutedFrom: Timestamp?
     var pin: PortOrderPIN?
     var corrects: Identifier?
     var isDismissed = false
@@ -129,6 +131,7 @@ private struct PortOrderFields {
         }
         // Its notice of a new date has named no earlier time either.
         if stoppableFor == dueAt { record.stoppableUntil = stoppableUntil }
+        record.unroutedFrom = unroutedFrom
         record.pin = pin
         record.corrects = corrects
         record.isDismissed = isDismissed

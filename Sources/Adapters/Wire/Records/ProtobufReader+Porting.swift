@@ -33,6 +33,7 @@ extension ProtobufReader {
             case .varint(87): fields.didSetCallerName = try reader.flag()
             case .varint(88): fields.proposedDueAt = try reader.time("port.proposed_due_at")
             case .varint(89): fields.stoppableUntil = try reader.time("port.stoppable_until")
+            case .varint(90): fields.unroutedFrom = try reader.time("port.unrouted_from")
             default: try reader.skip(tag)
             }
         }
@@ -102,6 +103,7 @@ private struct PortFields {
     var orderReschedulings: UInt32 = 0
     var proposedDueAt: Timestamp?
     var stoppableUntil: Timestamp?
+    var unroutedFrom: Timestamp?
     var details = PortDetails.none
     var formerCause: PortCause?
     var isDismissed = false
@@ -139,6 +141,7 @@ private struct PortFields {
         port.didSetCallerName = didSetCallerName
         port.proposedDueAt = proposedDueAt
         port.stoppableUntil = stoppableUntil
+        port.unroutedFrom = unroutedFrom
         return port
     }
 }

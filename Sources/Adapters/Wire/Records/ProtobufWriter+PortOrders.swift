@@ -1,7 +1,7 @@
 import Numbering
 
 extension PortOrderRecord: WireRecord {
-    package static let layout = RecordLayout<Self>(name: "port_order", lastField: 32, write: { $0.write($1) }) {
+    package static let layout = RecordLayout<Self>(name: "port_order", lastField: 33, write: { $0.write($1) }) {
         try $0.portOrderRecord()
     }
 }
@@ -39,6 +39,7 @@ extension ProtobufWriter {
         flag(30, record.needsAnswer)
         time(31, record.stoppableUntil)
         if record.stoppableUntil != nil { time(32, record.dueAt) }
+        time(33, record.unroutedFrom)
     }
 
     /// Writes ascending numbers as a packed array of differences, so that consecutive numbers take one byte each.

@@ -27,6 +27,7 @@ extension ProtobufWriter {
         flag(87, port.didSetCallerName)
         time(88, port.proposedDueAt)
         time(89, port.stoppableUntil)
+        time(90, port.unroutedFrom)
     }
 
     mutating func write(_ details: PortDetails) {

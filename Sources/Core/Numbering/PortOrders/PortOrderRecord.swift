@@ -39,6 +39,8 @@ package struct PortOrderRecord: RegistryRecord {
     package var proposedDueAt: Timestamp?
     /// The time until which the owners were told that they can stop the port.
     package var stoppableUntil: Timestamp?
+    /// See `MarkUnrouted`.
+    package var unroutedFrom: Timestamp?
     package var silence: PortSilence
     /// Whether the order was placed with released or unregistered numbers, so that silence never approves it (rule T6).
     package var hasIdleNumbers = false
@@ -166,6 +168,7 @@ package struct PortOrderRecord: RegistryRecord {
     private mutating func settleNext(at time: Timestamp) {
         switch state {
         case _ where time == proposalLapsesAt: reschedule(to: dueAt, at: time, by: nil)
+        case .approved where dueAt >= unroutedFrom ?? .latest: remove(agreed, as: .expired, at: time, by: nil)
         case .approved: move(to: .moving, at: time, by: nil)
         case .requested where respondBy <= time && silence == .approves: agree(to: asked, at: time, by: nil)
         // The losing carrier did not respond for these numbers in time.

@@ -21,6 +21,8 @@ package struct NumberPort: Hashable, Sendable {
     package var proposedDueAt: Timestamp?
     /// The time until which the owner was told that it can stop the port.
     package var stoppableUntil: Timestamp?
+    /// See `MarkUnrouted`.
+    package var unroutedFrom: Timestamp?
     /// When an unresolved conflict expires and ends the port.
     package var conflictUntil: Timestamp?
     /// What happens if the losing carrier does not respond.
@@ -137,6 +139,7 @@ package struct NumberPort: Hashable, Sendable {
             details.answer = nil
         }
         if state != .approved { proposedDueAt = nil }
+        if !state.isOpen { unroutedFrom = nil }
         self.state = state
         isDismissed = false
         changedAt = time

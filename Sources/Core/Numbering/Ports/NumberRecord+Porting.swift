@@ -44,6 +44,8 @@ extension NumberRecord {
 
     private mutating func settleNext(_ port: NumberPort, at time: Timestamp) {
         switch port.state {
+        case .cooling where time >= port.unroutedFrom ?? .latest, .approved where time >= port.unroutedFrom ?? .latest:
+            self.port?.move(to: .expired, at: time, by: nil)
         case .cooling, .approved:
             guard Self.portableStates.contains(state) || isIdle, !locks.contains(.registryPort) else {
                 self.port?.move(to: .cancelled, at: time, by: .registry)

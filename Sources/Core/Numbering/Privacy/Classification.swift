@@ -65,7 +65,7 @@ extension PortOrderRecord: ClassifiedRecord {
         [
             "id", "gaining", "losing", "state", "asked", "agreed", "removals", "placedAt", "respondBy", "dueAt",
             "proposedDueAt", "needsAnswer", "silence", "hasIdleNumbers", "changedAt", "changedBy", "corrects",
-            "isDismissed", "routing", "stoppableUntil",
+            "isDismissed", "routing", "stoppableUntil", "unroutedFrom",
         ]
     )
     package static let narrower = [

@@ -1561,6 +1561,16 @@ nonisolated struct WirePort: @unchecked Sendable {
   /// Clears the value of `stoppableUntil`. Subsequent reads from it will return its default value.
   mutating func clearStoppableUntil() {_uniqueStorage()._stoppableUntil = nil}
 
+  /// The port has no route, so it expires if it becomes due at this time or later.
+  var unroutedFrom: UInt64 {
+    get {_storage._unroutedFrom ?? 0}
+    set {_uniqueStorage()._unroutedFrom = newValue}
+  }
+  /// Returns true if `unroutedFrom` has been explicitly set.
+  var hasUnroutedFrom: Bool {_storage._unroutedFrom != nil}
+  /// Clears the value of `unroutedFrom`. Subsequent reads from it will return its default value.
+  mutating func clearUnroutedFrom() {_uniqueStorage()._unroutedFrom = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2071,6 +2081,16 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
   var hasStoppableFor: Bool {_storage._stoppableFor != nil}
   /// Clears the value of `stoppableFor`. Subsequent reads from it will return its default value.
   mutating func clearStoppableFor() {_uniqueStorage()._stoppableFor = nil}
+
+  /// As in Port.
+  var unroutedFrom: UInt64 {
+    get {_storage._unroutedFrom ?? 0}
+    set {_uniqueStorage()._unroutedFrom = newValue}
+  }
+  /// Returns true if `unroutedFrom` has been explicitly set.
+  var hasUnroutedFrom: Bool {_storage._unroutedFrom != nil}
+  /// Clears the value of `unroutedFrom`. Subsequent reads from it will return its default value.
+  mutating func clearUnroutedFrom() {_uniqueStorage()._unroutedFrom = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -5591,7 +5611,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Port"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0\u{3}stoppable_until\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0\u{3}stoppable_until\0\u{3}unrouted_from\0")
 
   fileprivate class _StorageClass {
     var _state: WirePort.State = .idle
@@ -5619,6 +5639,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     var _didSetCallerName: Bool = false
     var _proposedDueAt: UInt64? = nil
     var _stoppableUntil: UInt64? = nil
+    var _unroutedFrom: UInt64? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5654,6 +5675,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       _didSetCallerName = source._didSetCallerName
       _proposedDueAt = source._proposedDueAt
       _stoppableUntil = source._stoppableUntil
+      _unroutedFrom = source._unroutedFrom
     }
   }
 
@@ -5697,6 +5719,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         case 87: try { try decoder.decodeSingularBoolField(value: &_storage._didSetCallerName) }()
         case 88: try { try decoder.decodeSingularUInt64Field(value: &_storage._proposedDueAt) }()
         case 89: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableUntil) }()
+        case 90: try { try decoder.decodeSingularUInt64Field(value: &_storage._unroutedFrom) }()
         default: break
         }
       }
@@ -5784,6 +5807,9 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       try { if let v = _storage._stoppableUntil {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 89)
       } }()
+      try { if let v = _storage._unroutedFrom {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 90)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5818,6 +5844,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         if _storage._didSetCallerName != rhs_storage._didSetCallerName {return false}
         if _storage._proposedDueAt != rhs_storage._proposedDueAt {return false}
         if _storage._stoppableUntil != rhs_storage._stoppableUntil {return false}
+        if _storage._unroutedFrom != rhs_storage._unroutedFrom {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -5999,7 +6026,7 @@ nonisolated extension WirePortDetails.Remark: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortOrder"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{3}needs_answer\0\u{3}stoppable_until\0\u{3}stoppable_for\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{3}needs_answer\0\u{3}stoppable_until\0\u{3}stoppable_for\0\u{3}unrouted_from\0")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -6034,6 +6061,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
     var _needsAnswer: Bool = false
     var _stoppableUntil: UInt64? = nil
     var _stoppableFor: UInt64? = nil
+    var _unroutedFrom: UInt64? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -6076,6 +6104,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       _needsAnswer = source._needsAnswer
       _stoppableUntil = source._stoppableUntil
       _stoppableFor = source._stoppableFor
+      _unroutedFrom = source._unroutedFrom
     }
   }
 
@@ -6126,6 +6155,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         case 30: try { try decoder.decodeSingularBoolField(value: &_storage._needsAnswer) }()
         case 31: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableUntil) }()
         case 32: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableFor) }()
+        case 33: try { try decoder.decodeSingularUInt64Field(value: &_storage._unroutedFrom) }()
         default: break
         }
       }
@@ -6234,6 +6264,9 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       try { if let v = _storage._stoppableFor {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 32)
       } }()
+      try { if let v = _storage._unroutedFrom {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 33)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -6275,6 +6308,7 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         if _storage._needsAnswer != rhs_storage._needsAnswer {return false}
         if _storage._stoppableUntil != rhs_storage._stoppableUntil {return false}
         if _storage._stoppableFor != rhs_storage._stoppableFor {return false}
+        if _storage._unroutedFrom != rhs_storage._unroutedFrom {return false}
         return true
       }
       if !storagesAreEqual {return false}
