@@ -294,12 +294,15 @@ public final class Registry: Sendable {
 
     // MARK: - Background work
 
+    package var sealing: BackgroundTask { SealingPass(nodes: nodes, logger: scheduler.logger).task }
+
     private var tasks: [BackgroundTask] {
         [
             deactivations.steps, orders.jobs, mergers.progress, portReversals.completion, ports.completion,
             portOrders.progress, UnroutedPorts(orders: portOrders).postponement, numbers.expiration,
             numbers.unindexedExpiration, erasures.retention, erasures.oldJobs,
-            certificates.expiration, customers.removals, forks.reports, proposals.progress, handover.task,
+            certificates.expiration, customers.removals, forks.reports,
+            sealing, proposals.progress, handover.task,
             RouteClaims(records: records).cleanup(after: mergers), SharedCredentials.upgrade(with: companies.ending),
         ]
     }

@@ -94,7 +94,7 @@ class SealingTest(unittest.TestCase):
 
 class PrivateData(SealingTest):
     def test_a_lost_node_a_restore_and_a_lost_key(self):
-        self.assertIn("Sealed", self.found())
+        self.assertIn("sealed before another company is admitted", self.found())
         self.join(self.beta, 2)
         self.assertIn("Keep a copy of cluster/company.key", self.beta.log("join"))
         self.import_billing()
@@ -263,9 +263,10 @@ class OneOperator(SealingTest):
         wait_for("the finding", lambda: re.search("WRONG.*is damaged", alpha.attempt(f"doctor {config}").stdout))
 
 
+@unittest.skipUnless("E164_RELEASED_PROGRAM" in os.environ, "Only an earlier release shares a cluster without keys.")
 class KeyAdoption(SealingTest):
     def test_a_cluster_that_was_shared_without_keys(self):
-        released = os.environ.get("E164_RELEASED_PROGRAM", PROGRAM)
+        released = os.environ["E164_RELEASED_PROGRAM"]
         for company in self.companies:
             company.program = released
         self.has_keys = False
@@ -274,7 +275,7 @@ class KeyAdoption(SealingTest):
         self.join(self.gamma, 3)
         self.beta.run("number allocate +12127362000 --ocn 073H --set notes=wombat")
         # Only the released program lets one company make a key for another.
-        planted = [self.alpha.json("key add --name planted --ocn 073H")] if released != PROGRAM else []
+        planted = [self.alpha.json("key add --name planted --ocn 073H")]
 
         self.has_keys = True
         for node, company in [(2, self.beta), (1, self.alpha), (3, self.gamma)]:
@@ -290,14 +291,21 @@ class KeyAdoption(SealingTest):
                 self.assertIn(f"key:{key['id']} ends once", company.attempt("doctor").stdout)
         for key in planted:
             wait_for("the key's end", lambda k=key: self.alpha.attempt(f"whoami --api-key {k['token']}").returncode == 77)
-        self.wait_for_state(self.beta, "stored before sealing stays readable")
+        self.wait_for_state(self.beta, "Sealed.")
         self.wait_for_state(self.alpha, "no company.key")
         self.import_billing()
         self.export_at_a_rival_and_import(released)
         self.assertIn("values of 1 of the numbers", self.export_at_a_rival_and_import(PROGRAM).stderr)
         self.beta.run(f"number export --format json --file export.json {self.billing}")
         self.assertIn("JSON can't be imported", self.beta.attempt(f"number import export.json {self.billing}").stderr)
-        self.assertIn(b"wombat", self.backup_without_markers(self.alpha).read_bytes())
+        self.earlier_note_is_sealed()
+
+    def earlier_note_is_sealed(self):
+        wait_for("the sealing", lambda: "Earlier data" not in self.alpha.run("company list --format json").stdout)
+        self.assertNotIn(b"wombat", self.backup_without_markers(self.alpha).read_bytes())
+        for file in self.alpha.folder.glob("cluster/node-1/data/rocksdb/*"):
+            self.assertNotIn(b"wombat", file.read_bytes().lower(), file)
+        self.assertIn("wombat", self.beta.run(f"number history +12127362000 --verify {self.billing}").stdout)
 
     def export_at_a_rival_and_import(self, program):
         beta, at_rival = self.beta, f"--node {self.alpha.url} {self.billing}"

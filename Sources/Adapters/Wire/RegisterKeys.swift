@@ -39,7 +39,7 @@ public enum RegisterKind: String, CaseIterable, Sendable {
 ///     a1-212              area code: country code, a hyphen (codes differ in length), area code
 ///     o9104               OCN
 ///     kab12cdef           API key: its public ID
-///     ujane@a.example     account: its email address
+///     ujane@a.example     account: its email address, or in a shared cluster its pseudonym
 ///     s01j9z6k3tq8w...    session: its ID as 26 lowercase base 32 digits, which sort by time
 ///     wab12cdef           webhook: its ID
 ///     w-seal              the key that encrypts webhook and identity provider secrets; never backed up

@@ -54,7 +54,7 @@ struct NeededKeys: Sendable {
             guard let key = own.last else { continue }
             do {
                 try file.check(records.keyring, has: names)
-                logger.notice("the company's new private data is sealed", metadata: ["key.name": "\(key)"])
+                logger.notice("the company's private data is sealed", metadata: ["key.name": "\(key)"])
             } catch {
                 logger.error(
                     "this node lacks a company key, and won't restart without it",

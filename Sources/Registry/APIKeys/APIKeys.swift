@@ -127,7 +127,7 @@ public final class APIKeys: Sendable {
             var put = PutAPIKey(
                 context: context,
                 id: current.id,
-                name: name ?? current.name,
+                name: name?.unlessPlaceholder ?? current.name,
                 role: current.role,
                 ocn: current.ocn,
                 salt: current.salt,

@@ -1,6 +1,7 @@
 import Algorithms
 import Numbering
 import Synchronization
+import Wire
 
 /// The accounts that this node knows, in memory. Every customer's user has one, so there can be hundreds of thousands,
 /// and each question has a list of its own.
@@ -24,13 +25,20 @@ public final class AccountTable: Sendable {
 
     private struct State {
         var accounts: [MailAddress: Versioned<AccountRecord>] = [:]
+        /// The address under which each pseudonym's account is known, which may be the pseudonym.
+        var addresses: [MailAddress: MailAddress] = [:]
         var lists: [List: [MailAddress]] = [:]
         var carriers: Set<OCN> = []
     }
 
     private let state: Mutex<State> = Mutex(State())
 
-    subscript(mail: MailAddress) -> Versioned<AccountRecord>? { state.withLock { $0.accounts[mail] } }
+    /// Finds an account by its address or its pseudonym, whichever this node knows it under.
+    subscript(mail: MailAddress) -> Versioned<AccountRecord>? {
+        state.withLock { state in
+            state.accounts[mail] ?? state.addresses[mail.pseudonym].flatMap { state.accounts[$0] }
+        }
+    }
 
     /// Returns the first `limit` accounts of some lists whose address sorts after `text`.
     func page(of lists: [List], after text: String?, limit: Int) -> [Versioned<AccountRecord>] {
@@ -62,17 +70,24 @@ public final class AccountTable: Sendable {
     /// Applies a chosen version unless a newer one is present.
     func note(_ record: AccountRecord, version: UInt64) {
         state.withLock { state in
-            let (mail, former) = (record.mail, state.accounts[record.mail])
-            guard former.map({ $0.version < version }) ?? true else { return }
+            let (mail, pseudonym) = (record.mail, record.mail.pseudonym)
+            let known: MailAddress = state.addresses[pseudonym] ?? mail
+            let former: Versioned<AccountRecord>? = state.accounts[known]
+            // An account moves to its pseudonym's register without a new version number.
+            guard former.map({ $0.version < version || $0.version == version && mail == pseudonym }) ?? true else {
+                return
+            }
+            (state.accounts[known], state.addresses[pseudonym]) = (nil, mail)
             state.accounts[mail] = Versioned(record, version: version)
             if let ocn = record.ocn { state.carriers.insert(ocn) }
-            let (old, new) = (former.map { Self.lists(of: $0.record) } ?? [], Self.lists(of: record))
-            for list in old.subtracting(new) {
-                guard let place = state.lists[list]?.partitioningIndex(where: { $0 >= mail }) else { continue }
+            var (old, new) = (former.map { Self.lists(of: $0.record) } ?? [], Self.lists(of: record))
+            if known == mail { (old, new) = (old.subtracting(new), new.subtracting(old)) }
+            for list in old {
+                guard let place = state.lists[list]?.partitioningIndex(where: { $0 >= known }) else { continue }
                 state.lists[list]?.remove(at: place)
                 if state.lists[list]?.isEmpty == true { state.lists[list] = nil }
             }
-            for list in new.subtracting(old) {
+            for list in new {
                 let place = state.lists[list]?.partitioningIndex { $0 >= mail } ?? 0
                 state.lists[list, default: []].insert(mail, at: place)
             }

@@ -141,7 +141,7 @@ public struct Accounts: Sendable {
         return PutAccount(
             context: context,
             mail: mail,
-            name: draft.name ?? current?.name ?? "",
+            name: draft.name?.unlessPlaceholder ?? current?.name ?? "",
             role: role,
             ocn: ocn,
             ocnRecord: ocn.flatMap { records.tables.ocn($0)?.record },

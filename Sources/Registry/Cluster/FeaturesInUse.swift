@@ -13,12 +13,12 @@ package struct FeaturesInUse: Hashable, Sendable {
     /// The level that a node needs to read the cluster's records.
     package var level: FeatureLevel { names.isEmpty ? .previous : .current }
 
-    fileprivate static let key: RegisterKey = RegisterKeys.key(featuresOf: .current)
+    package static let key: RegisterKey = RegisterKeys.key(featuresOf: .current)
 
     /// Reads the features that a node's own replica lists.
     package init(in registers: any Registers) { self.init(registers.local(Self.key)?.version) }
 
-    fileprivate init(_ version: Version?) {
+    package init(_ version: Version?) {
         names = String(decoding: version?.content ?? [], as: UTF8.self).split(separator: "\n").map(String.init)
     }
 }

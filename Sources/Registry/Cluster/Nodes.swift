@@ -47,6 +47,17 @@ public struct Nodes: Sendable {
         )
     }
 
+    /// Tells the cluster how far this node has sealed its store. Returns `false` if that must be tried again.
+    func report(_ progress: SealingProgress) async -> Bool {
+        guard let member = records.status.latest.member(records.registers.node) else { return false }
+        return await write(member) { [program = records.roster.programs.own] current in
+            var record =
+                current ?? NodeRecord(node: member.node.rawValue, store: member.store.rawValue, program: program)
+            record.sealing = progress
+            return record
+        }
+    }
+
     private typealias Update = @Sendable (NodeRecord?) -> NodeRecord
 
     /// Returns what this node knows about a member, or `nil` if the member is not connected.
@@ -60,7 +71,14 @@ public struct Nodes: Sendable {
         let update: Update = { [file] current in
             // A peer's description of its file is out of date once the peer runs another program.
             let file = isSelf ? file : current?.program == program ? current?.file : nil
-            return NodeRecord(node: member.node.rawValue, store: member.store.rawValue, program: program, file: file)
+            var record = NodeRecord(
+                node: member.node.rawValue,
+                store: member.store.rawValue,
+                program: program,
+                file: file
+            )
+            record.sealing = current?.sealing
+            return record
         }
         return (member, update)
     }

@@ -33,26 +33,30 @@ package struct Admissions: Sendable {
     }
 
     /// Checks that a request could be admitted now, and returns what that would change.
-    func preview(_ join: JoinRequest, replacing replaced: NodeID?, _ request: RegistryRequest)
+    func preview(_ join: JoinRequest, replacing replaced: NodeID?, under charter: Charter, _ request: RegistryRequest)
         async throws(RequestFailure) -> [Proposal.Difference]
     {
         let latest = records.status.latest
         let node = try member(join, in: latest).node
         if let replaced, latest.member(replaced) == nil { throw .rejected(Refusal(.notAMember(replaced))) }
-        let charter = try await records.charter()
         let name = join.company.name
         // The name is probably mistyped, unless the company's administrators came with a restored backup.
-        if charter?[name] == nil, join.administrator == nil,
+        if charter[name] == nil, join.administrator == nil,
             !records.tables.apiKeys.contains(where: { $0.record.company == name && $0.record.revokedAt == nil })
         {
             throw .rejected(.membership("no member is named \(name), and a new company must join with --administrator"))
         }
         try await records.checkCarriers(of: join.company)
-        let command = records.command(.admit(join.company), request)
-        _ = try await records.dryRun([command.cleared])[0].get()
+        if let obstacle = records.obstacle(toSealingBefore: join, under: charter) {
+            throw .rejected(
+                .membership("private data must be sealed before another company joins. \(obstacle.dropLast())")
+            )
+        }
+        let admit = ChangeCharter(context: records.context(records.ownRequest), change: .admit(join.company))
+        if case .refuse(let refusal) = admit.decide(current: charter, version: 0) { throw .rejected(refusal) }
         var preview: [Proposal.Difference] = [
             .init("fingerprint", new: join.fingerprint),
-            .init("company", new: join.company.name + (charter?[join.company.name] == nil ? " (new)" : " (a member)")),
+            .init("company", new: join.company.name + (charter[name] == nil ? " (new)" : " (a member)")),
             .init("node", new: "\(node.rawValue), at \(join.peer) and \(join.api)"),
         ]
         if let member = replaced.flatMap(latest.member) {
@@ -67,13 +71,13 @@ package struct Admissions: Sendable {
         }
         if !join.company.carriers.isEmpty {
             preview.append(.init("carriers", new: join.company.carriers.listed))
-            preview += charter.map { ending.inherited(by: join.company, under: $0).summary } ?? []
+            preview += ending.inherited(by: join.company, under: charter).summary
         }
         guard let administrator = join.administrator else { return preview }
         let trial = await records.dryRun([accountCommand(administrator.account, join, request)])[0]
         if trial.refusal == .addressInUse, let account = records.tables.account(administrator.account.mail)?.record,
             account.isActiveAdministrator,
-            charter?.company(of: account.caller) == name
+            charter.company(of: account.caller) == name
         {
             throw .rejected(
                 .membership("\(name) has this administrator already, and must join without --administrator")
@@ -111,7 +115,7 @@ package struct Admissions: Sendable {
             // The node may have been a voter, and left again before anybody recorded the result.
             let former: [Membership.Member] = cluster.memberships.flatMap(\.members)
             if former.contains(where: { $0.store == join.store && $0.isVoter }) { return true }
-            try await add(join, to: status.membership, request)
+            if try await records.isSealed(before: join) { try await add(join, to: status.membership, request) }
             return false
         }
         guard !member.isVoter else { return true }
@@ -162,7 +166,8 @@ package struct Admissions: Sendable {
             throw .rejected(Refusal(.tooManyMembers))
         }
         var member = Membership.Member(node: node, store: join.store, peer: join.peer, api: join.api)
-        member.owner = Membership.Owner(company: join.company.name, key: join.nodeKey)
+        // The first admission is previewed before the members have owners.
+        if membership.isShared { member.owner = Membership.Owner(company: join.company.name, key: join.nodeKey) }
         // A node that was removed before it became a voter must not come back through its old admission.
         guard !cluster.memberships.contains(where: { $0.members.contains { $0.store == join.store } }) else {
             let rule = "was admitted before. For another node, run `e164 cluster join` again"

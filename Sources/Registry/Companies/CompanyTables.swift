@@ -6,6 +6,7 @@ final class CompanyTables: Sendable {
     private let knownCharter = Mutex<(entry: Versioned<Charter>, owners: [OCN: String])?>(nil)
     private let knownKeys: Mutex<KeyDirectory?> = Mutex(nil)
     private let hasCharter: Atomic<Bool> = Atomic(false)
+    private let knownStage: Atomic<UInt8> = Atomic(0)
     private let knownProposals = Mutex<[String: Versioned<Proposal>]>([:])
 
     /// Quick enough for every command.
@@ -15,6 +16,9 @@ final class CompanyTables: Sendable {
 
     /// The companies' keys, or `nil` if nothing is sealed. Quick enough for every command.
     var keys: KeyDirectory? { isShared ? knownKeys.withLock { $0 } : nil }
+
+    /// It outlasts the charter, which a restore can drop.
+    var stage: SealingStage { SealingStage(rawValue: knownStage.load(ordering: .acquiring)) ?? .newValues }
 
     /// Returns `nil` unless several companies share the cluster.
     func boundary(of company: String?) -> CompanyBoundary? {
@@ -32,7 +36,15 @@ final class CompanyTables: Sendable {
         knownCharter.withLock {
             guard $0?.entry.version ?? 0 < version else { return }
             $0 = (Versioned(record, version: version), record.owners)
-            knownKeys.withLock { $0 = KeyDirectory(record) }
+            knownKeys.withLock { $0 = KeyDirectory(record, stage) }
+        }
+    }
+
+    func note(_ features: FeaturesInUse) {
+        knownCharter.withLock { charter in
+            guard features.sealingStage > stage else { return }
+            knownKeys.withLock { $0 = charter.flatMap { KeyDirectory($0.entry.record, features.sealingStage) } }
+            knownStage.store(features.sealingStage.rawValue, ordering: .releasing)
         }
     }
 

@@ -42,7 +42,7 @@ extension Erasures {
         isSearching.store(false, ordering: .releasing)
         var total = ErasureReport()
         total.lacksOtherRecords = !isComplete
-        let own = Set(addresses.map { RegisterKeys.key($0) })
+        let own = Set(addresses.flatMap { [$0, $0.pseudonym] }.map { RegisterKeys.key($0) })
         let others = keys.filter { !own.contains($0) }
         let kinds = Dictionary(grouping: others) { RegisterKeys.recordType(of: $0).map { ObjectIdentifier($0) } }
         for batch in kinds.values.sorted(by: { $0[0] < $1[0] }).flatMap({ $0.chunks(ofCount: Records.batchSize) }) {
@@ -112,7 +112,9 @@ extension Erasures {
         if let type = RegisterKeys.recordType(of: keys[0]) {
             return await remove(addresses, from: keys, type, check, caller)
         }
-        let erased = await eraseJobs(keys, unlessHeld: check) { job in addresses.contains { $0.text == job.actor } }
+        let erased = await eraseJobs(keys, unlessHeld: check) { job in
+            MailAddress(job.actor).map { author in addresses.contains { $0.pseudonym == author.pseudonym } } ?? false
+        }
         return erased.map { $0.answer.map { _ in ErasureReport(subjects: [.emailAddress]) } }
     }
 
@@ -135,7 +137,7 @@ private struct AddressSearch: Sendable {
     private let addresses: [(bytes: [UInt8], atSign: Int)]
 
     init(_ addresses: [MailAddress]) {
-        self.addresses = addresses.map { address in
+        self.addresses = addresses.flatMap { [$0, $0.pseudonym] }.map { address in
             let bytes = Array(address.text.utf8)
             return (bytes, bytes.firstIndex(of: Self.atSign) ?? 0)
         }

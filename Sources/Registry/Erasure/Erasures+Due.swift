@@ -90,7 +90,7 @@ extension Erasures {
         let closed = records.tables.accounts.all(in: .disabled(nil)).map(\.record).filter(isDue)
         guard !closed.isEmpty else { return true }
         guard let held = try? await HeldPeople(holds) else { return false }
-        let due = closed.filter { !held.names.contains($0.mail.text) }
+        let due = closed.filter { !held.include(any: [$0.mail.text]) }
         // This node may not have heard yet that an account was enabled again.
         guard let latest = try? await records.read(due.map { RegisterKeys.key($0.mail) }, as: AccountRecord.self) else {
             return false

@@ -37,7 +37,7 @@ extension Erasures {
     func checkHolds(naming people: [String], _ request: RegistryRequest) async throws(RequestFailure) -> HoldCheck? {
         guard request.respectsHolds else { return nil }
         let held = try await HeldPeople(holds)
-        guard held.names.isDisjoint(with: people) else { throw .rejected(.locked(.holds)) }
+        guard !held.include(any: people) else { throw .rejected(.locked(.holds)) }
         return held.check { _ in people }
     }
 

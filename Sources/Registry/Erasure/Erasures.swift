@@ -176,7 +176,7 @@ public final class Erasures: Sendable {
             }
             let names = { (id: CustomerID) in [id.code] + users[id, default: []].map(\.text) }
             let held = request.respectsHolds ? try await HeldPeople(holds) : nil
-            let free = ids.filter { held?.names.isDisjoint(with: names($0)) ?? true }
+            let free = ids.filter { held?.include(any: names($0)) != true }
             // The accounts come first, and stay if their customer's removal was taken back.
             let owners = try await records.read(
                 free.filter { users[$0] != nil }.map { RegisterKeys.key($0) },

@@ -1,11 +1,12 @@
 import Numbering
 import Paxos
 import Replication
+import Wire
 
 /// The people whom legal holds protect from one erasure, including holds that are placed while it runs.
 final class HeldPeople {
     /// Who has changed a held number, and the codes of the customers that have had one, which a merger keeps.
-    private(set) var names: Set<String> = []
+    private var names: Set<String> = []
     private let holds: LegalHolds
     /// The numbers that `names` covers, so that a long erasure reads each history once.
     private var known: Set<RegisterKey> = []
@@ -22,8 +23,13 @@ final class HeldPeople {
     func check(_ people: @escaping (RegisterKey) -> [String]) -> Erasures.HoldCheck {
         { [self] keys in
             guard await addNewHolds() else { return keys.map { _ in .unavailable(.overloaded) } }
-            return keys.map { names.isDisjoint(with: people($0)) ? nil : .rejected(.locked(.holds)) }
+            return keys.map { include(any: people($0)) ? .rejected(.locked(.holds)) : nil }
         }
+    }
+
+    /// Each person is an email address or a customer's code.
+    func include(any people: [String]) -> Bool {
+        people.contains { names.contains(MailAddress($0)?.pseudonym.text ?? $0) }
     }
 
     /// Returns `false` if the node is too far behind to tell.
@@ -34,7 +40,9 @@ final class HeldPeople {
             guard let current = records.registers.local(key)?.version else { continue }
             known.insert(key)
             await records.forEachVersion(of: key, current, through: current.number) { (record: NumberRecord, _) in
-                names.formUnion([record.provenance.actor, record.customer?.code].compactMap(\.self))
+                // Another company's node knows an author only by its pseudonym.
+                let author: String = MailAddress(record.provenance.actor)?.pseudonym.text ?? record.provenance.actor
+                names.formUnion([author, record.customer?.code].compactMap(\.self))
             }
         }
         return true

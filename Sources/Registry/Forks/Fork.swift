@@ -23,7 +23,7 @@ package struct Fork: Sendable {
     init(_ key: RegisterKey, current: Version?, displaced: [Version], for caller: Caller, in records: Records) {
         let versions = [current].compactMap(\.self) + displaced.filter { $0.content != current?.content }
         let stored = versions.map {
-            RegisterKeys.recordType(of: key)?.init(content: records.keyring.opened(key, $0).content)
+            RegisterKeys.recordType(of: key)?.init(content: records.addresses.opened(key, $0).content)
         }
         let isHidden = stored.contains { Self.hides($0, from: caller, in: records) }
         let decoded = stored.map { isHidden ? nil : $0 }

@@ -144,6 +144,10 @@ package enum IndexPrefix: String, CaseIterable, Sendable {
     case unindexedKey = "eK"
     /// `node " " keys " " position`: how much of this store's replication log `Handover` has covered.
     case handedOver = "eO"
+    /// `node " " charter " " position`: how far `SealingPass` has come in the log.
+    case sealedThrough = "eS"
+    /// `node`: `SealingPass` may have replaced rows that are still in the files.
+    case unpurged = "eP"
     /// `position`: how much of this store's replication log has no webhook event left to send.
     case finishedEvents = "eW"
 }

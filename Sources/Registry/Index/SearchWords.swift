@@ -18,7 +18,7 @@ enum SearchWords {
             if words.count < maximumCount, !words.contains(word) { words.append(word) }
         }
         if let cnam = record.cnam { forEachWord(in: cnam, add) }
-        if let location = record.location { forEachWord(in: location, add) }
+        if let location = record.location?.unlessSealed { forEachWord(in: location, add) }
         for tag in record.tags where !tag.isSealed { forEachWord(in: tag, add) }
         words.sort { $0.lexicographicallyPrecedes($1) }
         return words

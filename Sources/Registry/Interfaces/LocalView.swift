@@ -18,6 +18,9 @@ public protocol LocalView {
     func skim(prefix: String, after: RegisterKey, limit: Int, _ body: (UInt64, UnsafeRawBufferPointer) -> Void)
         -> RegisterKey?
 
+    /// Returns those of a register's versions that this node has, as it stores them.
+    func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) -> [Version]
+
     /// Returns the index rows that begin with `prefix`, starting at the first one that is not less than `first`. Like
     /// all index rows, the returned rows are hints and may be stale.
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows

@@ -59,6 +59,15 @@ public protocol Registers: Sendable {
     /// Limit `numbers` to a few thousand, because all results are held in memory.
     func fetchHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> FetchedHistory
 
+    /// Tells the node how to seal the earlier versions that it stores, sends and returns. See `Redaction`.
+    func sealHistory(with seal: @escaping Redaction.Seal)
+
+    /// Applies each register's `Redaction` to this node's own history. Returns whether any version changed.
+    func redactHistory(of keys: [RegisterKey]) async -> Bool
+
+    /// Rewrites this node's files, so that none has a row that was replaced. Returns `false` if it must be tried again.
+    func purgeFiles() async -> Bool
+
     /// Returns a page of this node's replication log, which lists each register once, at the position of its latest
     /// acceptance. The page contains only chosen versions. The page ends before any version that is not yet known to be
     /// chosen, so that no change is skipped.

@@ -110,7 +110,8 @@ extension Messages {
         )
         var readers = notice.carriers.flatMap(desk)
         if notice.isForOwners {
-            readers += ([record.portAddress] + record.contacts.addresses).map(record.subscriber(at:))
+            readers.append(record.subscriber(at: record.portAddress))
+            readers += Recipients(records).addressees(at: record.contacts.addresses, of: record)
             readers += record.customer.map(Recipients(records).addressees) ?? []
         }
         let adviser = PortAdviser(event, of: record, losing: port.losing, self)
@@ -131,9 +132,10 @@ extension Messages {
         switch audience {
         case .subscriber:
             if case .released = notice.event, !owned.hasSubscriber { return [] }
-            var found = [isAboutPort ? owned.portAddress : owned.lineAddress] + owned.contacts.addresses
-            if case .contactChanged = notice.event, let former = owned.contacts.former { found.append(former) }
-            return found.map(owned.subscriber(at:))
+            var contacts: [ContactAddress] = owned.contacts.addresses
+            if case .contactChanged = notice.event, let former = owned.contacts.former { contacts.append(former) }
+            return [owned.subscriber(at: isAboutPort ? owned.portAddress : owned.lineAddress)]
+                + Recipients(records).addressees(at: contacts, of: owned)
         case .customer: return owned.customer.map(Recipients(records).addressees) ?? []
         case .carrier: return desk(of: cause.record.ocn)
         case .losingCarrier: return desk(of: notice.losing)

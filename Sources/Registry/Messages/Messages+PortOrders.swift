@@ -74,13 +74,13 @@ extension Messages {
             guard let entry = records.local(RegisterKeys.key(number), as: NumberRecord.self) else { continue }
             var addressees: [Addressee] = []
             for record in await owned(entry) {
-                var own = record.contacts.addresses.map(record.subscriber(at:))
+                var own = Recipients(records).addressees(at: record.contacts.addresses, of: record)
                 let line = record.subscriber(at: record.portAddress)
                 // All nodes must agree whether the line is told, so a sealed address doesn't count.
                 var isUnreached: Bool { own.allSatisfy { $0.senders != nil } }
                 // A subscriber without contacts can be reached only at the number itself, even if the number belongs to a
                 // customer.
-                let needsLine = own.isEmpty && record.password != nil
+                let needsLine = isUnreached && record.password != nil
                 if let customer = record.customer {
                     if people[customer] == nil { people[customer] = Recipients(records).addressees(of: customer) }
                     own += people[customer] ?? []

@@ -1,5 +1,6 @@
 import Algorithms
 import Numbering
+import Replication
 import Wire
 
 /// Where a notice goes.
@@ -16,9 +17,9 @@ struct Addressee: Hashable {
 }
 
 extension NumberRecord {
-    /// Addresses the number's subscriber at one of its contacts, or at the line itself.
-    func subscriber(at address: ContactAddress) -> Addressee {
-        Addressee(address: address, reader: .owner(hasLogin: password != nil))
+    /// Addresses the number's subscriber at the line itself, which every node can.
+    func subscriber(at line: ContactAddress) -> Addressee {
+        Addressee(address: line, reader: .owner(hasLogin: password != nil))
     }
 }
 
@@ -46,13 +47,13 @@ public struct Recipients {
         }
         guard contacts.isEmpty else { return contacts }
         return records.tables.accounts.staff(of: ocn).filter { $0.role == .ocnManager && !$0.isDisabled }
-            .map { (mail: $0.mail, name: $0.name) }
+            .map { (mail: $0.mail, name: $0.name.unlessSealed ?? "") }
     }
 
     /// Returns the recipients of customer-wide notifications: the customer's account holders and the contacts that its
     /// carrier has on file, without duplicate email addresses.
     func people(of id: CustomerID) -> [(mail: MailAddress, name: String)] {
-        var people = users(of: id)
+        var people = accounts(of: id).map { (mail: $0.mail, name: $0.name.unlessSealed ?? "") }
         if let contact = customer(id)?.contact, let mail = MailAddress(contact.mail),
             !people.contains(where: { $0.mail == mail })
         {
@@ -64,7 +65,23 @@ public struct Recipients {
     /// Returns the email addresses of those people, as far as this node writes to them. They may repeat.
     func addressees(of id: CustomerID) -> [Addressee] {
         let contact = contact(of: id) { MailAddress($0.mail).map { .mail($0) } }
-        return users(of: id).map { Addressee(address: .mail($0.mail), reader: .owner(hasLogin: true)) } + contact
+        let users: [Addressee] = accounts(of: id).compactMap { account in
+            var user: Addressee? = sealed(.mail(account.mail), in: RegisterKeys.key(account.mail), of: account.ocn)
+            user?.reader = .owner(hasLogin: true)
+            return user
+        }
+        return users + contact
+    }
+
+    /// Addresses a number's subscriber at some of its contacts, as far as this node writes to them.
+    func addressees(at contacts: [ContactAddress], of record: NumberRecord) -> [Addressee] {
+        let readers: [Addressee] = contacts.map(record.subscriber(at:))
+        guard let directory = records.tables.companies.keys, directory.sealsEverything,
+            directory.holder(of: record.ocn) != nil
+        else { return readers }
+        // This node has opened them, which a port's or merger's former company can until it has handed them over.
+        guard let own = records.nodeCompany.flatMap(directory.holder(named:)) else { return [] }
+        return readers.map { Addressee(address: $0.address, senders: records.senders(of: own), reader: $0.reader) }
     }
 
     /// Returns the phone of a customer's contact, if any. A number that the registry doesn't know may not take texts.
@@ -76,17 +93,20 @@ public struct Recipients {
         }
     }
 
-    private func users(of id: CustomerID) -> [(mail: MailAddress, name: String)] {
-        records.tables.accounts.users(of: id).filter { !$0.isDisabled }.map {
-            (mail: $0.mail, name: $0.name)
-        }
+    private func accounts(of id: CustomerID) -> [AccountRecord] {
+        records.tables.accounts.users(of: id).filter { !$0.isDisabled && !$0.mail.isPseudonym }
     }
 
     private func contact(of id: CustomerID, at address: (OCNRecord.Contact) -> ContactAddress?) -> [Addressee] {
         guard let customer = customer(id), let address = customer.contact.flatMap(address) else { return [] }
-        let owner = records.tables.companies.keys?.holder(of: customer.id.ocn)
-        let senders = records.reader(of: RegisterKeys.key(customer.id), preferring: owner).map(records.senders)
-        return senders?.contains(records.node) == false ? [] : [Addressee(address: address, senders: senders)]
+        return sealed(address, in: RegisterKeys.key(customer.id), of: customer.id.ocn).map { [$0] } ?? []
+    }
+
+    /// Returns `nil` if the record with the address is sealed, and this node is not among those that send there.
+    private func sealed(_ address: ContactAddress, in key: RegisterKey, of carrier: OCN?) -> Addressee? {
+        let owner = records.tables.companies.keys?.holder(of: carrier)
+        let senders = records.reader(of: records.place(of: key), preferring: owner).map(records.senders)
+        return senders?.contains(records.node) == false ? nil : Addressee(address: address, senders: senders)
     }
 
     private func customer(_ id: CustomerID) -> CustomerRecord? {

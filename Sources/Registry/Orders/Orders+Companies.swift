@@ -41,7 +41,7 @@ extension Orders {
 }
 
 extension OrderJob {
-    fileprivate var touchesPrivateData: Bool {
+    var touchesPrivateData: Bool {
         guard !changes.touchesPrivateData else { return true }
         guard case .holdings(let query) = selection else { return false }
         if case .reference? = query.customer { return true }

@@ -9,7 +9,7 @@ import Wire
 /// records the result, the second attempt is a retry and writes nothing. A membership has no request IDs, but node IDs are
 /// never reused, so its changes can't take effect twice either.
 extension Proposals {
-    var progress: BackgroundTask {
+    package var progress: BackgroundTask {
         BackgroundTask(
             "proposals",
             on: records,

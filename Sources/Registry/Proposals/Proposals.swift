@@ -41,7 +41,12 @@ package struct Proposals: Sendable {
             let rule = "doesn't match the request. Check it with the joining company, or ask for the file again"
             throw .invalid("fingerprint", value: fingerprint, rule: rule)
         }
-        guard let charter = try await records.charter() else { throw .rejected(Refusal(.notShared)) }
+        var founding: [Proposal.Difference] = []
+        var known: Charter? = try await records.charter()
+        if known == nil || !records.status.latest.isShared {
+            (known, founding) = try await admissions.found(before: join, replacing: replaced, with: companies, request)
+        }
+        guard let charter = known else { throw .rejected(Refusal(.notShared)) }
         let change = ProposedChange.admit(join, replacing: replaced)
         let asked = change.stored(with: [])
         let same = records.tables.companies.proposals.filter {
@@ -60,7 +65,7 @@ package struct Proposals: Sendable {
             let counted = try await counting(weight, of: join, in: earlier)
             return Versioned(counted.record, version: counted.version, isReplay: true)
         }
-        let preview = try await admissions.preview(join, replacing: replaced, request)
+        let preview = try await founding + admissions.preview(join, replacing: replaced, under: charter, request)
         let proposal = try await records.propose(
             change.stored(with: preview + (weight.map { [$0.difference] } ?? [])),
             needsMajority: needsMajority && weight != .admission,

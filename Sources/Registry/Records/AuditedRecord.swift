@@ -92,7 +92,7 @@ extension CustomerRecord: AuditedRecord {
 extension APIKeyRecord: AuditedRecord {
     var auditedFields: [(name: String, value: String?)] {
         [
-            ("id", id), ("name", name), ("role", role.rawValue), ("ocn", ocn?.description),
+            ("id", id), ("name", name.orPlaceholder), ("role", role.rawValue), ("ocn", ocn?.description),
             ("scopes", scopes.map(\.rawValue).joined(separator: ",")), ("expiresAt", expiresAt?.description),
             ("revokedAt", revokedAt?.description), ("owner", owner?.text), ("lastUsedAt", lastUsedAt?.description),
             ("company", company),
@@ -103,7 +103,7 @@ extension APIKeyRecord: AuditedRecord {
 extension AccountRecord: AuditedRecord {
     var auditedFields: [(name: String, value: String?)] {
         [
-            ("mail", mail.text), ("name", name), ("role", role.rawValue), ("ocn", ocn?.description),
+            ("mail", mail.text), ("name", name.orPlaceholder), ("role", role.rawValue), ("ocn", ocn?.description),
             ("customer", customer?.description), ("verified", isVerified ? "yes" : "no"),
             ("disabled", isDisabled ? "yes" : "no"),
             ("wrongPasswords", "\(passwordAttempts.failures)"),

@@ -51,6 +51,9 @@ struct DryRunRegisters: Registers {
     func canReadHistory(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) async -> Bool { false }
 
     func forget(_ displaced: DisplacedValue) async {}
+    func sealHistory(with seal: @escaping Redaction.Seal) {}
+    func redactHistory(of keys: [RegisterKey]) async -> Bool { false }
+    func purgeFiles() async -> Bool { false }
 
     // MARK: - As they are
 

@@ -17,7 +17,7 @@ struct HistoryPart<Record: StoredRecord> {
     let numbers: ClosedRange<UInt64>
     /// The latest version's number.
     let last: UInt64
-    /// The last version that an erasure may have changed, or 0 if the record has never been erased.
+    /// The last version that an erasure or sealing may have changed, or 0 if there is none.
     let erasedThrough: UInt64
 
     /// The version after which the next part begins.
@@ -52,8 +52,8 @@ extension Records {
         let numbers = window.after + 1...min(last, window.after + limit)
         // The preceding version is needed to verify the first version in the range and to work out what that version
         // changed.
-        let found = await stored.history(key, max(1, window.after)...numbers.upperBound)
-        let entries = found.map { (version: $0, record: Record(content: keyring.opened(key, $0).content)) }
+        let found = await stored.history(place(of: key), max(1, window.after)...numbers.upperBound)
+        let entries = found.map { (version: $0, record: Record(content: addresses.opened(key, $0).content)) }
         return HistoryPart(
             entries: entries.filter { $0.version.number > window.after },
             base: entries.first { $0.version.number == window.after },

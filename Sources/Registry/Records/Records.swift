@@ -12,7 +12,7 @@ public final class Records: Sendable {
     public let limits: RegistryLimits
     public let identifiers: IdentifierSource
 
-    let registers: any Registers
+    package let registers: any Registers
     /// The registers below `SealedRegisters`, for work that needs the stored bytes or no private value.
     let stored: any Registers
     package let keyring: Keyring
@@ -38,8 +38,7 @@ public final class Records: Sendable {
         identifiers: IdentifierSource,
         clock: @escaping @Sendable () -> Timestamp
     ) {
-        self.registers =
-            keyring.keys.isEmpty ? registers : SealedRegisters(registers, keyring: keyring, companies: tables.companies)
+        self.registers = SealedRegisters(registers, keyring: keyring, tables: tables)
         stored = registers
         self.keyring = keyring
         roster = Roster(registers: registers, programs: programs)

@@ -7,12 +7,13 @@ import Wire
 ///
 ///     0 | name of a company's key (4) | nonce (12) | ciphertext | tag (16)
 ///     1 | two public keys (64)        | nonce (12) | ciphertext | tag (16)
+///     2 | an envelope of the second kind for each of two companies, from a node that has the key of neither
 struct Envelope {
     let bytes: [UInt8]
 
     init?(bytes: [UInt8]) {
         self.bytes = bytes
-        guard let kind = bytes.first, kind <= 1, bytes.count > headerCount else { return nil }
+        guard let kind = bytes.first, kind <= 2, bytes.count > headerCount else { return nil }
     }
 
     /// Returns `nil` for a plain value.
@@ -48,5 +49,15 @@ struct Envelope {
         header.dropFirst().chunks(ofCount: CompanyPublicKey.byteCount).compactMap { CompanyPublicKey($0) }
     }
 
-    var readers: [CompanyKeyName] { bytes[0] == 0 ? [CompanyKeyName(startOf: bytes[1...])] : pair.map(\.name) }
+    var readers: [CompanyKeyName] {
+        bytes[0] == 0 ? [CompanyKeyName(startOf: bytes[1...])] : parts.flatMap(\.pair).map(\.name)
+    }
+
+    /// The envelopes that have the value, each for its own readers.
+    var parts: [Envelope] {
+        guard bytes[0] == 2 else { return [self] }
+        return bytes.dropFirst().evenlyChunked(in: 2).compactMap { $0.first == 1 ? Envelope(bytes: Array($0)) : nil }
+    }
+
+    static func bytes(joining parts: [[UInt8]]) -> [UInt8] { parts.count == 1 ? parts[0] : [2] + parts.joined() }
 }

@@ -47,12 +47,15 @@ final class Handover: Sendable {
     }
 
     private func mayHaveMoved(before version: UInt64, _ directory: KeyDirectory) async -> Bool {
+        // A subscriber's values move with every port.
+        if directory.sealsEverything { return true }
         if await !records.stored.scan(index: RegistryIndex.mergers).first(1).isEmpty { return true }
         guard quietCharter.load(ordering: .relaxed) != version, records.has(RegisterKeys.charter, version: version)
         else { return false }
         let charters = await records.stored.history(RegisterKeys.charter, 1...min(version, 1_000))
             .compactMap { Charter(content: $0.content) }
-        guard charters.count == version, charters.compactMap({ KeyDirectory($0) }).allSatisfy(directory.continues)
+        guard charters.count == version,
+            charters.compactMap({ KeyDirectory($0, .newValues) }).allSatisfy(directory.continues)
         else { return true }
         quietCharter.store(version, ordering: .relaxed)
         return false
@@ -76,20 +79,24 @@ final class Handover: Sendable {
         if count > 0 { logger?.notice("private data was handed over", metadata: ["record.count": "\(count)"]) }
     }
 
-    /// Returns how many records were written. One that has changed meanwhile is in the log again, as is a forked one
-    /// once it is resolved.
+    /// Returns how many records were written, apart from those that only follow a port. One that has changed meanwhile is
+    /// in the log again, as is a forked one once it is resolved.
     private func reseal(_ registers: [ScannedRegister], under charter: Versioned<Charter>) async throws -> Int {
-        let sealer = Sealer(keyring: records.keyring, directory: KeyDirectory(charter.record))
-        let due = registers.filter { sealer.handsOver($0.key, $0.accepted.version) && !records.forks.freezes($0.key) }
+        let sealer = Sealer(records.addresses, directory: KeyDirectory(charter.record, records.tables.companies.stage))
+        let due: [(register: ScannedRegister, isPort: Bool)] = registers.compactMap { register in
+            let values: [PrivateValue] = sealer.handedOver(register.key, register.accepted.version)
+            guard !values.isEmpty, !records.forks.freezes(register.key) else { return nil }
+            return (register, RegisterKeys.kind(of: register.key) == .number && values.allSatisfy(\.slot.isPersonal))
+        }
         guard !due.isEmpty else { return 0 }
         // A lagging node must not give values to a company that no longer has their carrier.
         guard try await records.charter() == charter.record else {
             throw Setback.temporary("the companies have changed")
         }
-        let outcomes = await records.propose(due.map { (key: $0.key, change: Self.resealing($0)) })
-        return try outcomes.count { outcome in
+        let outcomes = await records.propose(due.map { (key: $0.register.key, change: Self.resealing($0.register)) })
+        return try zip(due, outcomes).count { item, outcome in
             _ = try outcome.agreedVersion()
-            return if case .chosen = outcome { true } else { false }
+            return if case .chosen = outcome { !item.isPort } else { false }
         }
     }
 
@@ -97,11 +104,9 @@ final class Handover: Sendable {
     private static func resealing(_ seen: ScannedRegister) -> Change {
         Change(remembered: nil) { base in
             guard let base, base.hash == seen.accepted.version.hash,
-                var record = RegisterKeys.recordType(of: seen.key)?.init(content: base.content)
+                let record = RegisterKeys.recordType(of: seen.key)?.init(content: base.content)
             else { return nil }
-            record.provenance.isResealed = true
-            record.provenance.trailingAttempts += 1
-            return record.content(over: base.content)
+            return record.resealed.content(over: base.content)
         }
     }
 
@@ -157,13 +162,28 @@ final class Handover: Sendable {
 }
 
 extension Sealer {
-    /// Whether a write at this node would reseal one of a stored version's values.
-    fileprivate func handsOver(_ register: RegisterKey, _ version: Version) -> Bool {
-        guard version.mayHaveSealedValues, let layout = PrivateLayout.of(register),
-            let parties = RegisterKeys.recordType(of: register)?.init(content: version.content)?.parties
-        else { return false }
-        return layout.values(in: version.content).contains {
-            key(for: $0, of: parties) != nil && keyring.opened($0) != nil
-        }
+    /// Returns the values of a stored version that a write at this node would reseal.
+    fileprivate func handedOver(_ register: RegisterKey, _ version: Version) -> [PrivateValue] {
+        guard version.mayHaveSealedValues, !AccountMove.isInFlight(register, version),
+            let values = PrivateLayout.of(register)?.values(in: version.content)
+        else { return [] }
+        // Every change of a number comes here, and most need only its carrier.
+        let isPlainNumber: Bool = RegisterKeys.kind(of: register) == .number && !values.contains(where: \.slot.isPorts)
+        let parties: Parties? =
+            isPlainNumber
+            ? Parties(carrier: try? RecordCodec.carrier(ofNumber: version.content))
+            : RegisterKeys.recordType(of: register)?.init(content: version.content)?.parties
+        guard let parties else { return [] }
+        return values.filter { !keys(for: $0, of: parties).isEmpty && keyring.opened($0) != nil }
+    }
+}
+
+extension StoredRecord {
+    /// The record as a version that changes nothing but how its private values are stored.
+    var resealed: Self {
+        var record: Self = self
+        record.provenance.isResealed = true
+        record.provenance.trailingAttempts += 1
+        return record
     }
 }

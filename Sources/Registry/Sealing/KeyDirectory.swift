@@ -14,11 +14,16 @@ final class KeyDirectory: Sendable {
         func reads(_ envelope: Envelope) -> Bool { hasKey(among: envelope.readers) }
     }
 
+    /// Whether people's values and earlier values are sealed too.
+    let sealsEverything: Bool
     private let holders: [Holder]
     private let byCarrier: [OCN: Holder]
+    private let owners: [OCN: String]
+    /// The company that seals what belongs to none: the founder, for as long as it is a member.
+    private let custodian: Holder?
 
     /// Returns `nil` if no company has a key.
-    init?(_ charter: Charter) {
+    init?(_ charter: Charter, _ stage: SealingStage) {
         let holders = charter.companies.compactMap { company in
             charter.keys[company.name].flatMap { all in
                 all.last.map { Holder(company: company.name, key: $0, all: all) }
@@ -26,15 +31,21 @@ final class KeyDirectory: Sendable {
         }
         guard !holders.isEmpty else { return nil }
         self.holders = holders
-        byCarrier = charter.owners.compactMapValues { name in holders.first { $0.company == name } }
+        owners = charter.owners
+        byCarrier = owners.compactMapValues { name in holders.first { $0.company == name } }
+        sealsEverything = stage >= .everything
+        custodian = sealsEverything ? holders.first { $0.company == charter.founder } ?? holders.first : nil
     }
 
-    /// Whether a member seals its new values under a key.
-    func isCurrent(_ key: CompanyPublicKey) -> Bool { holders.contains { $0.key == key } }
+    func holder(named company: String?) -> Holder? {
+        company == nil ? custodian : holders.first { $0.company == company }
+    }
 
-    func holder(named company: String?) -> Holder? { holders.first { $0.company == company } }
+    func holder(of carrier: OCN?) -> Holder? {
+        carrier.flatMap { byCarrier[$0] } ?? (isListed(carrier) ? nil : custodian)
+    }
 
-    func holder(of carrier: OCN?) -> Holder? { carrier.flatMap { byCarrier[$0] } }
+    func isListed(_ carrier: OCN?) -> Bool { carrier.flatMap { owners[$0] } != nil }
 
     /// Returns `nil` if the envelope's key is lost, or its company has left.
     func holder(reading envelope: Envelope) -> Holder? { holders.first { $0.reads(envelope) } }

@@ -16,6 +16,9 @@ package final class Keyring: Sendable {
     private let own: [SealingKey]
     /// By header, because an agreement takes far longer than sealing a value.
     private let pairs: Mutex<[[UInt8]: SealingKey]> = Mutex([:])
+    /// A key that is never stored and opens nothing here, and what it has agreed on with each company.
+    private let passing: CompanyKey = .make()
+    private let outgoing: Mutex<[CompanyPublicKey: SealingKey]> = Mutex([:])
 
     package init(_ keys: [CompanyKey], lost: [String] = []) {
         (self.keys, self.lost) = (keys, lost)
@@ -37,10 +40,21 @@ package final class Keyring: Sendable {
         return key
     }
 
+    /// Returns a key that seals a value for another company alone.
+    func key(to other: CompanyPublicKey) -> SealingKey? {
+        outgoing.withLock { known in
+            if known[other] == nil { known[other] = SealingKey(passing, other) }
+            return known[other]
+        }
+    }
+
     func open(_ envelope: Envelope) -> [UInt8]? {
         if let key = own.first(where: { $0.header[...] == envelope.header }) { return key.open(envelope) }
-        let pair = envelope.pair
-        return pair.isEmpty ? nil : key(between: pair[0], and: pair[1])?.open(envelope)
+        for part in envelope.parts {
+            let pair: [CompanyPublicKey] = part.pair
+            if !pair.isEmpty, let key = key(between: pair[0], and: pair[1]) { return key.open(part) }
+        }
+        return nil
     }
 
     /// Returns `nil` if the value is plain, or sealed for others.

@@ -1,4 +1,6 @@
 import Numbering
+import Paxos
+import Wire
 
 /// Who has a record's private values. `PrivateLayout` says where those are.
 struct Parties: Equatable {
@@ -20,6 +22,28 @@ extension PortOrderRecord {
 
 extension CustomerRecord {
     var parties: Parties? { Parties(carrier: id.ocn) }
+}
+
+extension AccountRecord {
+    var parties: Parties? { Parties(carrier: ocn, company: company) }
+}
+
+extension APIKeyRecord {
+    var parties: Parties? { Parties(carrier: ocn, company: company) }
+}
+
+extension AddressBook {
+    /// A session belongs to the company of its account or number.
+    func parties(of record: (any StoredRecord)?) -> Parties? {
+        switch (record as? SessionRecord)?.holder {
+        case .account(let mail): tables.accounts[mail]?.record.parties
+        case .number(let number, _):
+            stored.local(RegisterKeys.key(number)).map {
+                Parties(carrier: try? RecordCodec.carrier(ofNumber: $0.version.content))
+            }
+        case nil: record?.parties
+        }
+    }
 }
 
 extension HookRecord {

@@ -46,6 +46,10 @@ extension Records {
         guard !keyring.keys.isEmpty, let charter = knownCharter, let own = status.latest.member(registers.node) else {
             return nil
         }
+        // A company that is alone has no key to lose.
+        guard charter.companies.count > 1 || !charter.keys.isEmpty || tables.companies.stage > .newValues else {
+            return nil
+        }
         let adoption = adoption(by: own.owner?.company ?? charter.founder)
         return adoption.change(of: charter) == nil ? nil : adoption
     }

@@ -3,7 +3,9 @@ import Numbering
 /// What happens to private values that go to another carrier or company.
 extension Records {
     /// Whether a carrier's company has a key, which this node need not have.
-    func hasCompanyKey(_ carrier: OCN?) -> Bool { tables.companies.keys?.holder(of: carrier) != nil }
+    func hasCompanyKey(_ carrier: OCN?) -> Bool {
+        tables.companies.keys.map { $0.isListed(carrier) && $0.holder(of: carrier) != nil } ?? false
+    }
 
     /// Returns the records from which to read values that a carrier is to get. Unless it has a company key, they are not
     /// opened, because they would then be stored in plain text on other companies' disks.
@@ -16,7 +18,7 @@ extension Records {
     /// with a key can have plain ones too, from before it had the key.
     func confirmsGuess(_ conflict: MergerConflict, in scope: MergerScope) -> Bool {
         conflict.kind == .duplicateReference
-            && [scope.source, scope.target].contains(where: hasCompanyKey)
+            && [scope.source, scope.target].contains { tables.companies.keys?.holder(of: $0) != nil }
     }
 
     /// Returns `nil` if the carrier's data is not sealed, or stays with its company.
@@ -24,7 +26,7 @@ extension Records {
         guard let keys = tables.companies.keys, let former = keys.holder(of: carrier), former.company != company else {
             return nil
         }
-        return keys.holder(named: company) == nil ? .privateDataStays : .privateDataMoves
+        return company.flatMap(keys.holder(named:)) == nil ? .privateDataStays : .privateDataMoves
     }
 
     /// Adds a warning to the preview in progress, and returns it for a proposal.
@@ -47,7 +49,7 @@ extension Records {
         let gained = RecordFact.text(company.carriers.filter { !former.contains($0) }.map(\.description)).map {
             """
             New private data of \($0) is sealed for \(company.name), which also gets what another company has sealed, while \
-            one of that company's nodes runs. What was never sealed stays readable to every company.
+            one of that company's nodes runs.
             """
         }
         return notes(onPrivateData: lost) + notes(onPrivateData: gained)
@@ -58,7 +60,7 @@ extension Records {
             onPrivateData: tables.companies.keys?.holder(named: company).map { _ in
                 """
                 Private data that \(company) has not handed over can be read only with its company.key, so a buyer must get that \
-                file. Every company can read what is added to its carriers afterward.
+                file.
                 """
             }
         )

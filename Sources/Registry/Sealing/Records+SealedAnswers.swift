@@ -12,8 +12,8 @@ extension Records {
 
     /// Warns if other companies could read the private values that a file has for some carriers.
     func warnings(aboutPrivateDataOf carriers: @autoclosure () -> [OCN]) -> [String] {
-        guard tables.companies.isShared,
-            let ocn = Set(carriers()).filter({ !hasCompanyKey($0) }).min()
+        guard knownCharter?.companies.count ?? 0 > 1,
+            let ocn = Set(carriers()).filter({ tables.companies.keys?.holder(of: $0) == nil }).min()
         else { return [] }
         return [
             "No company key seals the data of carrier \(ocn), so every member's node can read the customers, notes, tags, references and custom values in this file."

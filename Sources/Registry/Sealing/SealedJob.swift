@@ -33,16 +33,33 @@ struct SealedJob {
 
 extension Sealer {
     /// Does for a job what `next` does for a record.
-    func nextJob(_ change: Change, after base: Version?) -> (plain: [UInt8], sealed: [UInt8]?)? {
-        let former = base.flatMap { SealedJob(content: $0.content) }
-        guard let content = change.next(base?.showing(former?.opened(with: keyring))) else { return nil }
-        guard let job = OrderJob(content: content), let company = job.company else { return (content, nil) }
+    func nextJob(_ key: RegisterKey, _ change: Change, after base: Version?) -> (plain: [UInt8], sealed: [UInt8]?)? {
+        guard let content = change.next(base.map { addresses.opened(key, $0) }) else { return nil }
+        guard let job = OrderJob(content: content), let company = job.company else {
+            return (content, concealingAuthor(content))
+        }
         // A job keeps its key, which the charter may no longer list.
+        let former = base.flatMap { SealedJob(content: $0.content) }
         let kept = keyring.keys.map(\.publicKey).first { former?.envelope.readers == [$0.name] }
         guard let own = kept ?? directory?.holder(named: company)?.key, let key = keyring.key(between: own, and: own)
         else { return nil }
         let sealed = SealedJob.content(sealing: content, JobSummary(job), with: key)
-        return sealed.count > RecordCodec.byteLimit ? nil : (content, sealed)
+        return sealed.count > RecordCodec.byteLimit ? nil : (content, concealingAuthor(sealed) ?? sealed)
+    }
+
+    /// Seals a job from before its company had a key, and the author of any job. Returns `nil` if nothing is left to seal.
+    func sealing(job content: [UInt8]) -> [UInt8]? {
+        guard directory?.sealsEverything == true, var job = OrderJob(content: content), job.touchesPrivateData,
+            let holder = directory?.holder(of: job.caller.ocn ?? job.ocn),
+            let key = keyring.key(between: holder.key, and: holder.key) ?? keyring.key(to: holder.key)
+        else { return concealingAuthor(content) }
+        job.company = holder.company
+        let sealed: [UInt8] = SealedJob.content(sealing: job.content, JobSummary(job), with: key)
+        return concealingAuthor(sealed) ?? sealed
+    }
+
+    private func concealingAuthor(_ content: [UInt8]) -> [UInt8]? {
+        directory?.sealsEverything == true ? JobAuthor.rewriting(content, Self.pseudonym) : nil
     }
 }
 

@@ -6,9 +6,18 @@ extension Sealer {
     /// Sealing adds a third and more, and later ports and erasures need room too.
     private static let numberByteLimit: Int = 36 << 10
 
+    private static let edits: [Operation] = [
+        .updateNumber, .takeOverNumber, .manageCustomers, .verifyContact, .removeContact,
+    ]
+
     /// A variant of a command that neither sets nor clears a value that this node can't read.
     func guarding<Record>(_ command: Command<Record>) -> Command<Record> {
-        guard let layout = PrivateLayout.of(command.key) else { return command }
+        // A majority or a merger changes credentials at any node.
+        guard ![.account, .apiKey, .session].contains(RegisterKeys.kind(of: command.key)),
+            let layout = PrivateLayout.of(command.key)
+        else {
+            return command
+        }
         return command.refusing { current, next in
             // These only move values that are stored already.
             guard let parties = next.parties, !next.provenance.isByNode,
@@ -33,17 +42,19 @@ extension Sealer {
         let (owner, porter) = (otherCompany(among: parties, ofPort: false), otherCompany(among: parties, ofPort: true))
         let isEdit =
             current?.parties?.carrier == parties.carrier
-            && [.updateNumber, .takeOverNumber, .manageCustomers].contains(next.provenance.operation)
+            && Self.edits.contains(next.provenance.operation)
         guard isEdit || owner != nil || porter != nil else { return nil }
         let former = current?.content(over: nil) ?? []
         guard owner != nil || porter != nil || former.withUnsafeBytes(PrivateValue.mayBeSealed) else { return nil }
         let (old, new) = (layout.values(in: former), layout.values(in: next.content(over: nil)))
         for value in new where value.sealedText == nil && !old.contains(value) {
+            if value.slot.isPersonal, directory?.sealsEverything != true { continue }
             if let company = value.slot.isPorts ? porter : owner { return .sealed(company: company) }
         }
-        return isEdit
-            ? old.filter { !$0.slot.isPorts && !new.contains($0) }.compactMap { Envelope($0) }.compactMap(refusal).first
-            : nil
+        guard isEdit else { return nil }
+        // A number's new carrier must not depend on its former one to hand a value over before it can replace it.
+        return old.filter { !$0.slot.isPorts && !new.contains($0) && (owner != nil || !$0.slot.isPersonal) }
+            .compactMap { Envelope($0) }.compactMap(refusal).first
     }
 
     /// Returns the refusal of a request that needs a value, unless this node has its key or has given that up. A key
@@ -84,7 +95,9 @@ extension Records {
     /// One operator has sealed values only after restoring a shared cluster's backup.
     var mayHaveSealedValues: Bool { tables.companies.isShared || !restores.sources.isEmpty }
 
-    var sealer: Sealer { Sealer(keyring: keyring, directory: tables.companies.keys) }
+    var sealer: Sealer { Sealer(addresses, directory: tables.companies.keys) }
+
+    package var addresses: AddressBook { AddressBook(keyring: keyring, tables: tables, stored: stored) }
 
     /// Returns the refusal of a request that needs a carrier's private data, unless this node can read that.
     package func refusalOfPrivateData(of carrier: OCN?) -> Refusal? {

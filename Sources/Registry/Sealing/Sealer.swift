@@ -4,38 +4,49 @@ import Paxos
 import Replication
 import Wire
 
-/// Turns the content that the rules decide into the content that is stored.
+/// Turns the content that the rules decide into the content that is stored, and back.
 struct Sealer: Sendable {
+    typealias Kept = [(seen: PrivateValue, stored: PrivateValue)]
+
     let keyring: Keyring
     let directory: KeyDirectory?
+    let addresses: AddressBook
+
+    init(_ addresses: AddressBook, directory: KeyDirectory?) {
+        (keyring, self.directory, self.addresses) = (addresses.keyring, directory, addresses)
+    }
 
     /// Runs a change on the opened base, and seals its result. Returns `nil` if nothing is to be written.
     func next(_ key: RegisterKey, _ change: Change, after base: Version?) -> (plain: [UInt8], sealed: [UInt8]?)? {
-        if OrderJob.isKey(key) { return nextJob(change, after: base) }
-        guard directory != nil || base?.mayHaveSealedValues == true, let layout = PrivateLayout.of(key) else {
+        guard directory != nil || base?.mayHaveSealedValues == true || addresses.isInUse else {
             return change.next(base).map { ($0, nil) }
         }
-        var former: [(seen: PrivateValue, stored: PrivateValue)] = []
-        let opened = base?.showing(
-            layout.rewriting(base?.content ?? []) { value in
-                let plain = keyring.opened(value)
-                former.append((plain ?? value, value))
-                return plain
-            }
-        )
+        if OrderJob.isKey(key) { return nextJob(key, change, after: base) }
+        var former: Kept = []
+        let values: [UInt8]? = PrivateLayout.of(key)?.rewriting(base?.content ?? []) { value in
+            let plain = keyring.opened(value)
+            former.append((plain ?? value, value))
+            return plain
+        }
+        let opened: Version? = base.map { reclaiming(key, addresses.revealing(key, $0.showing(values))) }
         guard let content = change.next(opened) else { return nil }
-        let sealed = sealing(content, of: key, layout, keeping: former)
+        let sealed = sealing(content, of: key, keeping: former)
         return sealed?.count ?? 0 > RecordCodec.byteLimit ? nil : (content, sealed)
     }
 
-    /// A value that hasn't changed keeps its stored bytes, unless a merger or `Handover` gives it to a company that can't
-    /// read it. Any other write may rest on an old charter.
-    private func sealing(
-        _ content: [UInt8],
-        of key: RegisterKey,
-        _ layout: PrivateLayout,
-        keeping former: [(seen: PrivateValue, stored: PrivateValue)]
-    ) -> [UInt8]? {
+    /// Returns `nil` if the content has nothing to seal. `former` has the values of the version that it replaces.
+    func sealing(_ content: [UInt8], of key: RegisterKey, keeping former: Kept = []) -> [UInt8]? {
+        if OrderJob.isKey(key) { return sealing(job: content) }
+        let concealed: [UInt8]? = concealingAddresses(in: content, of: key)
+        return PrivateLayout.of(key).flatMap { sealing(concealed ?? content, of: key, $0, keeping: former) }
+            ?? concealed
+    }
+
+    /// A sealed value that hasn't changed keeps its stored bytes, unless a merger or `Handover` gives it to a company that
+    /// can't read it. Any other write may rest on an old charter.
+    private func sealing(_ content: [UInt8], of key: RegisterKey, _ layout: PrivateLayout, keeping former: Kept)
+        -> [UInt8]?
+    {
         var (decoded, position): ((any StoredRecord)?, Int) = (nil, 0)
         func record() -> (any StoredRecord)? {
             decoded = decoded ?? RegisterKeys.recordType(of: key)?.init(content: content)
@@ -49,31 +60,42 @@ struct Sealer: Sendable {
             guard value.sealedText == nil else { return nil }
             // A new port has other readers, who must not learn that its details are those of the last one.
             let isNew = value.slot.isPorts && (record() as? NumberRecord)?.startsPort == true
-            let stored = isNew ? nil : former.first { $0.seen == value }?.stored
-            guard stored != value else { return nil }
-            guard let parties = value.slot.isPorts || carrier == nil ? record()?.parties : Parties(carrier: carrier),
-                let secret = self.key(for: stored ?? value, of: parties)
+            var stored = isNew ? nil : former.first { $0.seen == value }?.stored
+            if stored == value {
+                guard directory?.sealsEverything == true else { return nil }
+                stored = nil
+            }
+            guard
+                let parties = value.slot.isPorts || carrier == nil
+                    ? addresses.parties(of: record()) : Parties(carrier: carrier),
+                case let secrets = keys(for: stored ?? value, of: parties), !secrets.isEmpty
             else { return stored }
             if let stored, record()?.provenance.isResealed != true, record()?.provenance.operation != .mergeCarriers {
                 return stored
             }
-            let nonces = last.flatMap { $0.key === secret ? $0.nonces : nil } ?? secret.nonces(for: content)
-            last = (secret, nonces)
-            return value.sealed(as: URLSafeBase64.utf8(encoding: secret.seal(value.plaintext, nonce: nonces[position])))
+            let parts: [[UInt8]] = secrets.map { secret in
+                let nonces = last.flatMap { $0.key === secret ? $0.nonces : nil } ?? secret.nonces(for: content)
+                last = (secret, nonces)
+                return secret.seal(value.plaintext, nonce: nonces[position])
+            }
+            return value.sealed(as: URLSafeBase64.utf8(encoding: Envelope.bytes(joining: parts)))
         }
     }
 
-    /// Returns the key under which this node would seal a value, or `nil` if it would leave the value as it is.
-    func key(for value: PrivateValue, of parties: Parties) -> SealingKey? {
-        guard let (one, other) = directory?.readers(among: parties, ofPort: value.slot.isPorts) else { return nil }
+    /// Returns the keys under which this node would seal a value, or none if it would leave the value as it is.
+    func keys(for value: PrivateValue, of parties: Parties) -> [SealingKey] {
+        guard let directory, directory.sealsEverything || !value.slot.isPersonal,
+            let (one, other) = directory.readers(among: parties, ofPort: value.slot.isPorts)
+        else { return [] }
         let readers = Envelope.readers(of: value)
-        if one.hasKey(among: readers), other.hasKey(among: readers) { return nil }
-        if let key = keyring.key(between: one.key, and: other.key) { return key }
-        // This node hands a value over to another company, as in a merger. A replaced key may be in other hands.
-        let held = keyring.keys.map(\.publicKey)
-        guard one.key == other.key, let own = held.first(where: { directory?.isCurrent($0) == true }) ?? held.last
-        else { return nil }
-        return keyring.key(between: own, and: one.key)
+        if one.hasKey(among: readers), other.hasKey(among: readers) { return [] }
+        // A company that gives up a carrier must not give its data to the founder by that.
+        let carriers: [OCN?] = value.slot.isPorts ? [parties.gaining, parties.losing] : [parties.carrier]
+        let isOwned: Bool = parties.company != nil || carriers.allSatisfy(directory.isListed)
+        guard readers.isEmpty || isOwned || value.slot.isPersonal && parties.carrier != nil else { return [] }
+        if let key = keyring.key(between: one.key, and: other.key) { return [key] }
+        if one.key == other.key { return [keyring.key(to: one.key)].compactMap(\.self) }
+        return directory.sealsEverything ? [one.key, other.key].compactMap(keyring.key(to:)) : []
     }
 }
 

@@ -2,27 +2,35 @@ import Numbering
 import Paxos
 import Replication
 
-/// Whether a company's new private data is sealed.
+/// Whether a company's private data is sealed.
 package struct SealingState: Sendable {
     package let isSealed: Bool
     /// What the company must attend to, in sentences.
     package let problem: String?
+    /// What is still to happen.
+    fileprivate var outlook: String?
 
     package var text: String {
-        (isSealed ? "Sealed, but what was stored before sealing stays readable." : "Not sealed.")
-            + (problem.map { " " + $0 } ?? "")
+        [isSealed ? "Sealed." : "Not sealed.", outlook, problem].compactMap(\.self).joined(separator: " ")
     }
 }
 
 extension Cluster {
     package func sealingState(of company: String, under charter: Charter) -> SealingState {
         let key = charter.keys[company]?.last
+        var state: SealingState
         do {
             _ = try records.adoption(by: company).keys(in: charter)
+            state = SealingState(isSealed: key != nil, problem: key.flatMap { exposure(of: $0, company) })
         } catch {
-            return SealingState(isSealed: key != nil, problem: error.sentence)
+            state = SealingState(isSealed: key != nil, problem: error.sentence)
         }
-        return SealingState(isSealed: key != nil, problem: key.flatMap { exposure(of: $0, company) })
+        if charter.companies.count == 1, records.tables.companies.stage == .newValues {
+            state.outlook = "Everything is sealed before another company is admitted."
+        } else if key != nil, let news = SealingRound(records)?.news {
+            state.outlook = "Earlier data is still being sealed. " + news
+        }
+        return state
     }
 
     /// A founder's node that another company replaced was probably run by that company, which may have kept its files.

@@ -143,7 +143,7 @@ struct LogInHolder {
 }
 
 extension AccountRecord {
-    var recipient: MessageRecipient { .mail(mail, name: name) }
+    var recipient: MessageRecipient { .mail(mail, name: name.unlessSealed ?? "") }
 }
 
 extension LogInName {

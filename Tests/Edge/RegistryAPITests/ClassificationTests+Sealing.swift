@@ -10,9 +10,8 @@ extension ClassificationTests {
     /// The properties that aren't public, but that every member company can read on its disk. SECURITY.md must cover them.
     private static let leaks: [String: String] = [
         "NumberRecord": """
-        gusi allocatedBy cnam location locationZIP otc rao bsp collect serviceIndicator reachability businessClass
-        customer pin password accessCode passwordAttempts sessionGeneration contacts gainingRoutingNumber
-        portProtection tenure
+        gusi allocatedBy cnam otc rao bsp collect serviceIndicator reachability businessClass customer pin
+        passwordAttempts sessionGeneration gainingRoutingNumber portProtection tenure
         """,
         "CustomValue": "name handling",
         "NumberPort": """
@@ -32,26 +31,26 @@ extension ClassificationTests {
             "id port isWholeOrder cause state numbers skipped requestedBy requestedAt respondBy answeredBy",
         "CustomerRecord": "id isRemoved",
         "AccountRecord": """
-        mail name role ocn customer isVerified isDisabled createdAt passwordAttempts sessionGeneration passkeys
-        recoveryCode providerName passwordResetAt linkedCustomers company password accessCode sponsor
+        role ocn customer isVerified isDisabled createdAt passwordAttempts sessionGeneration passwordResetAt
+        linkedCustomers company sponsor
         """,
         "SessionRecord":
-            "id holder createdAt lastUsedAt expiresAt endedAt client method network isStep tokenHash generation",
+            "id createdAt lastUsedAt expiresAt endedAt method isStep tokenHash generation",
         "APIKeyRecord": """
-        id name role ocn scopes withheldScopes createdAt expiresAt revokedAt owner makers lastUsedAt company salt
+        id role ocn scopes withheldScopes createdAt expiresAt revokedAt makers lastUsedAt company salt
         secretHash sponsor
         """,
-        "HookRecord": "id ocn subscriptions state createdAt madeBy company",
+        "HookRecord": "id ocn subscriptions state createdAt company",
         "IdentityProviderRecord":
             "ocn issuer clientID mailDomains isRequired acceptsUnverifiedEmail generation sponsor",
-        "BlockRequestRecord": "id ocn area place isWholeCode purpose state block reason account createdAt",
+        "BlockRequestRecord": "id ocn area place isWholeCode purpose state block reason createdAt",
         "OCNRecord": "contacts portAttempts poolUse mergers",
         "MergerRecord": "id scope state planned moved remaining conflicts startedAt endedAt deactivation",
         "FieldCatalog": "ocn fields",
         "PolicyRecord": "settings",
         "Charter": "founder companies keys",
         "Proposal": "id request author company requestID createdAt approvals rejections state failure",
-        "Provenance": "time actor role node operation requestID source trailingAttempts boundary isResealed",
+        "Provenance": "time role node operation requestID source trailingAttempts boundary isResealed",
     ]
 
     @Test("Every property that isn't public is either sealed in a shared cluster, or listed as leaking")
@@ -80,10 +79,11 @@ extension ClassificationTests {
     private func sealedProperties() async throws -> [String: [String]] {
         let fixture = try await SharedCluster(RegistryFixture(hasCompanyKey: true)).fixture
         let records = try await PrivateRecords(at: fixture.registry, of: fixture)
+        let people = try await PersonalRecords(beside: records, of: fixture)
         var sealed: [String: [String]] = [:]
         func compare<Value>(_ key: RegisterKey, _ decode: ([UInt8]) throws -> Value?) throws {
             let version = try #require(fixture.registers.local(key)).version
-            let sides = try [version, fixture.registry.records.keyring.opened(key, version)].compactMap {
+            let sides = try [version, fixture.registry.records.addresses.opened(key, version)].compactMap {
                 try decode($0.content)
             }
             try #require(sides.count == 2)
@@ -106,6 +106,11 @@ extension ClassificationTests {
         try compare(records.customer) { try CustomerRecord(decoding: $0) }
         try compare(records.hook) { try HookRecord(decoding: $0) }
         try compare(records.identityProvider) { try IdentityProviderRecord(decoding: $0) }
+        try compare(people.account) { try AccountRecord(decoding: $0) }
+        try compare(people.session) { try SessionRecord(decoding: $0) }
+        try compare(people.session) { try SessionRecord(decoding: $0).provenance }
+        try compare(people.apiKey) { try APIKeyRecord(decoding: $0) }
+        try compare(people.blockRequest) { try BlockRequestRecord(decoding: $0) }
         return sealed
     }
 }

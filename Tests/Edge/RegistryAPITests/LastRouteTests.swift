@@ -478,7 +478,7 @@ struct LastRouteTests {
             clock.advance(seconds: 5 * 86_400)
             #expect(try await api.must(.get, number, as: root)["ocn"] == "9104")
             let shown = try await api.must(.get, port, as: telnyx)
-            #expect((isOrder ? shown["state"] : shown["port"]?["state"]) == "expired", "\(shown.text)")
+            #expect((isOrder ? shown["state"] : shown["number"]?["port"]?["state"]) == "expired", "\(shown.text)")
             return
         }
         #expect(try await wait(days: 5) == "9104")

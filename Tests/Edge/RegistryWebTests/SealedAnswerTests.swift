@@ -344,13 +344,18 @@ struct SealedAnswerTests {
         #expect(report["problems"]?.elements?.map { $0["company"]?.string } == ["alpha", "alpha"])
 
         try await own.must(.post, "/v1/ocns", #"{"ocn": "8000", "company": "Outsider"}"#, as: cluster.alpha.token)
+        try await cluster.list([RegistryFixture.ocn("8000")], with: "gamma")
+        try await cluster.gamma.listKeys(.empty)
         for path in ["/v1/numbers/import?dryRun=true", "/v1/numbers/take-over?dryRun=true"] {
-            for (cells, warns) in [("8000,note", true), ("8000,", false), ("9104,note", false)] {
+            for (cells, warns, company) in [
+                ("8000,note", true, cluster.gamma), ("8000,", false, cluster.gamma),
+                ("9104,note", false, cluster.alpha),
+            ] {
                 let reply = try await own.call(
                     .post,
                     path,
                     "number,ocn,notes\n+12122200790,\(cells)\n",
-                    as: cluster.alpha.token
+                    as: company.token
                 )
                 #expect(reply.text.contains("node can read") == warns, "\(reply.text)")
             }

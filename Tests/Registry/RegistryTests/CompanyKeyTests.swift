@@ -61,6 +61,7 @@ struct CompanyKeyTests {
             alpha.request
         )
         try await cluster.approve(admission.record.id)
+        await cluster.seal()
         try await cluster.start(applicant)
         for company in cluster.companies.prefix(3) { await company.registry.runDueWork() }
     }
@@ -81,7 +82,7 @@ struct CompanyKeyTests {
         await restart(2, of: cluster, [first])
         #expect(try state(cluster) == "Not sealed. Node 4 lacks the key \(first) in its company.key.")
         await restart(4, of: cluster, [first])
-        #expect(try state(cluster) == "Sealed, but what was stored before sealing stays readable.")
+        #expect(try state(cluster).hasPrefix("Sealed. Earlier data is still being sealed."))
         await restart(2, of: cluster, [second])
         await restart(4, of: cluster, [second])
         await restart(2, of: cluster, [second], lost: [first])
@@ -133,7 +134,7 @@ struct CompanyKeyTests {
         try await addNode(of: "delta", to: &cluster, replacing: NodeID(4))
         #expect(try state(cluster).contains("Node 4 had the key, and delta replaced that node."))
         await restart(2, of: cluster, [first, second])
-        #expect(try state(cluster).hasSuffix("stays readable."))
+        #expect(try !state(cluster).contains("had the key"))
     }
 
     @Test("A key that another company had before a restore only reads")

@@ -82,7 +82,7 @@ struct HandoverTests {
         let merger = try await merge(into: hasKey ? buyer : guest, at: cluster.companies[node])
         #expect(merger.conflicts.map(\.kind).contains(hasKey ? .privateDataMoves : .privateDataStays))
         for key in [key, RegisterKeys.key(merger.scope.successor(of: customer))] {
-            #expect(try readers(of: key) == (hasKey ? ["alpha", "beta"] : ["alpha"]))
+            #expect(try readers(of: key) == [hasKey ? "beta" : "alpha"])
         }
         #expect(try CustomerRecord(decoding: content(RegisterKeys.key(customer), at: alpha)).isErased)
         let count = versions.count
@@ -173,7 +173,8 @@ struct HandoverTests {
         await work()
         let node = gamma.registry.customers
         #expect(try await node.show(successor, caller: staff(guest).caller).record.name == "SECRET renamed")
-        #expect(stored.contains { String(decoding: $0.content, as: UTF8.self).contains("SECRET-2") })
+        let opened = stored.map { alpha.registry.records.keyring.opened(RegisterKeys.key(successor), $0).content }
+        #expect(opened.contains { String(decoding: $0, as: UTF8.self).contains("SECRET-2") } && !leaks)
     }
 
     @Test("The buyer of a split customer can't be merged onward until it has its edits back")
@@ -241,7 +242,7 @@ struct HandoverTests {
         _ = try await alpha.registry.customers.change(successor, CustomerDraft(name: "Own"), staff(guest))
         try await merge(into: guest, at: cluster.companies[node])
         #expect(
-            try await gamma.registry.customers.show(successor, caller: staff(guest).caller).record.name == "Own"
+            try await alpha.registry.customers.show(successor, caller: staff(guest).caller).record.name == "Own"
         )
     }
 
@@ -285,7 +286,7 @@ struct HandoverTests {
     func guessedReference(hasKeySince: Bool) async throws {
         var guess = CustomerDraft(name: "Guess")
         guess.reference = "SECRET-1"
-        _ = try await gamma.registry.customers.add(guess, staff(guest))
+        _ = try await alpha.registry.customers.add(guess, staff(guest))
         if hasKeySince { try await give([guest], to: "gamma") }
         let scope = MergerScope(source: seller, target: guest)
         let preview = try await alpha.registry.dryRun().mergers.start(scope, alpha.approved).record
@@ -314,7 +315,7 @@ struct HandoverTests {
         first.registers.resume(key)
         await work()
         #expect(state == .completed)
-        try expectMoved(to: buyer, readers: ["alpha", "beta"])
+        try expectMoved(to: buyer, readers: ["beta"])
     }
 
     @Test("A merger within a company gives nobody else its values", arguments: 0..<2)
@@ -328,9 +329,9 @@ struct HandoverTests {
     @Test("The buyer of a carrier of no member reads its values, and seals later ones", arguments: 1..<3)
     func fromGuest(node: Int) async throws {
         let (company, other) = (cluster.companies[node], RegistryFixture.number("+12122202000"))
-        let id = try await gamma.registry.customers.add(CustomerDraft(name: "Open"), staff(guest)).record.id
+        let id = try await alpha.registry.customers.add(CustomerDraft(name: "Open"), staff(guest)).record.id
         var changes = try NumberChanges(anywhere: ["notes": "open", "customer": "\(id)"])
-        _ = try await gamma.registry.numbers.allocate(other, to: guest, changes: changes, staff(guest))
+        _ = try await alpha.registry.numbers.allocate(other, to: guest, changes: changes, staff(guest))
         let scope = MergerScope(source: guest, target: buyer)
         _ = try await company.registry.mergers.start(scope, company.approved)
         await company.registry.mergers.workOnce()
@@ -359,14 +360,13 @@ struct HandoverTests {
         await gamma.registry.mergers.workOnce()
         try expectMoved(to: buyer, readers: ["alpha"])
         await work()
-        try expectMoved(to: buyer, readers: ["alpha", "beta"])
+        try expectMoved(to: buyer, readers: ["beta"])
     }
 
     @Test("A carrier's next company gets its values, by a version that changes nothing else")
     func newCompany() async throws {
         _ = try await alpha.registry.numbers.lock(number, .carrierPort, staff(seller))
         await work()
-        #expect(await alpha.registers.scanIndex(prefix: IndexPrefix.handedOver.bytes, after: nil, limit: 1).isEmpty)
         let before = try NumberRecord(decoding: content(key, at: alpha))
         cluster.fixture.clock.advance(days: 1)
         try await give([], to: "alpha")
@@ -374,7 +374,7 @@ struct HandoverTests {
         try await give([seller], to: "gamma")
         alpha.registers.prepare(.refused(.noQuorum))
         for _ in 0..<2 { await work() }
-        #expect(try readers(of: RegisterKeys.key(customer)) == ["alpha", "gamma"])
+        #expect(try readers(of: RegisterKeys.key(customer)) == ["gamma"])
         var after = try NumberRecord(decoding: content(key, at: gamma))
         #expect(before.causesNotices && !after.causesNotices && after.events(after: before).isEmpty)
         (after.provenance.isResealed, after.provenance.trailingAttempts) = (false, 0)
@@ -391,7 +391,7 @@ struct HandoverTests {
         _ = try await alpha.registry.portReversals.request(.number(number), cause: .other, alpha.approved)
         try await give([seller], to: "gamma")
         await work()
-        #expect(try readers(of: key) == ["alpha", "gamma"] && !leaks)
+        #expect(try readers(of: key) == ["gamma"] && !leaks)
         var tenures = Tenures(erasures: [])
         for version in versions { tenures.read(try NumberRecord(decoding: version.content), version: version.number) }
         #expect(tenures.ports.count == 1)
@@ -404,7 +404,7 @@ struct HandoverTests {
         try await merge(into: target, at: gamma)
         _ = try await (hasKey ? beta : alpha).registry.numbers.reclaim(number, for: target, staff(target))
         await work()
-        #expect(try readers(of: key) == (hasKey ? ["alpha", "beta"] : ["alpha"]) && !leaks)
+        #expect(try readers(of: key) == [hasKey ? "beta" : "alpha"] && !leaks)
     }
 
     @Test("A port order goes to the buyer, and sealing takes less than 4 KiB of its spare room")
@@ -470,6 +470,6 @@ struct HandoverTests {
         cluster.fixture.clock.advance(days: 400)
         #expect(await registry.erasures.applyRetention(days: 30))
         let left = await alpha.registers.keys(withContent: { PrivateValue.mayBeSealed(in: $0) })
-        #expect(left.isEmpty && !leaks)
+        #expect(left.allSatisfy { [.account, .apiKey].contains(RegisterKeys.kind(of: $0)) } && !leaks)
     }
 }

@@ -48,6 +48,14 @@ extension Erasures {
     package func eraseOldJobs() async { await Scheduler().runOnce(oldJobs) }
 }
 
+extension Registry {
+    package func sealOnce() async { await Scheduler().runOnce(sealing) }
+}
+
+extension Proposals {
+    package func workOnce() async { await Scheduler().runOnce(progress) }
+}
+
 extension Nodes {
     /// Returns whether nothing is left to write.
     @discardableResult

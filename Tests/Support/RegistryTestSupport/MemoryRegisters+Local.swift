@@ -51,6 +51,26 @@ extension MemoryRegisters {
         return FetchedHistory(versions)
     }
 
+    package func sealHistory(with seal: @escaping Redaction.Seal) { state.withLock { $0.seals[node] = seal } }
+
+    package func redactHistory(of keys: [RegisterKey]) async -> Bool {
+        let seal = state.withLock { $0.seals[node] }
+        return keys.count { key in
+            let versions = store.registers[key, default: []]
+            let redacted = Redaction(key, current: versions.last, seal: seal).applied(to: versions)
+            state.withLock { $0.store.registers[key]?.replaceSubrange(redacted.indices, with: redacted) }
+            return redacted.map(\.content) != versions.map(\.content)
+        } > 0
+    }
+
+    package func purgeFiles() async -> Bool {
+        state.withLock { $0.purges += 1 }
+        return true
+    }
+
+    /// How often the nodes have purged their files.
+    package var purgeCount: Int { state.withLock { $0.purges } }
+
     package func keys(withContent isWanted: (UnsafeRawBufferPointer) -> Bool) async -> [RegisterKey] {
         MemoryView(node: self).keys(withContent: isWanted, from: [], limit: .max).keys
     }

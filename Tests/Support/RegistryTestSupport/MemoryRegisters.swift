@@ -56,6 +56,8 @@ package final class MemoryRegisters: Registers {
         var peerTrouble: PeerTrouble?
         var learners: Set<NodeID> = []
         var displaced: [NodeID: [DisplacedValue]] = [:]
+        var seals: [NodeID: Redaction.Seal] = [:]
+        var purges: Int = 0
         var counter: RoundTripCounter?
         var proposals = 0
         var lookUps = 0

@@ -40,6 +40,10 @@ struct MemoryView: LocalView {
         node.acceptances(after: position, limit: limit)
     }
 
+    func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) -> [Version] {
+        node.localStore.registers[key, default: []].filter { numbers.contains($0.number) }
+    }
+
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows { node.index(prefix: prefix, from: first) }
 
     func indexRows(prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {

@@ -70,11 +70,24 @@ package struct SharedCluster: Sendable {
         ]
         let founder = MemberCompany(name: "alpha", carriers: [RegistryFixture.verizon])
         _ = try await registry.companies.found(founder, alpha.request)
+        // Only a cluster that 0.5.0 shared can have several companies and no key.
+        if registry.records.keyring.keys.isEmpty {
+            try await rewriteCharter { $0 + [MemberCompany(name: "beta", carriers: [])] }
+        }
         try await admit("beta", carriers: [])
         // An admission with the carrier would end the fixture's key for it.
         try await list([RegistryFixture.telnyx], with: "beta")
         try await admit("gamma", carriers: [])
+        await seal()
+    }
+
+    /// Lets the nodes list their keys and seal their stores, and then go on with what waits for that.
+    package func seal() async {
         for company in companies { await company.registry.records.adoptCompanyKeys() }
+        for _ in 0..<3 {
+            for company in companies { await company.registry.sealOnce() }
+        }
+        for company in companies { await company.registry.proposals.workOnce() }
     }
 
     /// Gives carriers to a company without a vote, and leaves their credentials alone.
@@ -131,7 +144,12 @@ package struct SharedCluster: Sendable {
     }
 
     package func applicant(_ name: String, carriers: [OCN] = [], mail: String? = nil) -> Applicant {
-        let identifiers = fixture.registry.records.identifiers
+        Self.applicant(name, carriers: carriers, mail: mail, identifiers: fixture.registry.records.identifiers)
+    }
+
+    package static func applicant(_ name: String, carriers: [OCN], mail: String? = nil, identifiers: IdentifierSource)
+        -> Applicant
+    {
         let (token, key) = BootstrapKey.make(identifiers: identifiers)
         let (password, account) = BootstrapAccount.make(
             mail: Self.mail(mail ?? "ops@\(name).example"),
@@ -156,6 +174,16 @@ package struct SharedCluster: Sendable {
         let proposals = alpha.registry.proposals
         let admission = try await proposals.admit(join, fingerprint: join.fingerprint, replacing: nil, alpha.request)
         if admission.record.state == .open { try await approve(admission.record.id) }
+        if companies.count == 1, alpha.registry.records.keyring.keys.isEmpty {
+            var newcomer = Caller(role: .systemAdministrator, actor: "cluster")
+            newcomer.credential.company = name
+            _ = try await proposals.answer(
+                admission.record.id,
+                approves: true,
+                RegistryFixture.request("join", newcomer)
+            )
+        }
+        await seal()
         try await start(applicant, keyring: keyring)
         for company in companies { await company.registry.runDueWork() }
     }

@@ -90,6 +90,19 @@ extension Store {
         }
     }
 
+    /// Rewrites all files that may hold a replaced row. Returns `false` if `cancelPurge` interrupted that.
+    public func purgeAllFiles() -> Bool {
+        catchUpIndex()
+        return reading { database in
+            try flush(database)
+            for family in [ColumnFamily.register, .history, .meta, .index] {
+                database.compact(family, from: [0], through: [0xff])
+            }
+            try flush(database)
+            return !self.database.isPurgeCanceled
+        }
+    }
+
     /// Whether the disk has room for the files that a purge writes before it deletes the old ones.
     public var hasRoomToPurge: Bool {
         guard !isDiskNearlyFull, let free = DiskSpace.freeBytes(at: path) else { return false }

@@ -104,6 +104,17 @@ private struct StoredNode {
             Field(8, "public_key", optional: \.file.publicKey, .string),
             Field(9, "company_keys", repeated: \.file.companyKeys, companyKey),
             Field(10, "lost_keys", repeated: \.file.lostKeys, .string),
+            Field(11, "sealing", optional: \.record.sealing, .message(sealing)),
+        ]
+    )
+
+    private static let sealing = FieldTable<SealingProgress>(
+        SealingProgress(charter: 0, stage: .newValues),
+        [
+            Field(1, "charter", \.charter, .number),
+            Field(2, "stage", \.stage, ValueCodec.clamped.map({ SealingStage(rawValue: $0) }, \.rawValue)),
+            Field(3, "percent", \.percent, .clamped),
+            Field(4, "obstacle", optional: \.obstacle, .string),
         ]
     )
 }

@@ -62,27 +62,14 @@ public enum ErasureCodec {
     public static func content(_ record: [UInt8], rules: [ErasureRule], mark: ErasureMark? = nil) -> [UInt8] {
         var writer = ProtobufWriter(capacity: record.count + 64)
         if let mark { writer.message(markField) { $0.write(mark) } }
-        writer.fields(ownFields(of: record))
+        writer.fields(ProtobufReader.fields(of: record) { $0 != ruleField && $0 != markField })
         for rule in rules { writer.message(ruleField, rule, ErasureRule.table) }
         return writer.bytes
-    }
-
-    private static func ownFields(of record: [UInt8]) -> [UInt8] {
-        record.withUnsafeBytes { source in
-            var fields: [UInt8] = []
-            var reader = ProtobufReader(source)
-            var start = 0
-            while let tag = try? reader.tag(), (try? reader.skip(tag)) != nil {
-                if tag.field != ruleField, tag.field != markField { fields += reader.bytes(since: start) }
-                start = reader.position
-            }
-            return fields
-        }
     }
 }
 
 extension Version {
-    /// Whether data was erased from this version.
+    /// Whether data was erased from this version, or sealed after it was chosen.
     public var isErased: Bool { ErasureCodec.mark(in: content) != nil }
 
     /// Whether the content matches the version's hash. For an erased version, the original hash in the erasure mark is

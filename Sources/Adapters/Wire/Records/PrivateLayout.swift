@@ -13,7 +13,13 @@ package struct PrivateLayout: Sendable {
         fileprivate let fields: ClosedRange<UInt32>
         /// Whether the value is for both carriers of a port, instead of the record's own.
         package var isPorts: Bool = false
+        /// Whether the value is a person's, and so follows a number through a port. 0.6.0 can't read it sealed.
+        package var isPersonal: Bool = false
         package var index: IndexPart?
+
+        fileprivate static func personal(_ field: UInt32, index: IndexPart? = nil) -> Self {
+            Self(fields: field...field, isPersonal: true, index: index)
+        }
     }
 
     /// Which of the index's two passes reads a value.
@@ -30,13 +36,34 @@ package struct PrivateLayout: Sendable {
         slots: (1...6).map { Slot(fields: $0...$0, isPorts: true) },
         messages: [(7, Self(slots: [Slot(fields: 3...3, isPorts: true)]))]
     )
-    /// Notes, tags, the reference, the port's details, and custom values.
+    /// The hash of a one-time code.
+    private static let code: Self = Self(slots: [.personal(2)])
+    /// Both addresses, the claimed one with its code, and the former one.
+    private static let contacts: Self = Self(
+        slots: [.personal(1, index: .rows), .personal(3), Slot(fields: 5...6, isPersonal: true), .personal(7)]
+    )
+    /// The postal code, the location, notes, tags, the password and the reference. Then the subscriber's code and
+    /// contacts, the port's details, and custom values.
     private static let number: Self = Self(
-        slots: [Slot(fields: 28...28), Slot(fields: 29...29, index: .words), Slot(fields: 63...63, index: .rows)],
+        slots: [
+            .personal(15), .personal(16, index: .words), Slot(fields: 28...28), Slot(fields: 29...29, index: .words),
+            .personal(31), Slot(fields: 63...63, index: .rows),
+        ],
         messages: [
-            (62, Self(messages: [(81, portDetails)])), (70, Self(slots: [Slot(fields: 4...4)], isCustomValue: true)),
+            (48, code), (51, contacts), (62, Self(messages: [(81, portDetails)])),
+            (70, Self(slots: [Slot(fields: 4...4)], isCustomValue: true)),
         ]
     )
+    /// The name, the password, the recovery code and the address. Then the one-time code, the passkeys' names, and the
+    /// name at the identity provider.
+    private static let account: Self = Self(
+        slots: [4, 10, 18, ExtensionField.address.rawValue].map { .personal($0) },
+        messages: [(12, code), (14, Self(slots: [.personal(4)])), (16, Self(slots: [.personal(2)]))]
+    )
+    /// The name.
+    private static let apiKey: Self = Self(slots: [.personal(4)])
+    /// The browser and the network.
+    private static let session: Self = Self(slots: [.personal(13), .personal(16)])
     /// The reference, the remarks, the answer and the details.
     private static let portOrder: Self = Self(
         slots: [10, 12, 13].map { Slot(fields: $0...$0, isPorts: true) },
@@ -53,6 +80,9 @@ package struct PrivateLayout: Sendable {
     package static func of(_ key: RegisterKey) -> Self? {
         switch RegisterKeys.kind(of: key) {
         case .number: number
+        case .account: account
+        case .apiKey: apiKey
+        case .session: session
         case .customer: customer
         case .hook: hook
         case .identityProvider: identityProvider
@@ -109,7 +139,7 @@ package struct PrivateLayout: Sendable {
             if layout.isCustomValue {
                 let value = try custom.customValue()
                 guard value.handling.isSealable else { return nil }
-                layout.slots[0].name = value.name
+                (layout.slots[0].name, layout.slots[0].isPersonal) = (value.name, value.handling.survivesPort)
             }
             return try layout.rewriting(bytes, path: path * 1_000 + tag.field, replacement).map {
                 PrivateValue.field(tag.field, $0)

@@ -2,19 +2,19 @@ import Numbering
 
 extension ProtobufWriter {
     mutating func write(_ contacts: SubscriberContacts) {
-        if let mail = contacts.mail {
-            message(1) { $0.write(mail.address) }
-            varint(2, mail.verifiedAt.millisecondsSinceEpoch)
-        }
-        if let telephone = contacts.telephone {
-            message(3) { $0.write(telephone.address) }
-            varint(4, telephone.verifiedAt.millisecondsSinceEpoch)
-        }
+        if let mail = contacts.mail { message(1) { $0.write(mail.address) } }
+        optionalString(1, contacts.sealed.mail)
+        varint(2, (contacts.mail?.verifiedAt ?? contacts.sealed.mailVerifiedAt).millisecondsSinceEpoch)
+        if let telephone = contacts.telephone { message(3) { $0.write(telephone.address) } }
+        optionalString(3, contacts.sealed.telephone)
+        varint(4, (contacts.telephone?.verifiedAt ?? contacts.sealed.telephoneVerifiedAt).millisecondsSinceEpoch)
         if let claim = contacts.claim {
             message(5) { $0.write(claim.address) }
             message(6, claim.code, OneTimeCode.table)
         }
+        optionalString(5, contacts.sealed.claim)
         if let former = contacts.former { message(7) { $0.write(former) } }
+        optionalString(7, contacts.sealed.former)
     }
 
     private mutating func write(_ address: ContactAddress) {
@@ -37,8 +37,15 @@ extension ProtobufReader {
         var times: [ContactKind: Timestamp] = [:]
         var claimed: ContactAddress?
         var code: OneTimeCode?
+        var sealed: SubscriberContacts.Sealed = contacts.sealed
         while let tag = try reader.tag() {
+            var ahead: ProtobufReader = reader
+            let isSealed: Bool = tag == .bytes(tag.field) ? PrivateValue.isSealed(try ahead.bytes()) : false
             switch tag {
+            case .bytes(1) where isSealed: sealed.mail = try reader.string()
+            case .bytes(3) where isSealed: sealed.telephone = try reader.string()
+            case .bytes(5) where isSealed: sealed.claim = try reader.string()
+            case .bytes(7) where isSealed: sealed.former = try reader.string()
             case .bytes(1): contacts.mail = .init(address: try reader.contactAddress(.mail), verifiedAt: .epoch)
             case .varint(2): times[.mail] = try reader.time("contacts.mail_verified_at")
             case .bytes(3):
@@ -52,6 +59,9 @@ extension ProtobufReader {
         }
         for (kind, time) in times { contacts[kind]?.verifiedAt = time }
         if let claimed, let code { contacts.claim = ContactClaim(address: claimed, code: code) }
+        if sealed.mail != nil { sealed.mailVerifiedAt = times[.mail] ?? .epoch }
+        if sealed.telephone != nil { sealed.telephoneVerifiedAt = times[.telephone] ?? .epoch }
+        contacts.sealed = sealed
         return contacts
     }
 

@@ -18,7 +18,7 @@ public enum RecordCodec {
         let layout = Record.layout
         var writer = ProtobufWriter(capacity: 256)
         layout.write(&writer, record)
-        if let base { writer.fields(newerFields(of: base, lastKnownField: layout.lastField)) }
+        if let base { writer.fields(ProtobufReader.fields(of: base) { $0 > layout.lastField }) }
         return writer.bytes
     }
 
@@ -45,27 +45,6 @@ public enum RecordCodec {
                 throw (error as? WireError ?? .malformed).inside(name)
             }
         }
-    }
-
-    /// Returns the encoded fields whose numbers are higher than `lastKnownField`. Reading stops at the first malformed
-    /// byte.
-    private static func newerFields(of base: [UInt8], lastKnownField: UInt32) -> [UInt8] {
-        var fields: [UInt8] = []
-        base.withUnsafeBytes { source in
-            var reader = ProtobufReader(source)
-            do throws(WireError) {
-                var start = reader.position
-                while let tag = try reader.tag() {
-                    try reader.skip(tag)
-                    if tag.field > lastKnownField { fields.append(contentsOf: reader.bytes(since: start)) }
-                    start = reader.position
-                }
-            } catch {
-                // An error can be ignored, because `base` was already decoded successfully and has no further fields to
-                // preserve.
-            }
-        }
-        return fields
     }
 }
 

@@ -49,7 +49,7 @@ package struct PutAPIKey: Sendable {
     package func decide(current: APIKeyRecord?, version: UInt64) -> Decision<APIKeyRecord> {
         context.decideOnce(.manageAPIKeys, digest, in: current, version: version) { () throws(Refusal) in
             try refuse(
-                refusal ?? refusal(by: current) ?? refusalOfLifetime(current)
+                refusal(replacing: current?.name) ?? refusal(by: current) ?? refusalOfLifetime(current)
                     ?? context.mismatch(with: version)
             )
             let provenance = context.provenance(of: .manageAPIKeys, after: current?.provenance)
@@ -101,10 +101,10 @@ package struct PutAPIKey: Sendable {
     private var digest: RequestDigest {
         var digest = context.digest(of: .manageAPIKeys)
         if let edit {
-            for value in edit { digest.combine(value) }
+            for value in edit { digest.combine(private: value) }
             return digest
         }
-        digest.combine(name)
+        digest.combine(private: name)
         digest.combine(role.rawValue)
         digest.combine(ocn?.description)
         for scope in sortedScopes {
@@ -116,7 +116,7 @@ package struct PutAPIKey: Sendable {
 
     // MARK: - Refusals
 
-    private var refusal: Refusal? {
+    private func refusal(replacing formerName: String?) -> Refusal? {
         let caller = context.caller
         if let denial = context.denial(of: .manageAPIKeys, resource: .init(ocn: ocn)) {
             return denial
@@ -135,7 +135,7 @@ package struct PutAPIKey: Sendable {
         else {
             return .invalid("id", id, "must be 4 to 32 lowercase letters and digits")
         }
-        if let problem = FieldText.problem(in: name, length: 1...100) {
+        if !name.isSealedText(keptFrom: formerName), let problem = FieldText.problem(in: name, length: 1...100) {
             return .invalid("name", name, problem)
         }
         return refusalByScopes ?? refusalBySecret

@@ -44,7 +44,7 @@ package struct PutAccount: Sendable {
     package func decide(current: AccountRecord?, version: UInt64) -> Decision<AccountRecord> {
         context.decideOnce(operation, digest, in: current, version: version) { () throws(Refusal) in
             try refuse(
-                refusal ?? refusal(by: current) ?? refusalOfGranting(current)
+                refusal(replacing: current?.name) ?? refusal(by: current) ?? refusalOfGranting(current)
                     ?? context.mismatch(with: version, of: current?.provenance)
             )
             let provenance = context.provenance(of: operation, after: current?.provenance)
@@ -81,10 +81,10 @@ package struct PutAccount: Sendable {
     private var digest: RequestDigest {
         var digest = context.digest(of: operation)
         if let edit {
-            for value in edit { digest.combine(value) }
+            for value in edit { digest.combine(private: value) }
             return digest
         }
-        digest.combine(name)
+        digest.combine(private: name)
         digest.combine(role.rawValue)
         digest.combine(ocn?.description)
         digest.combine(isDisabled ? "disabled" : "enabled")
@@ -96,7 +96,7 @@ package struct PutAccount: Sendable {
 
     // MARK: - Refusals
 
-    private var refusal: Refusal? {
+    private func refusal(replacing formerName: String?) -> Refusal? {
         let caller = context.caller
         if let denial = context.denial(of: operation, resource: .init(ocn: ocn, account: mail)) {
             return denial
@@ -125,7 +125,7 @@ package struct PutAccount: Sendable {
         if let ocn, ocnRecord?.ocn != ocn || !ocn.isAllocatable {
             return .ocnUnknown(ocn)
         }
-        if let problem = FieldText.problem(in: name, length: 1...100) {
+        if !name.isSealedText(keptFrom: formerName), let problem = FieldText.problem(in: name, length: 1...100) {
             return .invalid("name", name, problem)
         }
         return nil

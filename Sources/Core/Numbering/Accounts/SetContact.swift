@@ -21,7 +21,7 @@ package struct SetContact: Sendable {
     package func decide(current: NumberRecord?, version: UInt64) -> Decision<NumberRecord> {
         // The request digest omits the code's hash, because a new code is generated each time a client retries.
         var digest = context.digest(of: .setContact)
-        digest.combine(address.text)
+        digest.combine(private: address.text)
         return context.decideOnce(.setContact, digest, in: current, version: version) { () throws(Refusal) in
             var record = try context.reachable(current, number, for: .setContact)
             if address == .sms(number) || address == .voice(number) {

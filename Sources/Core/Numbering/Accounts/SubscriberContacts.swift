@@ -61,12 +61,27 @@ package struct SubscriberContact: Hashable, Sendable {
 /// number's history shows that the contacts changed, but not their values. See `docs/concepts/PORTING.md`,
 /// "Contacts and notices".
 package struct SubscriberContacts: Hashable, Sendable {
-    package var mail: SubscriberContact?
-    package var telephone: SubscriberContact?
-    package var claim: ContactClaim?
+    package var mail: SubscriberContact? { didSet { (sealed.mail, sealed.mailVerifiedAt) = (nil, .epoch) } }
+    package var telephone: SubscriberContact? {
+        didSet { (sealed.telephone, sealed.telephoneVerifiedAt) = (nil, .epoch) }
+    }
+    package var claim: ContactClaim? { didSet { sealed.claim = nil } }
     /// The contact address that was most recently replaced or removed. A notification of that change is sent to this
     /// address.
-    package var former: ContactAddress?
+    package var former: ContactAddress? { didSet { sealed.former = nil } }
+    package var sealed: Sealed = Sealed()
+
+    /// The `SealedText` of what this node can't read. To the rules, such a contact is absent, but it stays until one sets it.
+    package struct Sealed: Hashable, Sendable {
+        package var mail: String?
+        package var mailVerifiedAt: Timestamp = .epoch
+        package var telephone: String?
+        package var telephoneVerifiedAt: Timestamp = .epoch
+        package var claim: String?
+        package var former: String?
+
+        subscript(kind: ContactKind) -> String? { kind == .mail ? mail : telephone }
+    }
 
     package static let none = SubscriberContacts()
 
@@ -98,7 +113,20 @@ package struct SubscriberContacts: Hashable, Sendable {
         }
     }
 
-    /// The verified addresses.
+    /// Copies a contact, whether or not this node can read it.
+    mutating func take(_ kind: ContactKind, from other: Self) {
+        self[kind] = other[kind]
+        switch kind {
+        case .mail: (sealed.mail, sealed.mailVerifiedAt) = (other.sealed.mail, other.sealed.mailVerifiedAt)
+        case .telephone:
+            (sealed.telephone, sealed.telephoneVerifiedAt) = (other.sealed.telephone, other.sealed.telephoneVerifiedAt)
+        }
+    }
+
+    /// A contact's address or `SealedText`. One address has different sealed texts under different keys.
+    func text(of kind: ContactKind) -> String? { self[kind]?.address.text ?? sealed[kind] }
+
+    /// The verified addresses that this node can read.
     package var addresses: [ContactAddress] {
         ContactKind.allCases.compactMap { self[$0]?.address }
     }

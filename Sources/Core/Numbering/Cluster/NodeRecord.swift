@@ -9,6 +9,7 @@ package struct NodeRecord: Hashable, Sendable {
     package var program: NodeProgram
     /// The node's configuration file, or `nil` if the node has not described it.
     package var file: NodeFile?
+    package var sealing: SealingProgress?
 
     package init(node: UInt16, store: UInt64, program: NodeProgram, file: NodeFile? = nil) {
         self.node = node

@@ -47,7 +47,7 @@ public struct ErasureRule: Hashable, Sendable {
 
     /// Creates the rule that removes one account's address.
     package init(address: MailAddress, through: UInt64) {
-        self.init(.emailAddress, through: through, addressDigest: Self.digest(address.text))
+        self.init(.emailAddress, through: through, addressDigest: MailAddress.digest(of: address.text))
     }
 
     /// Whether this rule removes all the data that `other` removes.
@@ -71,13 +71,7 @@ public struct ErasureRule: Hashable, Sendable {
     /// Whether the rule erases `text`, which is an email address or another actor name, such as an API key ID.
     func removes(address text: String) -> Bool {
         subject == .emailAddress && text != MailAddress.erased.text && text.utf8.contains(UInt8(ascii: "@"))
-            && (addressDigest == nil || addressDigest == Self.digest(text))
-    }
-
-    private static func digest(_ text: String) -> UInt32 {
-        var digest = RequestDigest()
-        digest.combine(text)
-        return digest.value
+            && (addressDigest == nil || addressDigest == MailAddress.digest(of: text))
     }
 }
 

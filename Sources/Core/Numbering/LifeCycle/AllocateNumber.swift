@@ -96,7 +96,7 @@ package struct AllocateNumber: Sendable {
         var digest = context.digest(of: .allocateNumber, on: number)
         digest.combine(ocn.description)
         changes.combine(into: &digest)
-        if let contact { digest.combine(contact.text) }
+        if let contact { digest.combine(private: contact.text) }
         return digest
     }
 

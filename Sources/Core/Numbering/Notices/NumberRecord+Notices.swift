@@ -39,7 +39,9 @@ extension NumberRecord {
     }
 
     /// Whether the number has its own subscriber login or a verified contact.
-    package var hasSubscriber: Bool { password != nil || !contacts.addresses.isEmpty }
+    package var hasSubscriber: Bool {
+        password != nil || ContactKind.allCases.contains { contacts.text(of: $0) != nil }
+    }
 
     /// The address for sending a message to the number itself.
     package var lineAddress: ContactAddress { type == .landline ? .voice(number) : .sms(number) }

@@ -23,11 +23,13 @@ struct Restoration: Sendable {
             let contacts = record.contacts
             defer { if isOwnersLogIn || record.contacts != contacts { needsLaterVersions = true } }
             for kind in ContactKind.allCases {
-                let address = record.contacts[kind]?.address
+                let kept: String? = record.contacts.text(of: kind)
+                let before: String? = (former ?? record).contacts.text(of: kind)
+                let mayBeKept: Bool = before == kept || before?.isSealed == true || kept?.isSealed == true
                 if isOwnersLogIn {
-                    record.contacts[kind] = next.contacts[kind]
-                } else if former == nil || former?.contacts[kind]?.address == address,
-                    next.contacts[kind]?.address != address
+                    record.contacts.take(kind, from: next.contacts)
+                } else if mayBeKept, next.contacts.text(of: kind) != before,
+                    former == nil || !next.provenance.isResealed
                 {
                     // A removed contact must not work again, even if somebody else removed it.
                     record.contacts[kind] = nil

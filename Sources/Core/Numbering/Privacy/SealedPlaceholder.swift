@@ -45,6 +45,9 @@ package enum SealedPlaceholder {
 extension String {
     /// The text, or the placeholder if this node can't read it.
     package var orPlaceholder: String { isSealed ? SealedPlaceholder.text : self }
+
+    /// The text, or `nil` if a client has only sent the placeholder back.
+    package var unlessPlaceholder: String? { self == SealedPlaceholder.text ? nil : self }
 }
 
 extension NumberRecord {

@@ -10,9 +10,12 @@ extension String {
 
     /// The text, or `nil` if this node can't read it.
     package var unlessSealed: String? { isSealed ? nil : self }
+
+    /// A node without the key must be able to change the rest of a record, but takes no sealed text from a client.
+    func isSealedText(keptFrom former: String?) -> Bool { isSealed && self == former }
 }
 
 extension FieldHandling {
-    /// Whether a custom value is sealed in a shared cluster. Any node must be able to hand on one that survives a port.
-    package var isSealable: Bool { !survivesPort && privacy != .public && privacy != .shared }
+    /// Whether a custom value is sealed in a shared cluster.
+    package var isSealable: Bool { privacy != .public && privacy != .shared }
 }

@@ -3,7 +3,7 @@
 
 extension NumberField {
     /// The built-in fields that are sealed in a shared cluster.
-    package static let sealable: [NumberField] = [.notes, .tags, .reference]
+    package static let sealable: [NumberField] = [.notes, .tags, .reference, .locationZIP, .location]
 }
 
 extension NumberRecord {
@@ -12,6 +12,8 @@ extension NumberRecord {
         case .notes: notes?.isSealed == true
         case .tags: tags.first?.isSealed == true
         case .reference: reference?.isSealed == true
+        case .locationZIP: locationZIP?.isSealed == true
+        case .location: location?.isSealed == true
         default: false
         }
     }

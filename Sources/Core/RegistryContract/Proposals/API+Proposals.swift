@@ -8,6 +8,8 @@ extension API {
         public let summary = Member("summary", .text)
         public let state = Member("state", .openChoice(ProposalState.self))
         public let failure = Member("failure", nullable: .text, "Why an approved change could not be made.")
+        public let progress = Member(
+            "progress", nullable: .text, "What an approved admission of a new company is waiting for.")
         public let company = Member("company", .text, "The company that made the proposal.")
         public let author = Member("author", .text)
         public let approvals = Member("approvals", .list(.text), "The companies that have approved.")

@@ -99,7 +99,7 @@ extension Model<API.DescendantKey> {
     fileprivate init(descendant record: APIKeyRecord) {
         self.init {
             $0.id = record.id
-            $0.name = record.name
+            $0.name = record.name.orPlaceholder
             $0.role = record.role
             $0.ocn = record.ocn
             $0.createdAt = record.createdAt
@@ -119,7 +119,7 @@ extension Model<API.APIKey> {
         let record = entry.record
         self.init {
             $0.id = record.id
-            $0.name = record.name
+            $0.name = record.name.orPlaceholder
             $0.role = record.role
             $0.ocn = record.ocn
             $0.scopes = record.scopes

@@ -84,7 +84,7 @@ extension Model<API.Account> {
         let record = entry.record
         self.init {
             $0.mail = record.mail.text
-            $0.name = record.name
+            $0.name = record.name.orPlaceholder
             $0.role = record.role
             $0.ocn = record.ocn
             $0.customer = record.customer?.description

@@ -126,8 +126,8 @@ extension JSONWriter {
     }
 
     private mutating func location(_ place: String?, zip: String?, _ position: GeographicPosition?) {
-        member("location_zip", zip)
-        member("location", place)
+        member("location_zip", zip?.orPlaceholder)
+        member("location", place?.orPlaceholder)
         // True if the postal code could not be resolved to a place.
         member("location_unresolved", zip != nil && place == nil)
         degrees("latitude", position?.latitudeMicrodegrees)

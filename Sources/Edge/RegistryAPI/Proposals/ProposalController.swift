@@ -50,6 +50,7 @@ extension Model<API.Proposal> {
             $0.summary = record.request.summary
             $0.state = record.state(at: records.now)
             $0.failure = record.failure
+            $0.progress = records.news(of: record)
             $0.company = record.company
             $0.author = record.author
             $0.approvals = record.approvals

@@ -105,7 +105,8 @@ struct SessionController: Controller {
             $0.ocn = caller.ocn
             $0.company = caller.ocn.flatMap(tables.company)
             $0.account = caller.account?.text
-            $0.name = caller.scopes == nil ? caller.account.flatMap { tables.account($0)?.record.name } : nil
+            $0.name =
+                caller.scopes == nil ? caller.account.flatMap { tables.account($0)?.record.name.orPlaceholder } : nil
             $0.number = caller.number
             $0.customer = caller.customer?.description
             $0.scopes = caller.scopes.map { Array($0) }
@@ -115,7 +116,7 @@ struct SessionController: Controller {
     private static func model(_ record: SessionRecord, current: Identifier?) -> Model<API.Session> {
         Model {
             $0.fields = Model(record)
-            $0.network = record.network.isEmpty ? nil : record.network
+            $0.network = record.network.isEmpty ? nil : record.network.orPlaceholder
             $0.isCurrent = record.id == current
         }
     }
@@ -135,7 +136,7 @@ extension Model<API.SessionFields> {
     fileprivate init(_ record: SessionRecord) {
         self.init {
             $0.id = record.id.base32
-            $0.client = record.client
+            $0.client = record.client.orPlaceholder
             $0.method = record.method.flatMap { API.SessionMethod(rawValue: $0.name) }
             $0.createdAt = record.createdAt
             $0.lastUsedAt = record.lastUsedAt

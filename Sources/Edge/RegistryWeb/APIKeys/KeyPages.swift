@@ -34,7 +34,7 @@ struct KeyPages: Sendable {
             "rows": keys.sorted { $0.record.createdAt > $1.record.createdAt }.map { entry -> Model in
                 let key = entry.record
                 var row: Model = [
-                    "id": key.id, "name": key.name, "role": key.role.label,
+                    "id": key.id, "name": key.name.orPlaceholder, "role": key.role.label,
                     "created": request.site.timeModel(key.createdAt),
                     "isUsable": key.isUsable(at: now),
                     "status": key.revokedAt != nil ? "revoked" : key.isUsable(at: now) ? "good" : "expired",
@@ -53,12 +53,12 @@ struct KeyPages: Sendable {
 
     /// The keys that a revocation would take along. The row lists all of them, and the question names the first few.
     private static func model(ofDescendants keys: [APIKeyRecord]) -> Model {
-        let named = keys.prefix(10).map { "\($0.name) (\($0.id))" }
+        let named = keys.prefix(10).map { "\($0.name.orPlaceholder) (\($0.id))" }
         let more = keys.count > named.count ? ", and \(keys.count - named.count) more that its row lists" : ""
         return [
             "keyCount": keys.count == 1 ? "1 key" : "\(keys.count) keys",
             "summary": named.joined(separator: ", ") + more,
-            "madeKeys": keys.map { ["madeName": $0.name, "madeID": $0.id] as Model },
+            "madeKeys": keys.map { ["madeName": $0.name.orPlaceholder, "madeID": $0.id] as Model },
         ]
     }
 
@@ -89,7 +89,7 @@ struct KeyPages: Sendable {
             title: "New API key",
             [
                 "secret": made.token?.text ?? "", "isShown": made.token != nil, "what": "API key",
-                "name": made.key.record.name, "proposal": made.proposal ?? "",
+                "name": made.key.record.name.orPlaceholder, "proposal": made.proposal ?? "",
                 "back": "/keys",
             ]
         )

@@ -31,7 +31,9 @@ struct AccountPages: Sendable {
         let words = search.lowercased().split(separator: " ")
         let matches: @Sendable (AccountRecord) -> Bool = { account in
             guard !words.isEmpty else { return true }
-            let texts = [account.name, account.mail.text, account.role.label, account.ocn.map(site.carrier) ?? ""]
+            let texts = [
+                account.name.orPlaceholder, account.mail.text, account.role.label, account.ocn.map(site.carrier) ?? "",
+            ]
             let text = texts.joined(separator: " ").lowercased()
             // Only letters outside ASCII can be written in several ways, and comparing characters is far slower.
             return words.allSatisfy {
@@ -67,7 +69,7 @@ struct AccountPages: Sendable {
                 let (status, kind) = Self.status(account, at: now)
                 var row: Model = [
                     "mail": account.mail.text, "path": "/people/" + account.mail.text.percentEncoded,
-                    "name": account.name, "role": account.role.label, "status": status, "class": kind,
+                    "name": account.name.orPlaceholder, "role": account.role.label, "status": status, "class": kind,
                     "isDisabled": account.isDisabled, "hasPasskeys": !account.passkeys.isEmpty,
                     "hasIdentity": account.providerName != nil,
                     "isOwn": account.mail == request.caller?.account,
@@ -92,7 +94,7 @@ struct AccountPages: Sendable {
             noun: "user",
             natural: "email",
             columns: [
-                .init(key: "name", title: "User") { $0.record.name },
+                .init(key: "name", title: "User") { $0.record.name.orPlaceholder },
                 .init(key: "email", title: "") { $0.record.mail.text },
                 .init(key: "role", title: "Role") { $0.record.role.label },
                 .init(key: "carrier", title: "") { $0.record.ocn.map(site.carrier) ?? "" },

@@ -26,8 +26,9 @@ struct ProfilePages: Sendable {
             "actor": caller.actor,
             "sessions": sessions.reversed().map { entry -> Model in
                 [
-                    "id": entry.record.id.base32, "client": entry.record.client,
-                    "browser": BrowserWords.make(entry.record.client), "network": entry.record.network,
+                    "id": entry.record.id.base32, "client": entry.record.client.orPlaceholder,
+                    "browser": BrowserWords.make(entry.record.client.orPlaceholder),
+                    "network": entry.record.network.orPlaceholder,
                     "method": BrowserWords.make(entry.record.method),
                     "created": request.site.timeModel(entry.record.createdAt),
                     "used": request.site.timeModel(entry.record.lastUsedAt),
@@ -52,7 +53,7 @@ struct ProfilePages: Sendable {
             "allowed": account.passkeys.map { Hexadecimal.encode($0.id) }.joined(separator: " "),
             "rows": account.passkeys.map { passkey -> Model in
                 [
-                    "id": Hexadecimal.encode(passkey.id), "name": passkey.name, "domain": passkey.domain,
+                    "id": Hexadecimal.encode(passkey.id), "name": passkey.name.orPlaceholder, "domain": passkey.domain,
                     "created": request.site.timeModel(passkey.createdAt), "token": request.formToken,
                     "request": request.records.identifiers.requestID().text,
                 ]

@@ -68,6 +68,7 @@ struct CompanyPages: Sendable {
             "id": proposal.id, "summary": proposal.request.summary, "company": proposal.company,
             "author": HistoryModel.name(ofActor: proposal.author), "state": Self.words(state),
             "class": state == .done ? "tag-ok" : state == .failed ? "tag-bad" : "", "failure": proposal.failure ?? "",
+            "progress": request.records.news(of: proposal) ?? "",
             "answers": answers.map { "\($0) by \($1.joined(separator: ", "))." }.joined(separator: " "),
             "created": request.site.timeModel(proposal.createdAt),
             "expires": request.site.timeModel(proposal.expiresAt),

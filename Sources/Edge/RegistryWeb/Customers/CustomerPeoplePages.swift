@@ -42,7 +42,7 @@ struct CustomerPeoplePages: Sendable {
         return page.items.map { entry in
             let account = entry.record
             return [
-                "mail": account.mail.text, "name": account.name, "isDisabled": account.isDisabled,
+                "mail": account.mail.text, "name": account.name.orPlaceholder, "isDisabled": account.isDisabled,
                 "path": "/customers/\(id)/people/" + account.mail.text.percentEncoded,
                 "status": account.isDisabled ? "disabled" : account.password == nil ? "no password yet" : "active",
                 "class": account.isDisabled ? "tag-bad" : account.password == nil ? "tag-warn" : "tag-ok",

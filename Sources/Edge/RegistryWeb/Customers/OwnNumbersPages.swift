@@ -80,7 +80,7 @@ struct OwnNumbersPages: Sendable {
                 .init(key: "number", title: "Number") { $0.record.number.digits },
                 .init(key: "state", title: "Status") { $0.record.state.rawValue },
                 .init(key: "cnam", title: "Caller name") { $0.record.cnam ?? "" },
-                .init(key: "location", title: "Location") { $0.record.location ?? "" },
+                .init(key: "location", title: "Location") { $0.record.location?.orPlaceholder ?? "" },
                 .init(key: "lock", title: "Port lock") {
                     $0.record.locks.isDisjoint(with: NumberRecord.portLocks) ? "off" : "on"
                 },
@@ -132,7 +132,7 @@ struct OwnNumbersPages: Sendable {
                 let record = entry.record.settled(at: now)
                 return [
                     record.number.description, record.effectiveState(at: now).rawValue,
-                    record.deliveredCNAM(for: caller) ?? "", record.location ?? "",
+                    record.deliveredCNAM(for: caller) ?? "", record.location?.orPlaceholder ?? "",
                     record.locks.isDisjoint(with: NumberRecord.portLocks) ? "off" : "on",
                     record.port.flatMap { $0.isOpen ? site.carrier($0.gaining) : nil } ?? "",
                 ]

@@ -24,7 +24,7 @@ struct ErasableRecords {
         let rows =
             customers.prefix(Self.limit).map { row("customer", "Removed customer", $0.name, "\($0.id)", $0.updatedAt) }
             + accounts.prefix(Self.limit).map {
-                row("account", "Disabled account", $0.name, $0.mail.text, $0.updatedAt)
+                row("account", "Disabled account", $0.name.orPlaceholder, $0.mail.text, $0.updatedAt)
             }
         return [
             "rows": rows, "hasRows": !rows.isEmpty,

@@ -85,7 +85,9 @@ extension Site {
             // the page's filter.
             "customer": "",
         ]
-        if NumberField.location.isVisible(to: caller, in: record) { model["place"] = record.location ?? "" }
+        if NumberField.location.isVisible(to: caller, in: record) {
+            model["place"] = record.location?.orPlaceholder ?? ""
+        }
         if let carrier = carrierModel(record.ocn) { model["carrier"] = carrier }
         model["reference"] = numbers.cell(of: .reference, entry, for: caller, now: now)
         if let caller, let id = record.customer, NumberField.customer.isVisible(to: caller, in: record) {

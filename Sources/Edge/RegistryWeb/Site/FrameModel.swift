@@ -96,7 +96,7 @@ enum FrameModel {
     }
 
     private static func person(_ caller: Caller, _ site: Site) -> Model {
-        let name = caller.account.flatMap { site.records.tables.account($0)?.record.name }
+        let name = caller.account.flatMap { site.records.tables.account($0)?.record.name.unlessSealed }
         let number = caller.number.map { site.configuration.national($0) }
         return [
             "name": name ?? number ?? caller.actor,

@@ -11,9 +11,10 @@ package struct ClusterAdmit: AsyncParsableCommand {
         commandName: "admit",
         abstract: "Admit the node of a join request to a shared cluster.",
         discussion: """
-            Get the fingerprint from the joining company another way than the file, such as by phone. An admitted node \
-            receives every carrier's data that isn't sealed, and what others made for a new company's carriers ends, such \
-            as API keys. A majority of the companies must approve first. The node becomes a voter once it has caught up.
+            Get the fingerprint from the joining company another way than the file, such as by phone. A majority of the \
+            companies must approve. Before a new company's node is added, the members' nodes seal all their private data, \
+            and the command shows how far they are. What others made for the new company's carriers ends, such as API keys. \
+            The node becomes a voter once it has caught up.
 
             If a member company has no working node, a request that its CA has signed counts as its approval. Its first \
             node after a restore needs no other company's. To approve a replacement, it must join with the same --replace.
@@ -60,7 +61,8 @@ package struct ClusterAdmit: AsyncParsableCommand {
                 try await dryRun { $0 = draft }.previewLines
             }
             guard isConfirmed else { return }
-            ProposalCommand.show(try await client.v1.companies.admit { $0 = draft }, output)
+            let proposal = try await client.v1.companies.admit { $0 = draft }
+            ProposalCommand.show(try await ProposalCommand.follow(proposal, client, output), output)
         }
     }
 }

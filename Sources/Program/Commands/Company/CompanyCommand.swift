@@ -29,10 +29,12 @@ package struct CarrierOptions: ParsableArguments {
 struct CompanyAdd: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "add",
-        abstract: "Name your own company, so that others can join the cluster.",
+        abstract: "Name your own company and list its carriers, before others join the cluster.",
         discussion: """
             All present nodes and system administrators become this company's. From then on, nodes recognize each other by \
-            their public keys, and every new node joins with `e164 cluster join`. This can't be undone.
+            their public keys, and every new node joins with `e164 cluster join`. This can't be undone. Without \
+            this command, the first admission names your company `founder`, and gives it every carrier that has numbers, \
+            customers or credentials.
 
             Example:
               e164 company add alpha --ocn 9104
@@ -54,24 +56,6 @@ struct CompanyAdd: AsyncParsableCommand {
             try confirmation.ask(question, unless: dryRun)
             let company = try await client.v1.companies.create { ($0.name, $0.carriers) = (name, carriers.ocns) }
             RecordPrinter("name", columns: [], output).show(company)
-            guard !output.quiet else { return }
-            Terminal.say(
-                """
-                Every company that joins can read what was stored before sealing began, so import private data only \
-                afterward. Keep a copy of company.key away from your nodes, because sealed data is lost without it.
-                """
-            )
-            guard !dryRun.isOn else { return }
-            if company.isSealed != true {
-                Terminal.say("Warning: your private data is not sealed yet. See `e164 company key --help`.")
-            } else if company.nodes.count > 1 {
-                Terminal.say(
-                    """
-                    Warning: any company that has run one of your nodes has your company.key. If so, wait until those \
-                    nodes are replaced, and run `e164 company key DIRECTORY --new` before you import private data.
-                    """
-                )
-            }
         }
     }
 }

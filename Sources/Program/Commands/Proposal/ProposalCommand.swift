@@ -18,6 +18,23 @@ struct ProposalCommand: AsyncParsableCommand {
         RecordPrinter.warn(proposal.json)
     }
 
+    /// Waits while an approved admission waits for the sealing, and returns the proposal as it is then.
+    static func follow(_ first: Model<API.Proposal>, _ client: RegistryClient, _ output: OutputOptions) async throws
+        -> Model<API.Proposal>
+    {
+        var (proposal, said): (Model<API.Proposal>, String?) = (first, nil)
+        while let progress = proposal.progress {
+            if said == nil, !output.quiet {
+                Terminal.say("Private data is being sealed first. That goes on if you press Ctrl-C.")
+            }
+            if progress != said, !output.quiet { Terminal.say(progress) }
+            said = progress
+            try await Task.sleep(for: .milliseconds(500))
+            proposal = try await client.v1.proposals.show(proposal.id)
+        }
+        return proposal
+    }
+
     static func answer(
         _ endpoint: KeyPath<API, Endpoint<String, API.Nothing, API.Proposal>>,
         _ id: String,
@@ -57,7 +74,9 @@ extension Model<API.Proposal> {
             switch ProposalState(rawValue: self[text: \.state] ?? "") {
             case .open:
                 "It runs if \(self.majority) companies in all have approved by \(Problem.plainTime("\(self.expiresAt)"))."
-            case .approved: "It is approved and in progress. An admission is done when its node has become a voter."
+            case .approved:
+                self.progress.map { "It is approved, and waits until the members' private data is sealed. " + $0 }
+                    ?? "It is approved and in progress. An admission is done when its node has become a voter."
             case .done: "The change has been made."
             case .failed: "It was approved, but the change failed. \(self.failure ?? "")"
             default: "It is \(self[text: \.state] ?? "closed"), and nothing was changed."

@@ -16,9 +16,16 @@ extension ReplicaDriver {
     /// Returns summaries of this node's registers in a key range.
     func summaries(after: RegisterKey?, through: RegisterKey?, limit: Int) async -> [RegisterSummary] {
         await onReaderQueue { store in
-            store.summaries(after: after, through: through, limit: limit) {
-                VersionHash.hash(number: $0, base: $1, content: $2)
+            var (found, last): ([RegisterSummary], RegisterKey?) = ([], after)
+            // Callers take a short list for the end of the range.
+            while case let wanted = limit - found.count, wanted > 0 {
+                let part: [RegisterSummary] = store.summaries(after: last, through: through, limit: wanted) {
+                    VersionHash.hash(number: $0, base: $1, content: $2)
+                }
+                (found, last) = (found + store.shared(part, \.key), part.last?.key)
+                guard part.count == wanted else { break }
             }
+            return found
         }
     }
 

@@ -76,7 +76,7 @@ struct BackupPass {
     private func write(_ doubtful: Set<RegisterKey>, after: RegisterKey?, through: RegisterKey?) async throws {
         let depth = Self.depth
         let found = await driver.onReaderQueue { store in
-            store.histories(after: after, through: through, limit: .max, depth: depth)
+            store.shared(store.histories(after: after, through: through, limit: .max, depth: depth), \.chosen.key)
         }
         var plain: [(RegisterKey, [Version])] = []
         var others = doubtful
@@ -134,7 +134,7 @@ struct BackupPass {
             let found = await driver.history(key, first...end)
             // If the backup contains an erased version, it must also contain the version that ordered the erasure, even
             // if that version was chosen only a moment ago.
-            if let local = driver.chosenLocally(key), Redaction(key, current: local.version).orderedIn > last {
+            if let local = driver.chosenLocally(key), Redaction(key, current: local.version).through >= last {
                 (chosen, last) = (local, local.version.number)
             }
             let earlier = Redaction(key, current: chosen.version).applied(to: found)

@@ -50,17 +50,23 @@ final class ErasureSweeper: Sendable {
 
     /// Interrupts the current erasure pass and waits for it to end, so that the store can be closed.
     func stop() async {
-        let isRunning = state.withLock { state in
-            state.isStopped = true
-            return state.isRunning
-        }
-        guard isRunning else { return }
+        state.withLock { $0.isStopped = true }
         await withCheckedContinuation { (continuation: CheckedContinuation<Void, Never>) in
             // Canceling blocks until RocksDB responds, so it can't run on the caller's thread or be queued behind the
             // running pass.
             DispatchQueue.global().async { [self] in
                 store.cancelPurge()
                 queue.async { continuation.resume() }
+            }
+        }
+    }
+
+    /// Rewrites all files, between two passes. Returns `false` if that must be tried again.
+    func purgeAllFiles() async -> Bool {
+        await withCheckedContinuation { continuation in
+            queue.async { [self] in
+                let isPossible: Bool = !isStopped && !store.hasCheckpoint && store.hasRoomToPurge
+                continuation.resume(returning: isPossible && store.purgeAllFiles() && !store.hasCheckpoint)
             }
         }
     }

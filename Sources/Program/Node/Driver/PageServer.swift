@@ -1,7 +1,9 @@
 import Dispatch
 import Paxos
+import Registry
 import Replication
 import Storage
+import Wire
 
 /// Serves peers' bulk requests for the feed, all registers or a history. It reads the disk on its own queue, so it does
 /// not block the replica.
@@ -34,10 +36,17 @@ struct PageServer: Sendable {
         }
     }
 
-    func sendHistory(of key: RegisterKey, from first: UInt64, through last: UInt64, to node: NodeID) {
+    func sendHistory(
+        of key: RegisterKey,
+        from first: UInt64,
+        through last: UInt64,
+        to node: NodeID,
+        seal: Redaction.Seal?
+    ) {
         queue.async {
-            let limit = Int(ReplicaDriver.historyWindow)
-            sender([.history(key, store.history(key, from: first, through: last, limit: limit))], node, .bulk)
+            let versions = store.history(key, from: first, through: last, limit: Int(ReplicaDriver.historyWindow))
+            let redaction = Redaction(key, current: store.chosenVersion(key)?.version, seal: seal)
+            sender([.history(key, redaction.applied(to: versions))], node, .bulk)
         }
     }
 
@@ -57,7 +66,7 @@ struct PageServer: Sendable {
         return .feed(
             store: store.identity.store,
             after: request.range.after,
-            entries: page.entries,
+            entries: store.shared(page.entries, \.key),
             next: page.next,
             head: request.range.through
         )
@@ -71,10 +80,19 @@ struct PageServer: Sendable {
             epoch: epoch,
             store: store.identity.store,
             after: position,
-            entries: page.entries,
+            entries: store.shared(page.entries, \.key),
             next: page.next,
             isComplete: page.isComplete,
             isActive: isActive
         )
+    }
+}
+
+extension Store {
+    /// Leaves out the registers that this node keeps to itself. No node reads or writes them any more.
+    func shared<Item>(_ items: [Item], _ key: (Item) -> RegisterKey) -> [Item] {
+        guard items.contains(where: { RegisterKeys.kind(of: key($0)) == .account }) else { return items }
+        let features = FeaturesInUse(chosenVersion(FeaturesInUse.key)?.version)
+        return items.filter { !features.withholds(key($0)) }
     }
 }

@@ -1,6 +1,8 @@
 import Paxos
 import Registry
 import Replication
+import Storage
+import Synchronization
 import Wire
 
 /// Reads a record's old versions from this node's store, and fetches from peers any versions that this node missed
@@ -22,8 +24,23 @@ extension ReplicaDriver {
         return FetchedHistory(redaction(of: key).applied(to: found.versions), isFinal: found.isFinal)
     }
 
-    /// The erasure rules of the version that this node knows to be chosen.
-    func redaction(of key: RegisterKey) -> Redaction { Redaction(key, current: chosenLocally(key)?.version) }
+    /// The rules of the version that this node knows to be chosen.
+    func redaction(of key: RegisterKey) -> Redaction {
+        Redaction(key, current: chosenLocally(key)?.version, seal: historySeal.withLock { $0 })
+    }
+
+    package func sealHistory(with seal: @escaping Redaction.Seal) { historySeal.withLock { $0 = seal } }
+
+    package func redactHistory(of keys: [RegisterKey]) async -> Bool {
+        await onReaderQueue { [self] store in
+            keys.count { key in
+                let redaction: Redaction = redaction(of: key)
+                return store.rewriteHistory(of: key, through: redaction.through, redaction.replacement)
+            } > 0
+        }
+    }
+
+    package func purgeFiles() async -> Bool { await erasureSweeper.purgeAllFiles() }
 
     /// Fills the gaps in part of a history, working backward. A version is trusted if the next version contains its
     /// hash. The walk therefore starts at a version that this node already has.

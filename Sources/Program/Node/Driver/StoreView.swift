@@ -34,6 +34,10 @@ struct StoreView: LocalView {
         store.acceptances(after: position, limit: limit)
     }
 
+    func history(_ key: RegisterKey, _ numbers: ClosedRange<UInt64>) -> [Version] {
+        store.history(key, from: numbers.lowerBound, through: numbers.upperBound, limit: numbers.count)
+    }
+
     func index(prefix: [UInt8], from first: [UInt8]) -> any IndexRows { store.index(prefix: prefix, from: first) }
 
     func indexRows(prefix: [UInt8], before end: [UInt8], limit: Int) -> [[UInt8]] {

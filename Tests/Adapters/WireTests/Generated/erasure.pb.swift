@@ -83,7 +83,7 @@ nonisolated struct WireErasureExtension: Sendable {
   /// At the end of the record.
   var rules: [WireErasureRule] = []
 
-  /// Only in an erased version of the history, and then before everything else.
+  /// Only in an erased or sealed version of the history, and then before everything else.
   var mark: WireErasureMark {
     get {_mark ?? WireErasureMark()}
     set {_mark = newValue}
@@ -93,7 +93,58 @@ nonisolated struct WireErasureExtension: Sendable {
   /// Clears the value of `mark`. Subsequent reads from it will return its default value.
   mutating func clearMark() {self._mark = nil}
 
+  /// Every node seals the private values of the versions up to this one, and gives each a mark.
+  var sealedThrough: UInt64 = 0
+
+  /// In an account whose `mail` is a pseudonym: the sealed address.
+  var address: String = String()
+
+  var move: WireErasureExtension.Move = .stays
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  /// In an account that is on its way to the register of its pseudonym.
+  nonisolated enum Move: SwiftProtobuf.Enum, Swift.CaseIterable {
+    typealias RawValue = Int
+    case stays // = 0
+
+    /// The last version under the address.
+    case leaves // = 1
+
+    /// A version under the pseudonym that repeats an earlier one.
+    case copy // = 2
+    case UNRECOGNIZED(Int)
+
+    init() {
+      self = .stays
+    }
+
+    init?(rawValue: Int) {
+      switch rawValue {
+      case 0: self = .stays
+      case 1: self = .leaves
+      case 2: self = .copy
+      default: self = .UNRECOGNIZED(rawValue)
+      }
+    }
+
+    var rawValue: Int {
+      switch self {
+      case .stays: return 0
+      case .leaves: return 1
+      case .copy: return 2
+      case .UNRECOGNIZED(let i): return i
+      }
+    }
+
+    // The compiler won't synthesize support with the UNRECOGNIZED case.
+    static let allCases: [WireErasureExtension.Move] = [
+      .stays,
+      .leaves,
+      .copy,
+    ]
+
+  }
 
   init() {}
 
@@ -162,7 +213,7 @@ nonisolated extension WireErasureSubject: SwiftProtobuf._ProtoNameProviding {
 
 nonisolated extension WireErasureExtension: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Extension"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}h\u{f}rules\0\u{1}mark\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}h\u{f}rules\0\u{1}mark\0\u{3}sealed_through\0\u{1}address\0\u{1}move\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -172,6 +223,9 @@ nonisolated extension WireErasureExtension: SwiftProtobuf.Message, SwiftProtobuf
       switch fieldNumber {
       case 1000: try { try decoder.decodeRepeatedMessageField(value: &self.rules) }()
       case 1001: try { try decoder.decodeSingularMessageField(value: &self._mark) }()
+      case 1002: try { try decoder.decodeSingularUInt64Field(value: &self.sealedThrough) }()
+      case 1003: try { try decoder.decodeSingularStringField(value: &self.address) }()
+      case 1004: try { try decoder.decodeSingularEnumField(value: &self.move) }()
       default: break
       }
     }
@@ -188,15 +242,31 @@ nonisolated extension WireErasureExtension: SwiftProtobuf.Message, SwiftProtobuf
     try { if let v = self._mark {
       try visitor.visitSingularMessageField(value: v, fieldNumber: 1001)
     } }()
+    if self.sealedThrough != 0 {
+      try visitor.visitSingularUInt64Field(value: self.sealedThrough, fieldNumber: 1002)
+    }
+    if !self.address.isEmpty {
+      try visitor.visitSingularStringField(value: self.address, fieldNumber: 1003)
+    }
+    if self.move != .stays {
+      try visitor.visitSingularEnumField(value: self.move, fieldNumber: 1004)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
   static func ==(lhs: WireErasureExtension, rhs: WireErasureExtension) -> Bool {
     if lhs.rules != rhs.rules {return false}
     if lhs._mark != rhs._mark {return false}
+    if lhs.sealedThrough != rhs.sealedThrough {return false}
+    if lhs.address != rhs.address {return false}
+    if lhs.move != rhs.move {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }
+}
+
+nonisolated extension WireErasureExtension.Move: SwiftProtobuf._ProtoNameProviding {
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{2}\0STAYS\0\u{1}LEAVES\0\u{1}COPY\0")
 }
 
 nonisolated extension WireErasureRule: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {

@@ -4676,12 +4676,50 @@ nonisolated struct WireNode: Sendable {
 
   var lostKeys: [String] = []
 
+  var sealing: WireNode.Sealing {
+    get {_sealing ?? WireNode.Sealing()}
+    set {_sealing = newValue}
+  }
+  /// Returns true if `sealing` has been explicitly set.
+  var hasSealing: Bool {self._sealing != nil}
+  /// Clears the value of `sealing`. Subsequent reads from it will return its default value.
+  mutating func clearSealing() {self._sealing = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
+
+  /// How far the node has come in sealing its store, under one version of the charter and one stage.
+  nonisolated struct Sealing: Sendable {
+    // SwiftProtobuf.Message conformance is added in an extension below. See the
+    // `Message` and `Message+*Additions` files in the SwiftProtobuf library for
+    // methods supported on all messages.
+
+    var charter: UInt64 = 0
+
+    var stage: UInt32 = 0
+
+    var percent: UInt32 = 0
+
+    var obstacle: String {
+      get {_obstacle ?? String()}
+      set {_obstacle = newValue}
+    }
+    /// Returns true if `obstacle` has been explicitly set.
+    var hasObstacle: Bool {self._obstacle != nil}
+    /// Clears the value of `obstacle`. Subsequent reads from it will return its default value.
+    mutating func clearObstacle() {self._obstacle = nil}
+
+    var unknownFields = SwiftProtobuf.UnknownStorage()
+
+    init() {}
+
+    fileprivate var _obstacle: String? = nil
+  }
 
   init() {}
 
   fileprivate var _version: String? = nil
   fileprivate var _publicKey: String? = nil
+  fileprivate var _sealing: WireNode.Sealing? = nil
 }
 
 /// A version of a forked record that the record continued without.
@@ -10033,7 +10071,7 @@ nonisolated extension WirePolicy: SwiftProtobuf.Message, SwiftProtobuf._MessageI
 
 nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Node"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}node\0\u{1}store\0\u{1}version\0\u{3}feature_level\0\u{3}has_file\0\u{1}policy\0\u{1}settings\0\u{3}public_key\0\u{3}company_keys\0\u{3}lost_keys\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}node\0\u{1}store\0\u{1}version\0\u{3}feature_level\0\u{3}has_file\0\u{1}policy\0\u{1}settings\0\u{3}public_key\0\u{3}company_keys\0\u{3}lost_keys\0\u{1}sealing\0")
 
   mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -10051,6 +10089,7 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       case 8: try { try decoder.decodeSingularStringField(value: &self._publicKey) }()
       case 9: try { try decoder.decodeRepeatedBytesField(value: &self.companyKeys) }()
       case 10: try { try decoder.decodeRepeatedStringField(value: &self.lostKeys) }()
+      case 11: try { try decoder.decodeSingularMessageField(value: &self._sealing) }()
       default: break
       }
     }
@@ -10091,6 +10130,9 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     if !self.lostKeys.isEmpty {
       try visitor.visitRepeatedStringField(value: self.lostKeys, fieldNumber: 10)
     }
+    try { if let v = self._sealing {
+      try visitor.visitSingularMessageField(value: v, fieldNumber: 11)
+    } }()
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -10105,6 +10147,56 @@ nonisolated extension WireNode: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     if lhs._publicKey != rhs._publicKey {return false}
     if lhs.companyKeys != rhs.companyKeys {return false}
     if lhs.lostKeys != rhs.lostKeys {return false}
+    if lhs._sealing != rhs._sealing {return false}
+    if lhs.unknownFields != rhs.unknownFields {return false}
+    return true
+  }
+}
+
+nonisolated extension WireNode.Sealing: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
+  static let protoMessageName: String = WireNode.protoMessageName + ".Sealing"
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}charter\0\u{1}stage\0\u{1}percent\0\u{1}obstacle\0")
+
+  mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
+    while let fieldNumber = try decoder.nextFieldNumber() {
+      // The use of inline closures is to circumvent an issue where the compiler
+      // allocates stack space for every case branch when no optimizations are
+      // enabled. https://github.com/apple/swift-protobuf/issues/1034
+      switch fieldNumber {
+      case 1: try { try decoder.decodeSingularUInt64Field(value: &self.charter) }()
+      case 2: try { try decoder.decodeSingularUInt32Field(value: &self.stage) }()
+      case 3: try { try decoder.decodeSingularUInt32Field(value: &self.percent) }()
+      case 4: try { try decoder.decodeSingularStringField(value: &self._obstacle) }()
+      default: break
+      }
+    }
+  }
+
+  func traverse<V: SwiftProtobuf.Visitor>(visitor: inout V) throws {
+    // The use of inline closures is to circumvent an issue where the compiler
+    // allocates stack space for every if/case branch local when no optimizations
+    // are enabled. https://github.com/apple/swift-protobuf/issues/1034 and
+    // https://github.com/apple/swift-protobuf/issues/1182
+    if self.charter != 0 {
+      try visitor.visitSingularUInt64Field(value: self.charter, fieldNumber: 1)
+    }
+    if self.stage != 0 {
+      try visitor.visitSingularUInt32Field(value: self.stage, fieldNumber: 2)
+    }
+    if self.percent != 0 {
+      try visitor.visitSingularUInt32Field(value: self.percent, fieldNumber: 3)
+    }
+    try { if let v = self._obstacle {
+      try visitor.visitSingularStringField(value: v, fieldNumber: 4)
+    } }()
+    try unknownFields.traverse(visitor: &visitor)
+  }
+
+  static func ==(lhs: WireNode.Sealing, rhs: WireNode.Sealing) -> Bool {
+    if lhs.charter != rhs.charter {return false}
+    if lhs.stage != rhs.stage {return false}
+    if lhs.percent != rhs.percent {return false}
+    if lhs._obstacle != rhs._obstacle {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

@@ -62,7 +62,7 @@ extension Estate {
         let (mail, company) = (try await account("clerk"), cluster.companies[victim.node])
         let login = Request("POST /v1/session", body: ["mail": company.mail.text, "password": company.password])
         try await prepare(login, at: victim.node, token: nil)
-        let auditor: Fields = ["mail": mark("auditor") + "@staff.example", "name": mark("auditor"), "role": "auditor"]
+        let auditor: Fields = ["mail": mark("auditor") + "@staff.example", "name": mark("staff"), "role": "auditor"]
         try await administer(victim, Request("POST /v1/accounts", body: auditor))
         let session = cluster.fixture.registers.store.registers.keys.first { RegisterKeys.kind(of: $0) == .session }
             .flatMap { Identifier(base32: $0.text.dropFirst()) }

@@ -10,11 +10,11 @@ extension Estate {
     /// The labels of the marks that only the company's key opens.
     static let sealedLabels: Set<String> = [
         "notes", "tag", "reference", "plan", "all_personal", "all_audited", "all_private", "customer", "port", "hook",
-        "secret",
+        "secret", "location", "10025", "contact", "user", "staff", "key",
     ]
     /// The labels of the marks that every operator can read, as SECURITY.md says. A `job` is a request ID, and `10025` a ZIP code.
     static let leakingLabels: Set<String> = [
-        "location", "10025", "caller", "contact", "user", "staff", "auditor", "key", "desk", "field", "client",
+        "caller", "auditor", "desk", "field", "client",
         "purpose", "job",
     ]
 
@@ -87,6 +87,14 @@ extension Estate {
         guard let charter = rival.registry.records.knownCharter else { return [] }
         let hasKey = { (ocn: OCN?) in charter.company(of: ocn).flatMap { charter.keys[$0] } != nil }
         func mustBeSealed(_ value: PrivateValue, _ key: RegisterKey, _ content: [UInt8]) throws -> Bool {
+            if RegisterKeys.kind(of: key) == .account {
+                return charter.company(of: try AccountRecord(decoding: content).caller).map { charter.keys[$0] != nil }
+                    ?? true
+            }
+            if RegisterKeys.kind(of: key) == .apiKey {
+                return charter.company(of: try APIKeyRecord(decoding: content).caller).map { charter.keys[$0] != nil }
+                    ?? true
+            }
             guard RegisterKeys.kind(of: key) == .number else { return true }
             let number = try NumberRecord(decoding: content)
             return (value.slot.isPorts ? [number.port?.gaining, number.port?.losing] : [number.ocn]).allSatisfy(hasKey)

@@ -39,8 +39,10 @@ struct EveryEndpointTests {
         try await estate.cluster.surrender(to: estate.rival.name)
         try trespasser.forgetChanges()
         let results = try await trespasser.tryInOrder()
-        // A company that is alone has no other to change, and restores only the ports that the registry has canceled.
+        // A company that is alone has no other to change, and restores only the ports that the registry has canceled. It
+        // admits nobody while it has no key.
         let moot = [
+            "POST /v1/admissions",
             "PATCH /v1/companies/{name}", "DELETE /v1/companies/{name}", "POST /v1/numbers/{number}/port/restore",
         ]
         for (attempt, reply, didBreach) in results where !moot.contains(attempt.request.route) {

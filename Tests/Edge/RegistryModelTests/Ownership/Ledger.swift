@@ -148,7 +148,7 @@ struct Ledger {
             return "\(customer.id) \(customer.provenance.operation): \(customer.isRemoved ? "removed" : customer.name)"
         } else if kind == .account {
             let account = try AccountRecord(decoding: content)
-            users[account.mail.text] = account.customer
+            users[ExtensionField.address.text(in: content) ?? account.mail.text] = account.customer
         } else if kind == .block {
             let block = try BlockRecord(decoding: content)
             blocks[block.prefix] = block

@@ -84,6 +84,8 @@ extension Stage {
             }
         }
         for (key, versions) in node.registers.store.registers {
+            // The home node's company has no key for its administrator.
+            guard ![.account, .apiKey].contains(RegisterKeys.kind(of: key)) else { continue }
             let values = versions.flatMap { PrivateLayout.of(key)?.values(in: $0.content) ?? [] }
             if values.contains(where: { $0.sealedText == nil }) {
                 ledger.report(.privateTenures, "a value is stored plain")

@@ -207,6 +207,12 @@ actor Stage {
 
     /// Opens the session that `send` uses for the client with this name, and returns its token.
     func logIn(_ name: String, with login: Request, on node: Node) async throws -> String? {
+        // Only its own company's nodes can compare a password.
+        let account = login["mail"].flatMap { MailAddress($0) }.flatMap(node.server.registry.records.tables.account)
+        var node = node
+        if let member = (account?.record.ocn ?? ledger.record?.ocn).flatMap({ cast.members[$0] }) {
+            node = await self.node(member.node)
+        }
         guard let token = try await node.server.respond(to: login, token: nil)["token"] else { return nil }
         let now = ledger.now
         situation.cast.sessions[name] = (login, token, now)
@@ -229,6 +235,8 @@ actor Stage {
     /// Every node looks for notices, and a recipient gets what any of them finds.
     private func sendNotices() async {
         let (seen, home) = (situation.seenNoticeRows, await node(situation.home))
+        // Only a company's own nodes write to its people.
+        for member in cast.members.values { _ = await node(member.node) }
         for node in [home] + nodes.values.filter({ $0.id != home.id && $0.isCurrent && !supervisor.isDead($0.id) }) {
             await sendNotices(of: node, besides: seen)
         }
