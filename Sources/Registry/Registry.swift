@@ -299,7 +299,8 @@ public final class Registry: Sendable {
     private var tasks: [BackgroundTask] {
         [
             deactivations.steps, orders.jobs, mergers.progress, portReversals.completion, ports.completion,
-            portOrders.progress, UnroutedPorts(orders: portOrders).postponement, numbers.expiration,
+            portOrders.progress, UnroutedPorts(orders: portOrders).postponement,
+            UnroutedPorts(orders: portOrders).marking, numbers.expiration,
             numbers.unindexedExpiration, erasures.retention, erasures.oldJobs,
             certificates.expiration, customers.removals, forks.reports,
             sealing, proposals.progress, handover.task,

@@ -13,6 +13,7 @@ from company import Company, open_network, wait_for
 
 CONTRACT = json.loads((Path(__file__).parents[2] / "docs/reference/openapi.json").read_text())
 NUMBER, PORTED, CLERK = "+12127360001", "+12127360002", "marker0000@clerk.example"
+PRIVACIES = ("personal", "audited", "private")
 # What the API hides from another carrier, and the table in SECURITY.md lists as readable.
 READABLE = {
     "POST /v1/numbers/{number}/port/routing cnam",
@@ -117,8 +118,8 @@ class Markers(unittest.TestCase):
         self.keys = [self.must("POST", "/v1/session", login)["token"], manager, other, alpha.key]
         for number in (NUMBER, PORTED):
             self.must("POST", f"/v1/numbers/{number}/allocate", {}, self.keys[0])
-        for privacy in ("personal", "audited", "private"):
-            self.must("POST", "/v1/fields", {"name": privacy, "privacy": privacy}, manager)
+        for privacy in PRIVACIES:
+            self.must("POST", "/v1/fields", {"name": f"is_{privacy}", "privacy": privacy, "survivesPort": privacy == "personal"})
 
     def must(self, method, path, body, key=None):
         answer = call(self.alpha, key or self.alpha.key, method, path, body)
@@ -153,7 +154,7 @@ class Markers(unittest.TestCase):
         target = re.match(r"(/v1/[\w-]+)/\{", route)
         if not target:
             return route, body
-        name = {"/v1/ocns": "9104", "/v1/numbers": NUMBER, "/v1/accounts": CLERK, "/v1/fields": "private"}.get(target[1])
+        name = {"/v1/ocns": "9104", "/v1/numbers": NUMBER, "/v1/accounts": CLERK, "/v1/fields": "is_private"}.get(target[1])
         if route.endswith("allocate"):
             name = self.free_number()
         elif route.startswith("/v1/numbers/{number}/port"):
@@ -173,7 +174,7 @@ class Markers(unittest.TestCase):
                 schema = methods[method].get("requestBody", {}).get("content", {}).get("application/json", {})
                 places = set(text_fields(schema.get("schema", {})))
                 if route == "/v1/numbers/{number}":
-                    places |= {("custom", privacy) for privacy in ("personal", "audited", "private")}
+                    places |= {("custom", f"is_{privacy}") for privacy in PRIVACIES}
                 for place in sorted(places, key=str):
                     marker = f"marker{next(self.counter)}"
                     path, body = self.request_for(route)

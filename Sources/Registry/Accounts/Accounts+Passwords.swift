@@ -43,8 +43,9 @@ extension Accounts {
     ///
     /// Call this method before `Registry.start`, so that the tables don't have the reset yet when it is reported.
     package func observeAdministratorResets(_ handler: @escaping @Sendable (AccountRecord) -> Void) {
-        records.registers.observe(kinds: [RegisterKind.account.letter]) { [tables = records.tables] _, accepted in
+        records.registers.observe(kinds: [RegisterKind.account.letter]) { [tables = records.tables] key, accepted in
             guard let account = AccountRecord(content: accepted.version.content), account.role == .systemAdministrator,
+                !account.provenance.isResealed, !AccountMove.isInFlight(key, accepted.version),
                 let time = account.passwordResetAt
             else { return }
             // The node that takes the request may enter it into its tables first, and the others may skip its version.
@@ -93,6 +94,7 @@ extension Accounts {
             newHash: newHash
         )
         do throws(RequestFailure) {
+            if records.cannotCompare(compared, of: current) { throw .rejected(proof.refusal) }
             let entry: Versioned<Record> = try await records.run(key, command.decide)
             if isCorrect, entry.record.password == newHash {
                 for recipient in describe(entry.record).recipients { messenger.send(.passwordChanged, to: recipient) }

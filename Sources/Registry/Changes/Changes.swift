@@ -146,7 +146,7 @@ public struct Changes: Sendable {
             return APIKeyRecord(content: version.content).map {
                 (.apiKey(Versioned($0, version: version.number)), $0.provenance, $0.ocn)
             }
-        case .account:
+        case .account where !AccountMove.isInFlight(register.key, version):
             return AccountRecord(content: version.content).map {
                 (.account(Versioned($0, version: version.number)), $0.provenance, $0.ocn)
             }

@@ -13,7 +13,7 @@ extension Records {
         return obstacle(toSealingBefore: join, under: charter) ?? SealingRound(self).map {
             $0.news ?? "Sealing is done."
         }
-            ?? "Sealing is about to begin."
+            ?? newsBeforeSealing
     }
 
     /// Returns what the only company must do before its data can be sealed. Among several, one without a key could

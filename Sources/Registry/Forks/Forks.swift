@@ -152,7 +152,10 @@ package final class Forks: Sendable {
             let provenance = Record(content: version.content)?.provenance
             return provenance?.operation == .resolveFork && provenance?.requestID == request.id
         }
-        if !isOwn(current) {
+        if RegisterKeys.isVacated(key, current) {
+            // The account has moved to another register since it forked, so only its present value can be kept.
+            guard id == Fork.currentID(in: key) else { return nil }
+        } else if !isOwn(current) {
             let other = displaced.map(\.version).first { Fork.id(of: $0, in: key) == id }
             guard !displaced.isEmpty, let kept = id == Fork.currentID(in: key) ? current : other else { return nil }
             guard let picked = Record(content: kept.content) else { throw .unreadable }

@@ -14,8 +14,8 @@ extension RegistryIndex {
             rows.append(openReversals(of: ocn) + text(of: reversal.respondBy.millisecondsSinceEpoch) + id)
         }
         if reversal.state == .approved { rows.append(approvedReversals + id) }
-        // An erasure writes a version in the same state, which must not be reported again.
-        if reversal.notice != nil, reversal.provenance.operation == .reversePort {
+        // An erasure or sealing writes a version in the same state, which must not be reported again.
+        if reversal.notice != nil, reversal.provenance.operation == .reversePort, !reversal.provenance.isResealed {
             rows.append(reversalNotices(since: reversal.provenance.time) + text(of: version) + id)
         }
         return rows

@@ -22,21 +22,35 @@ struct UnroutedPorts: Sendable {
     private var records: Records { orders.records }
 
     var postponement: BackgroundTask {
+        task("unrouted-ports", .init(every: .seconds(30), concurrency: 4), within: Self.notice)
+    }
+
+    var marking: BackgroundTask {
+        let options = BackgroundTask.Options(every: .seconds(3_600), concurrency: 4) { [records] in
+            records.isUpgraded ? 1 : 0
+        }
+        return task("unrouted-marks", options, within: Int64(PortOrderRecord.horizon + 1) * 86_400_000)
+    }
+
+    /// Looks at the ports that change by themselves within so many milliseconds.
+    private func task(_ name: String, _ options: BackgroundTask.Options, within milliseconds: Int64) -> BackgroundTask {
         BackgroundTask(
-            "unrouted-ports",
+            name,
             on: records,
-            .init(every: .seconds(30), concurrency: 4),
-            list: .keys { await listed() },
+            options,
+            list: .keys { await listed(through: records.now.adding(milliseconds: milliseconds)) },
             due: { item in step(for: item).map { Due(since: $0.since, by: .inTurn(0)) } },
             step: { item in await Setback.of { try await takeStep(for: item) } }
         )
     }
 
-    private func listed() async -> [RegisterKey] {
+    private func listed(through end: Timestamp) async -> [RegisterKey] {
         let lists: [WorkList] = [
-            .index(RegistryIndex.timedPorts) { RegistryIndex.portNumber(of: $0).map { RegisterKeys.key($0) } },
-            .index(RegistryIndex.duePortOrders) {
-                RegistryIndex.portOrder(of: $0).map { RegisterKeys.key(portOrder: $0) }
+            .index(RegistryIndex.timedPorts, through: { _ in RegistryIndex.timedPorts(through: end) }) { row in
+                RegistryIndex.portNumber(of: row).map { RegisterKeys.key($0) }
+            },
+            .index(RegistryIndex.duePortOrders, through: { _ in RegistryIndex.duePortOrders(through: end) }) { row in
+                RegistryIndex.portOrder(of: row).map { RegisterKeys.key(portOrder: $0) }
             },
         ]
         var keys: [RegisterKey] = []
@@ -67,7 +81,7 @@ struct UnroutedPorts: Sendable {
         }
         let late: Timestamp = dueAt.adding(milliseconds: -Self.notice)
         if isUnrouted, late <= now { return (.postpone(from: dueAt), late) }
-        guard mark != (isUnrouted ? dueAt : nil), records.isUpgraded else { return nil }
+        guard (mark != nil) != isUnrouted, records.isUpgraded else { return nil }
         return (.mark(isUnrouted: isUnrouted), changedAt)
     }
 

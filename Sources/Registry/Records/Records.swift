@@ -38,12 +38,12 @@ public final class Records: Sendable {
         identifiers: IdentifierSource,
         clock: @escaping @Sendable () -> Timestamp
     ) {
-        self.registers = SealedRegisters(registers, keyring: keyring, tables: tables)
+        forks = ForkTable()
+        self.registers = SealedRegisters(registers, keyring: keyring, tables: tables, forks: forks)
         stored = registers
         self.keyring = keyring
         roster = Roster(registers: registers, programs: programs)
         newerData = NewerData()
-        forks = ForkTable()
         restores = Restores()
         self.tables = tables
         self.limits = limits

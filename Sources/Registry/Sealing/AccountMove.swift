@@ -19,26 +19,35 @@ struct AccountMove: Sendable {
     }
 
     let addresses: AddressBook
+    let forks: ForkTable
     private var stored: any Registers { addresses.stored }
     private var companies: CompanyTables { addresses.tables.companies }
 
     /// Whether a version is not the account as it is now, because it has left that register or is still arriving there.
     static func isInFlight(_ key: RegisterKey, _ version: Version?) -> Bool {
         guard RegisterKeys.kind(of: key) == .account, let version else { return false }
-        return version.content == Redaction.erasedContent || Mark(version) != .stays
+        return version.content == Redaction.erasedContent || Mark(version) != .stays || isImpostor(version.content)
+    }
+
+    /// Anybody can compute a pseudonym, and 0.6.0 takes one for a new account's address. Only sealing adds the real one.
+    static func isImpostor(_ account: [UInt8]) -> Bool {
+        AddressLayout.address(ofAccount: account)?.isPseudonym == true
+            && ExtensionField.address.text(in: account) == nil
     }
 
     /// Returns the register that has a record, as far as this node knows.
     func place(of key: RegisterKey) -> RegisterKey {
         guard let new = destination(of: key) else { return key }
-        return companies.stage == .accountsMoved || stored.local(new).map { Mark($0.version) } == .stays ? new : key
+        return companies.stage == .accountsMoved || stored.local(new).map { Self.isInFlight(new, $0.version) } == false
+            ? new : key
     }
 
     /// Returns the register in which to read or change a record by consensus, or `nil` if no quorum answers.
     func settledPlace(of key: RegisterKey, timeout: Duration) async -> RegisterKey? {
         guard let new = destination(of: key) else { return key }
         if place(of: key) == new { return new }
-        guard companies.stage == .everything else { return key }
+        // A fork is resolved in the register that has it.
+        guard companies.stage == .everything, forks.entries(of: key).isEmpty else { return key }
         return await move(key, timeout: timeout) ? new : nil
     }
 
@@ -76,25 +85,34 @@ struct AccountMove: Sendable {
         return await isAgreed(key, erase, timeout: timeout)
     }
 
+    /// Returns whether the new register has the account. If two nodes have created it at once, one in each register, the
+    /// new one stays.
     private func copy(_ key: RegisterKey, through last: Version, to new: RegisterKey, timeout: Duration) async -> Bool {
         let sealer = Sealer(addresses, directory: companies.keys)
-        let first: UInt64 = (stored.local(new)?.version.number ?? 0) + 1
-        for start in stride(from: first, through: last.number, by: 240) {
-            let numbers: ClosedRange<UInt64> = start...min(start + 239, last.number)
-            let history: FetchedHistory = await stored.fetchHistory(key, numbers)
+        func copying(_ source: Version, as mark: Mark, if isNext: @escaping @Sendable (UInt64) -> Bool) -> Change {
+            let plain: [UInt8] = mark.marking(
+                ErasureCodec.content(source.content, rules: ErasureCodec.rules(in: source.content))
+            )
+            return Change(remembered: nil) { [content = sealer.sealing(plain, of: new) ?? plain] base in
+                isNext(base?.number ?? 0) && (base == nil || Self.isInFlight(new, base)) ? content : nil
+            }
+        }
+        for start in stride(from: (stored.local(new)?.version.number ?? 0) + 1, to: last.number, by: 240) {
+            let numbers: Range<UInt64> = start..<min(start + 240, last.number)
+            let history: FetchedHistory = await stored.fetchHistory(key, ClosedRange(numbers))
             guard history.isFinal, stored.local(key)?.version.number ?? 0 >= last.number - 1 else { return false }
             for number in numbers {
                 // A version that no node has is filled with the next one, so that all keep their numbers.
-                let source: [UInt8] = (history.versions.first { $0.number >= number } ?? last).content
-                let plain: [UInt8] = (number == last.number ? Mark.stays : .copy)
-                    .marking(ErasureCodec.content(source, rules: ErasureCodec.rules(in: source)))
-                let change = Change(remembered: nil) { [content = sealer.sealing(plain, of: new) ?? plain] base in
-                    base?.number ?? 0 == number - 1 && base.map(Mark.init) ?? .copy == .copy ? content : nil
+                let source: Version = history.versions.first { $0.number >= number } ?? last
+                guard await isAgreed(new, copying(source, as: .copy) { $0 == number - 1 }, timeout: timeout) else {
+                    return false
                 }
-                guard await isAgreed(new, change, timeout: timeout) else { return false }
             }
         }
-        return true
+        switch await stored.propose(new, copying(last, as: .stays) { $0 >= last.number - 1 }, timeout: timeout) {
+        case .chosen(let accepted), .unchanged(let accepted?): return !Self.isInFlight(new, accepted.version)
+        case .unchanged(nil), .refused, .unknown: return false
+        }
     }
 
     private func isAgreed(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Bool {
@@ -105,7 +123,35 @@ struct AccountMove: Sendable {
     }
 }
 
+extension RegisterKeys {
+    /// Whether an account has left this register, which then has nothing but the address in its key.
+    package static func isVacated(_ key: RegisterKey, _ current: Version) -> Bool {
+        kind(of: key) == .account && current.content == Redaction.erasedContent
+    }
+}
+
+extension Registers {
+    /// Changes whenever an account moves, and is `nil` while one is half moved. A copy of the store that takes a while could
+    /// miss such an account in both of its registers.
+    package func accountPlaces() async -> [Int]? {
+        let stage: SealingStage = FeaturesInUse(in: self).sealingStage
+        var unmoved: Int = 0
+        for await page in scan(records: RegisterKeys.prefix(.account)).whole where stage == .everything {
+            for register in page where RegisterKeys.plainAddress(register.key) != nil {
+                let version: Version = register.accepted.version
+                guard !RegisterKeys.isVacated(register.key, version) else { continue }
+                if AccountMove.isInFlight(register.key, version) { return nil }
+                unmoved += 1
+            }
+        }
+        // The last stage begins only after all have moved.
+        return [stage == .newValues ? 0 : 1, unmoved]
+    }
+}
+
 extension Records {
     /// Returns the key under which `stored` has a record.
-    func place(of key: RegisterKey) -> RegisterKey { AccountMove(addresses: addresses).place(of: key) }
+    func place(of key: RegisterKey) -> RegisterKey { accountMove.place(of: key) }
+
+    var accountMove: AccountMove { AccountMove(addresses: addresses, forks: forks) }
 }

@@ -28,7 +28,8 @@ package struct AddressBook: Sendable {
         guard let kind = RegisterKeys.kind(of: key) else { return version }
         var content: [UInt8] = version.content
         if kind == .account, let own = AddressLayout.address(ofAccount: content), own.isPseudonym,
-            let found = ExtensionField.address.text(in: content).flatMap({ MailAddress($0) }) ?? address(of: own)
+            let found = ExtensionField.address.text(in: content).flatMap({ MailAddress($0) })
+                ?? (version.isErased ? address(of: own) : nil)
         {
             content = AddressLayout.setting(found, ofAccount: ExtensionField.address.setting(text: nil, in: content))
         }

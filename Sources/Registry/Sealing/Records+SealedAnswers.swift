@@ -10,6 +10,14 @@ extension Records {
         if case .reference? = customer { refusalOfPrivateData(of: carrier) } else { nil }
     }
 
+    /// Whether only another company's nodes can compare a record's password or code. A try here must not count against
+    /// its owner, whether or not the record has one, or the version would tell.
+    func cannotCompare(_ hash: [UInt8]?, of record: (some StoredRecord)?) -> Bool {
+        hash?.starts(with: SealedText.mark.utf8) == true
+            || tables.companies.stage > .newValues
+                && record?.parties.flatMap { sealer.otherCompany(among: $0, ofPort: false) } != nil
+    }
+
     /// Warns if other companies could read the private values that a file has for some carriers.
     func warnings(aboutPrivateDataOf carriers: @autoclosure () -> [OCN]) -> [String] {
         guard knownCharter?.companies.count ?? 0 > 1,

@@ -17,9 +17,9 @@ final class SealedRegisters: Registers {
         let contents: Mutex<[Int: (plain: [UInt8], sealed: [UInt8])]> = Mutex([:])
     }
 
-    init(_ stored: any Registers, keyring: Keyring, tables: ReferenceData) {
+    init(_ stored: any Registers, keyring: Keyring, tables: ReferenceData, forks: ForkTable) {
         (self.stored, addresses) = (stored, AddressBook(keyring: keyring, tables: tables, stored: stored))
-        accounts = AccountMove(addresses: addresses)
+        accounts = AccountMove(addresses: addresses, forks: forks)
         let companies: CompanyTables = tables.companies
         // Nothing may be written in plain text while the other tables load.
         stored.observe(kinds: [FeaturesInUse.key.kind]) { key, accepted in
@@ -58,6 +58,7 @@ final class SealedRegisters: Registers {
             guard !AccountMove.isInFlight(key, base), let (plain, sealed) = sealer.next(key, change, after: base) else {
                 return nil
             }
+            if RegisterKeys.kind(of: key) == .account, base == nil, AccountMove.isImpostor(plain) { return nil }
             if let sealed { written.contents.withLock { $0[position] = (plain, sealed) } }
             return sealed ?? plain
         }

@@ -112,9 +112,10 @@ struct SealingPass: Sendable {
     private func seal(_ registers: [ScannedRegister]) async throws -> Int {
         let (sealer, timeout) = (records.sealer, records.limits.batchTimeout)
         let leaving: [RegisterKey] = registers.filter {
-            RegisterKeys.plainAddress($0.key) != nil && $0.accepted.version.content != Redaction.erasedContent
+            RegisterKeys.plainAddress($0.key) != nil && !RegisterKeys.isVacated($0.key, $0.accepted.version)
         }.map(\.key)
-        let move = AccountMove(addresses: records.addresses)
+        try refuseForks(among: registers, or: leaving)
+        let move: AccountMove = records.accountMove
         guard await leaving.concurrentMap({ await move.move($0, timeout: timeout) }).allSatisfy(\.self) else {
             throw Setback(.unknown)
         }
@@ -124,7 +125,7 @@ struct SealingPass: Sendable {
                 return sealer.successor(of: version, at: key, in: view).map { (key, version, $0) }
             }
         }
-        try refuseForks(among: registers, or: due.map(\.key))
+        try refuseForks(among: [], or: due.map(\.key))
         if let large = due.first(where: { $0.content.count > RecordCodec.byteLimit }) {
             throw Obstacle(
                 sentence: "The record \(large.key) is too large to seal. Shorten its notes or custom values."
@@ -139,13 +140,13 @@ struct SealingPass: Sendable {
         return leaving.count + due.count
     }
 
-    /// A forked record takes no new version, and its displaced value is a copy that only the resolution erases.
+    /// A displaced value is a copy that only the resolution erases.
     private func refuseForks(among registers: [ScannedRegister], or due: [RegisterKey]) throws(Obstacle) {
         guard !records.forks.isEmpty else { return }
         let displaced: [DisplacedValue] = registers.filter { $0.key.text.hasPrefix(RegisterKeys.displacedPrefix) }
             .compactMap { DisplacedValue(content: $0.accepted.version.content) }
         guard
-            due.contains(where: records.forks.freezes)
+            due.contains(where: { !records.forks.entries(of: $0).isEmpty })
                 || displaced.contains(where: {
                     RegisterKeys.plainAddress($0.key) != nil
                         || records.sealer.sealing($0.version.content, of: $0.key) != nil

@@ -49,11 +49,7 @@ struct SealingRound {
 
     /// Says in sentences what the cluster is waiting for, or returns `nil` if it is done.
     var news: String? {
-        guard start.stage > .newValues else {
-            let older: [UInt16] = records.roster.olderMembers.map(\.rawValue)
-            return older.isEmpty
-                ? "Sealing is about to begin." : "Node \(older.listed) must be upgraded and running first."
-        }
+        guard start.stage > .newValues else { return records.newsBeforeSealing }
         guard !isDone else { return nil }
         let lines: [String] = pending.map { node, progress in
             let name: String = "Node \(node.rawValue)"
@@ -91,6 +87,12 @@ extension FeaturesInUse {
 }
 
 extension Records {
+    var newsBeforeSealing: String {
+        isUpgraded
+            ? "Sealing is about to begin."
+            : "Node \(roster.olderMembers.map(\.rawValue).listed) must be upgraded and running first."
+    }
+
     func begin(_ stage: SealingStage) async throws(RequestFailure) {
         guard let feature = stage.feature else { return }
         try await startUsing(feature)

@@ -80,6 +80,7 @@ extension Sessions {
         )
         let entry: Versioned<Record>
         do throws(RequestFailure) {
+            if records.cannotCompare(current?.password, of: current) { throw .rejected(.wrongCredentials) }
             // Run this command even for an unknown user, so that the response takes the same time.
             entry = try await records.run(key, attempt.decide)
         } catch {

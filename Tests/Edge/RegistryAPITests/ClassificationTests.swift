@@ -16,7 +16,7 @@ struct ClassificationTests {
                     type = line.prefixMatch(of: declaration).map { String($0.1) }
                 } else if line == "}" {
                     type = nil
-                } else if let type, !line.contains("{"), !line.contains("static "),
+                } else if let type, !line.contains("{") || line.contains("{ didSet"), !line.contains("static "),
                     let property = line.prefixMatch(of: /\s{4}(?:[@\w()]+ )*(?:var|let) (\w+)/)
                 {
                     types[type, default: []].insert(String(property.1))

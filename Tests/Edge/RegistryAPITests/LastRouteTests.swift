@@ -11,13 +11,13 @@ import Wire
 
 @Suite("A write that takes a number's last route is refused")
 struct LastRouteTests {
-    private let api: APIFixture
-    private var verizon: String { api.core.verizonToken }
-    private var telnyx: String { api.core.telnyxToken }
-    private var root: String { api.core.administratorToken }
+    let api: APIFixture
+    var verizon: String { api.core.verizonToken }
+    var telnyx: String { api.core.telnyxToken }
+    var root: String { api.core.administratorToken }
     private let path = "/v1/numbers/+12127360001"
-    private let noLRN = #"{"routingNumber": ""}"#
-    private let lrn = #"{"routingNumber": "+13129990000"}"#
+    let noLRN = #"{"routingNumber": ""}"#
+    let lrn = #"{"routingNumber": "+13129990000"}"#
 
     /// Telnyx has ported in a number, and routes it only by its customer's SIP address.
     init() async throws {
@@ -32,7 +32,7 @@ struct LastRouteTests {
         try await api.must(.patch, path, as: telnyx, #"{"customer": "one", \#(address)}"#)
     }
 
-    private func warnings(_ reply: Reply) -> [String] {
+    func warnings(_ reply: Reply) -> [String] {
         reply["warnings"]?.elements?.compactMap { $0["code"]?.string } ?? []
     }
 
@@ -436,56 +436,6 @@ struct LastRouteTests {
             let reply = try await api.ask(.patch, "/v1/ocns/" + carrier, as: root, noLRN)
             #expect(reply.status == 422 && reply.text.contains("while a merger"), "\(reply.text)")
         }
-    }
-
-    @Test(
-        "A port that 0.6.0 accepted without a route waits for one, or else expires",
-        arguments: [false, true],
-        [false, true]
-    )
-    func earlierRelease(isOrder: Bool, losesMajority: Bool) async throws {
-        let (number, clock) = ("/v1/numbers/+12127360002", api.core.clock)
-        try await api.must(.post, number + "/allocate", as: verizon)
-        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
-        let order = #"{"numbers": ["+12127360002"], "dueAt": "\#(clock.now.adding(days: 3))"}"#
-        let placed = try await api.must(
-            .post,
-            isOrder ? "/v1/port-orders" : number + "/port",
-            as: telnyx,
-            isOrder ? order : "{}"
-        )
-        let port = isOrder ? "/v1/port-orders/" + (placed["id"]?.string ?? "") : number + "/port"
-        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
-        try api.core.dropRoute(ofPort: RegistryFixture.number("+12127360002"))
-        let soon = #"{"dueAt": "\#(clock.now.adding(milliseconds: 300_000))"}"#
-        let hastened = try await api.ask(
-            .post,
-            port + (isOrder ? "/move" : "/approve"),
-            as: isOrder ? telnyx : verizon,
-            soon
-        )
-        #expect(hastened["field"] == "routing", "\(hastened.text)")
-        try await api.must(.post, port + "/approve", as: verizon, "{}")
-        func wait(days: Int) async throws -> JSONValue? {
-            for _ in 0..<days * 48 {
-                clock.advance(seconds: 1_800)
-                await api.core.registry.runDueWork()
-            }
-            return try await api.must(.get, number, as: root)["ocn"]
-        }
-        if losesMajority {
-            await api.core.registry.runDueWork()
-            clock.advance(seconds: 5 * 86_400)
-            #expect(try await api.must(.get, number, as: root)["ocn"] == "9104")
-            let shown = try await api.must(.get, port, as: telnyx)
-            #expect((isOrder ? shown["state"] : shown["number"]?["port"]?["state"]) == "expired", "\(shown.text)")
-            return
-        }
-        #expect(try await wait(days: 5) == "9104")
-        #expect(warnings(try await api.must(.get, port, as: telnyx)) == ["no-route"])
-        clock.advance(seconds: 1)
-        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
-        #expect(try await wait(days: 2) == "073H")
     }
 
     @Test("A grant from the open pool doesn't overlook a number that another node has allocated")

@@ -179,6 +179,49 @@ struct SealedHistoryTests {
         #expect(await restarted().records.tables.account(clerk)?.record.name == "Moved")
     }
 
+    @Test("Nobody gets an account, or takes its place, by its pseudonym")
+    func impostor() async throws {
+        var draft = AccountDraft()
+        (draft.name, draft.role, draft.ocn) = ("Impostor", .carrier, RegistryFixture.telnyx)
+        let request = RegistryFixture.request("impostor", fixture.administrator)
+        #expect(await refusal { try await registry.accounts.make(clerk.pseudonym, draft, request) }?.code == "field")
+        // 0.6.0 would have taken the address.
+        var record = try #require(registry.records.tables.account(clerk)).record
+        (record.mail, record.name, record.password) = (clerk.pseudonym, "Impostor", nil)
+        (record.accessCode, record.recoveryCode, record.passkeys, record.providerName) = (nil, nil, [], nil)
+        for _ in 0..<5 {
+            _ = await registers.propose(
+                people.account,
+                Change(remembered: nil) { [record] _ in RecordCodec.encode(record) },
+                timeout: .zero
+            )
+        }
+        let node = await restarted()
+        #expect(node.records.tables.account(clerk)?.record.name == PrivateRecords.word)
+        await #expect(throws: RequestFailure.self) {
+            try await registry.sessions.logIn(.account(clerk.pseudonym), password: "", from: RequestOrigin())
+        }
+        try await admit()
+        await finish(at: node)
+        #expect(leaks == [])
+        #expect(await restarted().records.tables.account(clerk)?.record.name == PrivateRecords.word)
+    }
+
+    @Test("The sealing waits for a forked account, and a backup can tell that accounts have moved")
+    func fork() async throws {
+        let key = RegisterKeys.key(clerk)
+        registers.fork(key, to: Array(try #require(registers.store.registers[key]).prefix(1)))
+        await registry.runDueWork()
+        let (proposal, places) = (try await admit(), await registers.accountPlaces())
+        await finish(at: registry)
+        #expect(registry.records.news(of: proposal)?.hasSuffix("A forked record must be resolved first.") == true)
+        let kept = try #require(registry.forks.fork(key, caller: fixture.administrator).values.last)
+        try await registry.forks.resolve(keeping: kept.id, RegistryFixture.request("keep", fixture.administrator))
+        await finish(at: registry)
+        #expect(companies == ["beta", "founder"] && leaks == [])
+        #expect(await registers.accountPlaces() != places)
+    }
+
     @Test("A node without the key erases an address from the sealed history", arguments: 0..<2)
     func erasure(node: Int) async throws {
         let cluster = try await SharedCluster(fixture)
@@ -237,6 +280,10 @@ struct SealedHistoryTests {
             (try? await company.registry.sessions.logIn(.number(line), password: password, from: origin)) != nil
         }
         #expect(await [logsIn(at: cluster.alpha), logsIn(at: cluster.beta)] == [true, false])
+        #expect(
+            try NumberRecord(decoding: registers.local(RegisterKeys.key(line))?.version.content ?? []).passwordAttempts
+                == .none
+        )
 
         let (start, pin) = (
             fixture.clock.now,

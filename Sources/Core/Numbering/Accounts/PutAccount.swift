@@ -101,6 +101,7 @@ package struct PutAccount: Sendable {
         if let denial = context.denial(of: operation, resource: .init(ocn: ocn, account: mail)) {
             return denial
         }
+        guard formerName != nil || !mail.isPseudonym else { return .invalid("mail", mail.text, MailAddress.rule) }
         guard role != .subscriber else {
             return .invalid("role", role.rawValue, "applies only to numbers, not to accounts")
         }

@@ -58,6 +58,7 @@ extension NumberRecord {
         before?.isDismissed = port.isDismissed
         // The routing is the gaining carrier's own business.
         before?.routing = port.routing
+        before?.unroutedFrom = port.unroutedFrom
         // A remark has an event of its own.
         before?.details.conversation = port.details.conversation
         return port == before ? nil : port

@@ -34,7 +34,7 @@ package struct PortOrderRecord: RegistryRecord {
     /// happens to the order.
     package var respondBy: Timestamp
     /// The due date: when the numbers are or were ported.
-    package var dueAt: Timestamp
+    package var dueAt: Timestamp { didSet { if dueAt < oldValue { unroutedFrom = nil } } }
     /// An earlier date that the gaining carrier has asked for. `dueAt` stands until the losing carrier accepts it.
     package var proposedDueAt: Timestamp?
     /// The time until which the owners were told that they can stop the port.

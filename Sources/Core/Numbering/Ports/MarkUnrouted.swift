@@ -1,7 +1,7 @@
 /// Notes in a pending port or order whether it lacks a route, which only one that 0.6.0 accepted can.
 ///
 /// A due port completes by the clock alone, even while the cluster has no majority. One with this mark expires instead.
-/// The mark is the due date, so that it outlasts a postponement and not an earlier date, which needs a route.
+/// An earlier date removes the mark, because it needs a route.
 package struct MarkUnrouted: Sendable {
     private let context: CommandContext
     private let isUnrouted: Bool

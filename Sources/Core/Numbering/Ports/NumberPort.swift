@@ -16,7 +16,7 @@ package struct NumberPort: Hashable, Sendable {
     /// `silence` determines what happens to the port.
     package var respondBy: Timestamp?
     /// The due date: when the number is or was ported.
-    package var dueAt: Timestamp
+    package var dueAt: Timestamp { didSet { if dueAt < oldValue { unroutedFrom = nil } } }
     /// An earlier date that the gaining carrier has asked for. `dueAt` stands until the losing carrier accepts it.
     package var proposedDueAt: Timestamp?
     /// The time until which the owner was told that it can stop the port.

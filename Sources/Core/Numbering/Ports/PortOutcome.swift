@@ -15,6 +15,7 @@ public enum PortOutcome: String, CaseIterable, Sendable {
     package init?(of version: NumberRecord) {
         guard let port = version.port, !version.provenance.isResealed else { return nil }
         switch (version.provenance.operation, port.state) {
+        case (.completePort, _) where version.provenance.trailingAttempts > 0: return nil
         case (.requestPort, .completed), (.approvePort, .completed), (.completePort, .completed): self = .ported
         case (.requestPort, _) where port.orderReschedulings > 0: self = .rescheduled
         case _ where version.amendsPort: self = .amended

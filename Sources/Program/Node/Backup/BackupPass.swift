@@ -28,6 +28,7 @@ struct BackupPass {
     func run(_ status: ReplicaStatus) async throws {
         let peers = status.membership.quorum.voters.filter { $0 != status.node }
         let needed = status.quorumSize - (status.membership.quorum.isVoter(status.node) ? 1 : 0)
+        let accounts: [Int]? = await driver.accountPlaces()
         var after: RegisterKey?
         while true {
             try Task.checkCancellation()
@@ -37,6 +38,9 @@ struct BackupPass {
             try await write(doubtful, after: after, through: through)
             after = through
             if through == nil { break }
+        }
+        guard accounts != nil, await driver.accountPlaces() == accounts else {
+            throw BackupError("accounts were being sealed meanwhile, and may be missing from it: try again")
         }
     }
 

@@ -65,7 +65,7 @@ package struct SurvivorBackup {
     {
         var expected: UInt64 = 0
         try store.forEachRegister { key, current in
-            guard RegisterKeys.isBackedUp(key) else { return }
+            guard RegisterKeys.isBackedUp(key), !RegisterKeys.isVacated(key, current) else { return }
             try writer.add(key, [])
             let count = RegistryIndex.keepsHistory(of: key) ? current.number : 1
             let redaction = Redaction(key, current: current)
