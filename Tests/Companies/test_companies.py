@@ -356,6 +356,7 @@ class Adoption(CompanyTest):
         alpha.key = (alpha.folder / "cluster/api-key").read_text().strip()
         urls = re.findall(r'api: "(.*)"', (alpha.folder / "cluster/node-1/node.yaml").read_text())
         released = os.environ.get("E164_RELEASED_PROGRAM")
+        alpha.run("company key cluster")
         for node in (1, 2, 3):
             alpha.start(node, released or PROGRAM)
         alpha.log_in(urls[0])

@@ -1,5 +1,6 @@
 """One company tries the product alone, as the README says, and then admits a competitor."""
 
+import datetime
 import itertools
 import json
 import re
@@ -15,17 +16,14 @@ CONTRACT = json.loads((Path(__file__).parents[2] / "docs/reference/openapi.json"
 NUMBER, PORTED, CLERK = "+12127360001", "+12127360002", "marker0000@clerk.example"
 PRIVACIES = ("personal", "audited", "private")
 # What the API hides from another carrier, and the table in SECURITY.md lists as readable.
-READABLE = {
-    "POST /v1/numbers/{number}/port/routing cnam",
-    "POST /v1/block-requests purpose",
-    "POST /v1/block-requests place",
-    "POST /v1/block-requests/{id}/refuse reason",
-    "PATCH /v1/ocns/{ocn}/identity-provider issuer",
-    "PATCH /v1/ocns/{ocn}/identity-provider clientID",
-    "POST /v1/fields name",
-    "POST /v1/fields description",
-    "PATCH /v1/fields/{name} description",
-}
+READABLE = [
+    r"/port\S*(/routing | (numberR|r)outing\S*\.)(cnam|reachability)",
+    r"/v1/(numbers/\{number\}(/allocate)? |orders fields\.)(cnam|bsp|reachability)",
+    r"/v1/ocns/\{ocn\} contacts",
+    r"/v1/block-requests\S* (purpose|place|reason)",
+    r"/v1/ocns/\{ocn\}/identity-provider (issuer|clientID)",
+    r"/v1/fields\S* (name|description)",
+]
 # These would share the cluster, or store nothing.
 LEFT_OUT = ("/v1/companies", "/v1/admissions", "/v1/cluster", "/v1/session", "/v1/messages", "/v1/numbers/lookup")
 
@@ -75,7 +73,7 @@ class Markers(unittest.TestCase):
         self.counter = itertools.count(1000)
         self.set_up_alone()
         markers = self.store_markers()
-        self.assertGreater(len(markers), 45, sorted(markers.values()))
+        self.assertGreater(len(markers), 100, sorted(markers.values()))
         before = self.markers_in(alpha.folder / alpha.json("cluster backup")["file"])
         self.assertLessEqual({"marker0000", "marker0001"}, before)
 
@@ -90,11 +88,13 @@ class Markers(unittest.TestCase):
         beta.wait_for_voters({1: "founder", 2: "beta"})
         for company in (alpha, beta):
             wait_for("the sealing", lambda c=company: {row["privateData"] for row in c.json("company list")} == {"Sealed."})
-            self.assertEqual(company.json("cluster check")["differences"], [])
+            company.run("cluster verify")
 
         beta.json("cluster backup")
         found = self.markers_in(*beta.folder.rglob("*")) - self.markers_shown_to(beta)
-        self.assertEqual({markers[marker] for marker in found}, READABLE)
+        leaks = sorted(markers[marker] for marker in found)
+        self.assertEqual([leak for leak in leaks if not re.search("|".join(READABLE), leak)], [])
+        self.assertEqual([row for row in READABLE if not any(re.search(row, leak) for leak in leaks)], [])
         history = alpha.run(f"number history {NUMBER} --verify --api-key {self.keys[0]}").stdout
         self.assertIn(CLERK, history)
         self.assertLessEqual({m for m in before if "PATCH /v1/numbers/{number} " in markers[m]}, self.found(history))
@@ -136,7 +136,8 @@ class Markers(unittest.TestCase):
     def request_for(self, route):
         """Returns a new target of a route, and the least that a request to it needs."""
         clerk, manager, other, _ = self.keys
-        order = {"numbers": [self.own_number()]} if "port-" in route else {}
+        due = datetime.datetime.now(datetime.UTC) + datetime.timedelta(days=14)
+        order = {"numbers": [self.own_number()], "dueAt": f"{due:%FT%TZ}"} if "port-" in route else {}
         wish = {"areaCode": "212", "purpose": "Growth"}
         bodies = {
             "/v1/port-orders": order,
@@ -182,7 +183,7 @@ class Markers(unittest.TestCase):
                     if any(
                         call(self.alpha, key, method.upper(), path, setting(body, place, text)) is not None
                         for text in texts
-                        for key in self.keys
+                        for key in (self.keys[2:] + self.keys if "/port-" in route else self.keys)
                     ):
                         markers[marker] = f"{method.upper()} {route} {'.'.join(map(str, place))}"
         return markers

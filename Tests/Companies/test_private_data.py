@@ -293,15 +293,12 @@ class KeyAdoption(SealingTest):
             wait_for("the key's end", lambda k=key: self.alpha.attempt(f"whoami --api-key {k['token']}").returncode == 77)
         self.wait_for_state(self.beta, "Sealed.")
         self.wait_for_state(self.alpha, "no company.key")
+        wait_for("the sealing", lambda: "Earlier data" not in self.alpha.run("company list --format json").stdout)
         self.import_billing()
         self.export_at_a_rival_and_import(released)
         self.assertIn("values of 1 of the numbers", self.export_at_a_rival_and_import(PROGRAM).stderr)
         self.beta.run(f"number export --format json --file export.json {self.billing}")
         self.assertIn("JSON can't be imported", self.beta.attempt(f"number import export.json {self.billing}").stderr)
-        self.earlier_note_is_sealed()
-
-    def earlier_note_is_sealed(self):
-        wait_for("the sealing", lambda: "Earlier data" not in self.alpha.run("company list --format json").stdout)
         self.assertNotIn(b"wombat", self.backup_without_markers(self.alpha).read_bytes())
         for file in self.alpha.folder.glob("cluster/node-1/data/rocksdb/*"):
             self.assertNotIn(b"wombat", file.read_bytes().lower(), file)
@@ -315,7 +312,7 @@ class KeyAdoption(SealingTest):
         beta.run(f"number import export.csv --node {beta.url} {self.billing}")
         beta.program = PROGRAM
         self.beta_reads_everything()
-        self.assertEqual((beta.folder / "export.csv").read_text().count(PLACEHOLDER), 3)
+        self.assertEqual((beta.folder / "export.csv").read_text().count(PLACEHOLDER), 4)
         return export
 
     def start(self, company, node):

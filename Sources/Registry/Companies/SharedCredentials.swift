@@ -99,7 +99,7 @@ struct SharedCredentials: Sendable {
         let isPaused: Bool = hook.state == .paused && change.isByNode && change.operation == .manageHooks
         if isPaused || change.source == "unadopted" { return true }
         guard change.operation == .manageHooks, let author = records.author(named: change.actor) else {
-            return hook.ocn == nil && firstJoin != .latest && records.creatingCompany(of: hook) == nil
+            return hook.ocn == nil && firstJoin != .latest && records.tables.creatingCompany(of: hook) == nil
         }
         if let key = author.keyID.flatMap(tables.apiKey)?.record { return sponsor(of: key) != owner }
         return author.account.flatMap(tables.account).map { sponsor(of: $0.record) } != owner

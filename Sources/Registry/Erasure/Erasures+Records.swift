@@ -114,7 +114,7 @@ extension Erasures {
         var next = record.successor(ordering: rules, version: current.number, records.context(request))
         if let former = record as? HookRecord, var hook = next as? HookRecord {
             // The erased address may be all that says whose webhook this is.
-            hook.company = records.creatingCompany(of: former)
+            hook.company = records.tables.creatingCompany(of: former)
             next = hook as? Record ?? next
         }
         if report.isOnHold { next.provenance.source = Provenance.holdOverrideMark }

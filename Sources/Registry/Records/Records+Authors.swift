@@ -57,9 +57,13 @@ extension Records {
     }
 
     /// Returns the API key or account that an actor names, even if it no longer works.
+    func author(named actor: String) -> Caller? { tables.author(named: actor) }
+}
+
+extension ReferenceData {
     func author(named actor: String) -> Caller? {
         let prefix = APIKeyRecord.actorPrefix
-        if actor.hasPrefix(prefix) { return tables.apiKey(String(actor.dropFirst(prefix.count)))?.record.caller }
-        return MailAddress(actor).flatMap { tables.account($0)?.record.caller }
+        if actor.hasPrefix(prefix) { return apiKey(String(actor.dropFirst(prefix.count)))?.record.caller }
+        return MailAddress(actor).flatMap { account($0)?.record.caller }
     }
 }

@@ -33,9 +33,13 @@ extension APIKeyRecord {
 }
 
 extension AddressBook {
-    /// A session belongs to the company of its account or number.
+    /// A session belongs to the company of its account or number. A webhook for all carriers that names no company, as
+    /// none did before 0.6.0, belongs to that of its creator.
     func parties(of record: (any StoredRecord)?) -> Parties? {
-        switch (record as? SessionRecord)?.holder {
+        if let hook = record as? HookRecord, hook.ocn == nil {
+            return Parties(company: tables.creatingCompany(of: hook))
+        }
+        return switch (record as? SessionRecord)?.holder {
         case .account(let mail): tables.accounts[mail]?.record.parties
         case .number(let number, _):
             stored.local(RegisterKeys.key(number)).map {

@@ -1,6 +1,8 @@
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
+import Replication
 import Testing
 import Wire
 
@@ -88,6 +90,18 @@ struct SealedMessageTests {
         _ = try await own.hooks.change(oldHook, edit, cluster.alpha.request)
         #expect(try rival.hooks.show(oldHook, visibleTo: cluster.alpha.caller).record.url.isSealed)
         #expect(own.hooks.active(oldHook)?.url == "https://alpha.example/new")
+    }
+
+    @Test("A webhook for all carriers that names no company is sealed for its creator's")
+    func creator() async throws {
+        let id = try await rival.hooks.add(HookDraft(address: address, ocn: nil), cluster.beta.request).hook.record.id
+        var hook = try #require(rival.hooks.active(id))
+        hook.company = nil
+        let plain = Change(remembered: nil) { [hook] _ in RecordCodec.encode(hook) }
+        _ = await fixture.registers.propose(try #require(RegisterKeys.key(hook: id)), plain, timeout: .zero)
+        try await cluster.list([], with: "gamma")
+        await cluster.seal()
+        #expect(rival.hooks.senders(of: id) == [2] && own.hooks.active(id) == nil)
     }
 
     @Test("After a key is lost, a webhook waits for a new URL and secret")

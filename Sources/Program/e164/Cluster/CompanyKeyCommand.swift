@@ -58,7 +58,7 @@ struct CompanyKeyCommand: ParsableCommand {
         Terminal.say(
             """
             Put it beside the node.yaml of each node that you run yourself, with the owner and mode of node.key, and \
-            restart them one at a time. Then check `e164 company list`. What was stored before is not sealed again.
+            restart them one at a time. Then check `e164 company list`. What an earlier key has sealed stays under that key.
             """
         )
     }
