@@ -296,7 +296,7 @@ class KeyAdoption(SealingTest):
         wait_for("the sealing", lambda: "Earlier data" not in self.alpha.run("company list --format json").stdout)
         self.import_billing()
         self.export_at_a_rival_and_import(released)
-        self.assertIn("values of 1 of the numbers", self.export_at_a_rival_and_import(PROGRAM).stderr)
+        self.assertIn("values of 2 of the numbers", self.export_at_a_rival_and_import(PROGRAM).stderr)
         self.beta.run(f"number export --format json --file export.json {self.billing}")
         self.assertIn("JSON can't be imported", self.beta.attempt(f"number import export.json {self.billing}").stderr)
         self.assertNotIn(b"wombat", self.backup_without_markers(self.alpha).read_bytes())
