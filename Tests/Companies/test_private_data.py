@@ -291,9 +291,8 @@ class KeyAdoption(SealingTest):
                 self.assertIn(f"key:{key['id']} ends once", company.attempt("doctor").stdout)
         for key in planted:
             wait_for("the key's end", lambda k=key: self.alpha.attempt(f"whoami --api-key {k['token']}").returncode == 77)
-        self.wait_for_state(self.beta, "Sealed.")
         self.wait_for_state(self.alpha, "no company.key")
-        wait_for("the sealing", lambda: "Earlier data" not in self.alpha.run("company list --format json").stdout)
+        self.wait_for_state(self.beta, "Sealed.")
         self.import_billing()
         self.export_at_a_rival_and_import(released)
         self.assertIn("values of 2 of the numbers", self.export_at_a_rival_and_import(PROGRAM).stderr)

@@ -15,6 +15,8 @@ extension Accounts {
         guard records.denial(of: .setContact, caller: caller, resource: entry.record.resource) == nil else {
             throw .rejected(.notHolder)
         }
+        let sealed: SubscriberContacts.Sealed = entry.record.contacts.sealed
+        try refuse([sealed.mail, sealed.telephone].compactMap { $0.flatMap(records.refusal(ofReading:)) }.first)
         return entry.map { shown($0.contacts) }
     }
 

@@ -30,6 +30,7 @@ extension Admissions {
             .init("your company", new: "\(founder.name), with all present nodes and administrators"),
             .init("your carriers", new: RecordFact.text(founder.carriers.map(\.description)) ?? "none"),
         ]
+        try await records.startUsing(SharedCredentials.feature)
         guard !records.isDryRun else { return (trial, notes) }
         _ = try await companies.found(founder, own)
         return (try await records.charter(), notes)

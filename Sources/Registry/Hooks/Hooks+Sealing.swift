@@ -49,7 +49,7 @@ extension Hooks {
         guard case .write(var hook) = decision else { return decision }
         if hook.ocn == nil, let owner = keyedOwner(of: hook) { hook.company = owner.company }
         // A sealed value doesn't open in another field.
-        if hook.formerSecret?.sealed.starts(with: SealedText.mark.utf8) == true { hook.formerSecret = nil }
+        if hook.formerSecret?.sealed.isSealed == true { hook.formerSecret = nil }
         return .write(hook)
     }
 
@@ -69,5 +69,5 @@ extension Hooks {
 }
 
 extension HookRecord {
-    fileprivate var isSealed: Bool { url.isSealed || secret.starts(with: SealedText.mark.utf8) }
+    fileprivate var isSealed: Bool { url.isSealed || secret.isSealed }
 }

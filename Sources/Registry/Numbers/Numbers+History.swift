@@ -96,6 +96,8 @@ extension Numbers {
 extension TableChange {
     /// Returns what a caller may see of the changes between two versions of a number.
     static func between(_ previous: NumberRecord?, _ record: NumberRecord, for caller: Caller) -> [TableChange] {
+        // A value that has just become readable here must not look as if it was set.
+        if record.provenance.isResealed, previous != nil { return [] }
         // A value that this node can't read must not look as if it was cleared.
         let sealed = record.sealedFields(for: caller)
         // A hold that is hidden in only one of the versions would look as if it was placed or lifted.

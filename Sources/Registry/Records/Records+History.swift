@@ -49,6 +49,7 @@ extension Records {
     }
 
     static func changes(from old: (any AuditedRecord)?, to new: any AuditedRecord) -> [TableChange] {
+        if new.provenance.isResealed, old != nil { return [] }
         let (before, after) = (old?.auditedFields ?? [], new.auditedFields)
         let gone = before.filter { field in !after.contains { $0.name == field.name } }
         let changes = (after + gone.map { (name: $0.name, value: nil) }).compactMap { field in
@@ -59,7 +60,12 @@ extension Records {
         return changes
             + new.auditedSecrets.enumerated().compactMap { index, secret in
                 let hash = index < secrets.count ? secrets[index] : nil
-                return hash == secret.hash ? nil : TableChange(field: secret.name, old: nil, new: "changed")
+                let isChanged: Bool = new.provenance.changes(
+                    secret: hash,
+                    to: secret.hash,
+                    isPassword: secret.name == "password"
+                )
+                return isChanged ? TableChange(field: secret.name, old: nil, new: "changed") : nil
             }
     }
 

@@ -13,7 +13,7 @@ extension Records {
     /// Whether only another company's nodes can compare a record's password or code. A try here must not count against
     /// its owner, whether or not the record has one, or the version would tell.
     func cannotCompare(_ hash: [UInt8]?, of record: (some StoredRecord)?) -> Bool {
-        hash?.starts(with: SealedText.mark.utf8) == true
+        hash?.isSealed == true
             || tables.companies.stage > .newValues
                 && record?.parties.flatMap { sealer.otherCompany(among: $0, ofPort: false) } != nil
     }

@@ -7,12 +7,10 @@ package struct SealingState: Sendable {
     package let isSealed: Bool
     /// What the company must attend to, in sentences.
     package let problem: String?
-    /// What is still to happen.
+    /// What to say instead while there is more to come.
     fileprivate var outlook: String?
 
-    package var text: String {
-        [isSealed ? "Sealed." : "Not sealed.", outlook, problem].compactMap(\.self).joined(separator: " ")
-    }
+    package var text: String { (outlook ?? (isSealed ? "Sealed." : "Not sealed.")) + (problem.map { " " + $0 } ?? "") }
 }
 
 extension Cluster {
@@ -26,7 +24,9 @@ extension Cluster {
             state = SealingState(isSealed: key != nil, problem: error.sentence)
         }
         if charter.companies.count == 1, records.tables.companies.stage == .newValues {
-            state.outlook = "Everything is sealed before another company is admitted."
+            state.outlook =
+                (key == nil ? "Not sealed." : "Only new values are sealed.")
+                + " Everything is sealed before another company is admitted."
         } else if key != nil, let news = SealingRound(records)?.news {
             state.outlook = "Earlier data is still being sealed. " + news
         }

@@ -82,7 +82,7 @@ struct CompanyKeyTests {
         await restart(2, of: cluster, [first])
         #expect(try state(cluster) == "Not sealed. Node 4 lacks the key \(first) in its company.key.")
         await restart(4, of: cluster, [first])
-        #expect(try state(cluster).hasPrefix("Sealed. Earlier data is still being sealed."))
+        #expect(try state(cluster).hasPrefix("Earlier data is still being sealed."))
         await restart(2, of: cluster, [second])
         await restart(4, of: cluster, [second])
         await restart(2, of: cluster, [second], lost: [first])

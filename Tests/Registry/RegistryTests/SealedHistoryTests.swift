@@ -302,6 +302,14 @@ struct SealedHistoryTests {
             ]
         )
         #expect(try await gaining.accounts.contacts(of: line, caller: subscriber).record.addresses == [contact])
+        #expect(
+            await refusal { try await registry.accounts.contacts(of: line, caller: subscriber) }
+                == .sealed(company: "beta")
+        )
+        for node in [registry, gaining] {
+            let entries = try await node.numbers.history(of: line, caller: subscriber).entries
+            #expect(entries.count { $0.changes.contains { $0.field == "password" } } == 1)
+        }
         var warned: [String] = []
         for company in cluster.companies {
             let notices = await company.registry.messages.notices(since: start, seen: []).flatMap(\.notices)

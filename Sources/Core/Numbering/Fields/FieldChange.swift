@@ -24,7 +24,12 @@ package func differences(from old: NumberRecord?, to new: NumberRecord) -> [Fiel
             return nil
         }
         guard field.access != .secret else {
-            return old?.secret(field) == new.secret(field) ? nil : FieldChange(field: field, old: nil, new: "changed")
+            let isChanged: Bool = new.provenance.changes(
+                secret: old?.secret(field),
+                to: new.secret(field),
+                isPassword: field == .password
+            )
+            return isChanged ? FieldChange(field: field, old: nil, new: "changed") : nil
         }
         let before = old?.text(of: field)
         let after = new.text(of: field)

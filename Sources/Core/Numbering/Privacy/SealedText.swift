@@ -15,6 +15,10 @@ extension String {
     func isSealedText(keptFrom former: String?) -> Bool { isSealed && self == former }
 }
 
+extension [UInt8] {
+    package var isSealed: Bool { starts(with: SealedText.mark.utf8) }
+}
+
 extension FieldHandling {
     /// Whether a custom value is sealed in a shared cluster.
     package var isSealable: Bool { privacy != .public && privacy != .shared }

@@ -66,3 +66,11 @@ extension CustomerRecord {
         return customer
     }
 }
+
+extension Provenance {
+    /// Whether this version has changed a secret. Two sealed forms of one hash differ, so then only the operation can tell.
+    package func changes(secret old: [UInt8]?, to new: [UInt8]?, isPassword: Bool) -> Bool {
+        guard let old, let new, old.isSealed || new.isSealed else { return old != new }
+        return isPassword && operation == .setPassword && trailingAttempts == 0
+    }
+}

@@ -57,6 +57,10 @@ extension API {
         public let attempt = Member(
             "attempt", optional: .boolean, "The version only counted a login, a wrong code or PIN, or a reset request."
         )
+        public let sealing = Member(
+            "sealing", optional: .boolean,
+            "The version only sealed private data. It repeats the author before it, as an `attempt`."
+        )
         public let changes = Member("changes", .list(.object(HistoryChange.self)))
         public let erased = Member(
             "erased", optional: .list(.openChoice(ErasureRule.Subject.self)),

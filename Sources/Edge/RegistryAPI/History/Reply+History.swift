@@ -41,6 +41,7 @@ extension Reply<API.History> {
             $0.requestID = provenance.requestID.text
             $0.source = provenance.source
             if provenance.trailingAttempts > 0 { $0.attempt = true }
+            if provenance.isResealed { $0.sealing = true }
             $0.changes = entry.changes.map { change in
                 Model {
                     $0.field = change.field

@@ -34,7 +34,7 @@ extension ProblemCode {
         case .wrongCredentials:
             """
             Check the email address or phone number and the password. After five incorrect passwords in a row, login \
-            is temporarily blocked.
+            is temporarily blocked. If companies share the cluster, only the nodes of your present carrier know your password.
             """
         case .passkeyNeeded: "A password alone is not enough for this role. Log in through a browser with your passkey."
         case .identityProviderNeeded: "Log in through a browser with your company account."

@@ -38,7 +38,7 @@ struct CompanyPages: Sendable {
         let (pending, closed) = (all.filter(isPending), all.filter { !isPending($0) }.prefix(Self.closedLimit))
         let model: Model = [
             "isShared": charter != nil, "mayAnswer": mayAnswer,
-            "majority": "\(charter?.majority ?? 1) of the \(charter?.companies.count ?? 1)",
+            "majority": charter.flatMap { $0.majority > 1 ? "\($0.majority) of the \($0.companies.count)" : nil } ?? "",
             "pending": pending.map { self.model($0, own: own, request) },
             "closed": closed.map { self.model($0, own: own, request) }, "hasClosed": !closed.isEmpty,
             "companies": try companies.list(for: caller).map { overview -> Model in

@@ -89,7 +89,7 @@ enum HistoryModel {
         }
         if isOwn, provenance.operation == .releaseNumber { model["operation"] = "Reservation or aging period ended" }
         if provenance.isResealed {
-            model["operation"] = "Private data handed over later"
+            model["operation"] = "Private data sealed for its company"
         } else if let source = provenance.source {
             model["source"] =
                 [.unlockNumber, .eraseData, .reclaimNumber].contains(provenance.operation) ? source : "from " + source

@@ -76,6 +76,7 @@ struct HistoryPrinter {
     private static let selfEvident: Set<String> = ["id", "number", "gusi", "created_at"]
 
     private func changes(_ version: Model<API.HistoryVersion>) -> [String] {
+        if version.sealing == true { return ["no change: the registry sealed private data"] }
         let source = version.source.map { ["from \($0)"] } ?? []
         let attempt = version.attempt == true ? ["attempt only"] : []
         let listed = version.changes.filter { !Self.selfEvident.contains($0.field) && !isDefault($0) }

@@ -26,6 +26,7 @@ struct ProposalCommand: AsyncParsableCommand {
         while let progress = proposal.progress {
             if said == nil, !output.quiet {
                 Terminal.say("Private data is being sealed first. That goes on if you press Ctrl-C.")
+                Terminal.say("Keep a copy of company.key away from your nodes, because sealed data is lost without it.")
             }
             if progress != said, !output.quiet { Terminal.say(progress) }
             said = progress
