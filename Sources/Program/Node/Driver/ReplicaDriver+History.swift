@@ -5,6 +5,11 @@ import Storage
 import Synchronization
 import Wire
 
+/// A bare closure in a `Mutex` is wrapped anew at each access, so that every call would be deeper than the last.
+struct HistorySeal: Sendable {
+    let seal: Redaction.Seal
+}
+
 /// Reads a record's old versions from this node's store, and fetches from peers any versions that this node missed
 /// while offline.
 extension ReplicaDriver {
@@ -26,10 +31,12 @@ extension ReplicaDriver {
 
     /// The rules of the version that this node knows to be chosen.
     func redaction(of key: RegisterKey) -> Redaction {
-        Redaction(key, current: chosenLocally(key)?.version, seal: historySeal.withLock { $0 })
+        Redaction(key, current: chosenLocally(key)?.version, seal: historySeal.withLock { $0 }?.seal)
     }
 
-    package func sealHistory(with seal: @escaping Redaction.Seal) { historySeal.withLock { $0 = seal } }
+    package func sealHistory(with seal: @escaping Redaction.Seal) {
+        historySeal.withLock { $0 = HistorySeal(seal: seal) }
+    }
 
     package func redactHistory(of keys: [RegisterKey]) async -> Bool {
         await onReaderQueue { [self] store in

@@ -67,7 +67,7 @@ package final class ReplicaDriver: Sendable {
     private let inbox: Inbox<Item>
     private let historyRepair: HistoryRepair
     let erasureSweeper: ErasureSweeper
-    let historySeal: Mutex<Redaction.Seal?> = Mutex(nil)
+    let historySeal: Mutex<HistorySeal?> = Mutex(nil)
     private let latestStatus: Mutex<ReplicaStatus>
     private let latestMarks: Mutex<FeedMarks>
     private let racingUntil = Atomic<UInt64>(0)
@@ -287,7 +287,7 @@ package final class ReplicaDriver: Sendable {
     private func take(_ message: PeerMessage, from node: NodeID, in lane: Lane, hasRoom: Bool, _ now: Moment) {
         switch message {
         case .historyPull(let key, let from, let through):
-            pages.sendHistory(of: key, from: from, through: through, to: node, seal: historySeal.withLock { $0 })
+            pages.sendHistory(of: key, from: from, through: through, to: node, seal: historySeal.withLock { $0 }?.seal)
         case .history(let key, let versions):
             historyExchange.received(key, versions, from: node)
         case .summaryPull(let pull):
