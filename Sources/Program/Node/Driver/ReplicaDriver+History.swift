@@ -5,7 +5,7 @@ import Storage
 import Synchronization
 import Wire
 
-/// A bare closure in a `Mutex` is wrapped anew at each access, so that every call would be deeper than the last.
+/// A bare closure in a `Mutex` is wrapped again at each access, so that every call would be deeper than the last.
 struct HistorySeal: Sendable {
     let seal: Redaction.Seal
 }
