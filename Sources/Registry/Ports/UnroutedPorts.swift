@@ -66,6 +66,7 @@ struct UnroutedPorts: Sendable {
     private func step(for item: WorkItem) -> (step: Step, since: Timestamp)? {
         let now: Timestamp = records.now
         let (isUnrouted, dueAt, mark, changedAt): (Bool, Timestamp, Timestamp?, Timestamp)
+        var isDisputed: Bool = false
         if RegisterKeys.number(item.key) == nil {
             guard let order = item.record(as: PortOrderRecord.self)?.settled(at: now),
                 [.requested, .approved].contains(order.state)
@@ -74,13 +75,14 @@ struct UnroutedPorts: Sendable {
             (dueAt, mark, changedAt) = (order.dueAt, order.unroutedFrom, order.updatedAt)
         } else {
             guard let record = item.record(as: NumberRecord.self)?.settled(at: now), let port = record.port,
-                port.order == nil, port.isOpen, port.state != .conflict
+                port.order == nil, port.isOpen
             else { return nil }
+            isDisputed = port.state == .conflict
             isUnrouted = ports.routes.lacksRoute(afterPortOf: record)
             (dueAt, mark, changedAt) = (port.dueAt, port.unroutedFrom, record.updatedAt)
         }
         let late: Timestamp = dueAt.adding(milliseconds: -Self.notice)
-        if isUnrouted, late <= now { return (.postpone(from: dueAt), late) }
+        if isUnrouted, !isDisputed, late <= now { return (.postpone(from: dueAt), late) }
         guard (mark != nil) != isUnrouted, records.isUpgraded else { return nil }
         return (.mark(isUnrouted: isUnrouted), changedAt)
     }

@@ -57,4 +57,20 @@ extension LastRouteTests {
         try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
         #expect(try await wait(days: 2) == "073H")
     }
+
+    @Test("A port without a route that is disputed during the upgrade doesn't complete afterward")
+    func disputedInEarlierRelease() async throws {
+        let number = "/v1/numbers/+12127360002"
+        try await api.must(.post, number + "/allocate", as: verizon)
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, lrn)
+        try await api.must(.post, number + "/port", as: telnyx, "{}")
+        try await api.must(.post, number + "/port/dispute", as: verizon, #"{"cause": "general"}"#)
+        try await api.must(.patch, "/v1/ocns/073H", as: telnyx, noLRN)
+        try api.core.dropRoute(ofPort: RegistryFixture.number("+12127360002"))
+        await api.core.registry.runDueWork()
+        try await api.must(.post, number + "/port/approve", as: verizon, "{}")
+        api.core.clock.advance(days: 5)
+        let shown = try await api.must(.get, number, as: root)
+        #expect(shown["ocn"] == "9104" && shown["port"]?["state"] == "expired", "\(shown.text)")
+    }
 }
