@@ -72,6 +72,11 @@ extension Records {
     /// The number of versions that are loaded into memory at once.
     private static let versionPage: UInt64 = 240
 
+    /// Splits the versions up to but not including `end` into ranges that one read can return.
+    static func versionPages(from start: UInt64, to end: UInt64) -> [ClosedRange<UInt64>] {
+        stride(from: start, to: end, by: Int(versionPage)).map { $0...min(end, $0 + versionPage) - 1 }
+    }
+
     /// Visits a record's readable versions from `start` to `last`, oldest first, a page at a time.
     func forEachVersion<Record: StoredRecord>(
         of key: RegisterKey,
@@ -81,8 +86,8 @@ extension Records {
         _ body: (Record, UInt64) -> Void
     ) async {
         let end = min(last, current.number - 1)
-        for first in stride(from: start, through: end, by: Int(Self.versionPage)) {
-            for version in await registers.history(key, first...min(end, first + Self.versionPage - 1)) {
+        for numbers in Self.versionPages(from: start, to: end + 1) {
+            for version in await registers.history(key, numbers) {
                 if let record = Record(content: version.content) { body(record, version.number) }
             }
         }

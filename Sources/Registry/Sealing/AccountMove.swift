@@ -26,7 +26,7 @@ struct AccountMove: Sendable {
     /// Whether a version is not the account as it is now, because it has left that register or is still arriving there.
     static func isInFlight(_ key: RegisterKey, _ version: Version?) -> Bool {
         guard RegisterKeys.kind(of: key) == .account, let version else { return false }
-        return version.content == Redaction.erasedContent || Mark(version) != .stays || isImpostor(version.content)
+        return RegisterKeys.isVacated(key, version) || Mark(version) != .stays || isImpostor(version.content)
     }
 
     /// Anybody can compute a pseudonym, and 0.6.0 takes one for a new account's address. Only sealing adds the real one.
@@ -42,19 +42,19 @@ struct AccountMove: Sendable {
             ? new : key
     }
 
-    /// Returns the register in which to read or change a record by consensus, or `nil` if no quorum answers.
-    func settledPlace(of key: RegisterKey, timeout: Duration) async -> RegisterKey? {
+    /// Returns the register in which to propose a change, or `nil` if no quorum answers.
+    func settledPlace(of key: RegisterKey, for change: Change, timeout: Duration) async -> RegisterKey? {
         guard let new = destination(of: key) else { return key }
         if place(of: key) == new { return new }
         // A fork is resolved in the register that has it.
         guard companies.stage == .everything, forks.entries(of: key).isEmpty else { return key }
-        return await move(key, timeout: timeout) ? new : nil
+        return await move(key, before: change, timeout: timeout) ? new : nil
     }
 
-    func settledPlaces(of keys: [RegisterKey], timeout: Duration) async -> [RegisterKey]? {
-        var places: [RegisterKey] = keys
-        for (index, key) in keys.enumerated() where RegisterKeys.kind(of: key) == .account {
-            guard let place = await settledPlace(of: key, timeout: timeout) else { return nil }
+    func settledPlaces(for changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [RegisterKey]? {
+        var places: [RegisterKey] = changes.map(\.key)
+        for (index, (key, change)) in changes.enumerated() where RegisterKeys.kind(of: key) == .account {
+            guard let place = await settledPlace(of: key, for: change, timeout: timeout) else { return nil }
             places[index] = place
         }
         return places
@@ -67,10 +67,12 @@ struct AccountMove: Sendable {
     }
 
     /// Returns whether nothing is left in the old register.
-    func move(_ key: RegisterKey, timeout: Duration) async -> Bool {
+    func move(_ key: RegisterKey, before change: Change = .identity, timeout: Duration) async -> Bool {
         guard let new = destination(of: key) else { return true }
         let freeze = Change(remembered: nil) { base in
-            guard let base, !Self.isInFlight(key, base) else { return nil }
+            // A node that hasn't heard of the sealing must not create the same account here.
+            guard let base else { return change.next(nil).map { _ in Redaction.erasedContent } }
+            guard !Self.isInFlight(key, base) else { return nil }
             return AccountRecord(content: base.content).map {
                 Mark.leaves.marking($0.resealed.content(over: base.content))
             }
@@ -79,14 +81,13 @@ struct AccountMove: Sendable {
             let frozen = await Answer.of({ try await stored.propose(key, freeze, timeout: timeout).agreedVersion() })
                 .value
         else { return false }
-        guard let last = frozen, last.content != Redaction.erasedContent else { return true }
+        guard let last = frozen, !RegisterKeys.isVacated(key, last) else { return true }
         guard Mark(last) == .leaves, await copy(key, through: last, to: new, timeout: timeout) else { return false }
         let erase = Change(remembered: nil) { $0?.hash == last.hash ? Redaction.erasedContent : nil }
         return await isAgreed(key, erase, timeout: timeout)
     }
 
-    /// Returns whether the new register has the account. If two nodes have created it at once, one in each register, the
-    /// new one stays.
+    /// Returns whether the new register has the account.
     private func copy(_ key: RegisterKey, through last: Version, to new: RegisterKey, timeout: Duration) async -> Bool {
         let sealer = Sealer(addresses, directory: companies.keys)
         func copying(_ source: Version, as mark: Mark, if isNext: @escaping @Sendable (UInt64) -> Bool) -> Change {
@@ -97,9 +98,8 @@ struct AccountMove: Sendable {
                 isNext(base?.number ?? 0) && (base == nil || Self.isInFlight(new, base)) ? content : nil
             }
         }
-        for start in stride(from: (stored.local(new)?.version.number ?? 0) + 1, to: last.number, by: 240) {
-            let numbers: Range<UInt64> = start..<min(start + 240, last.number)
-            let history: FetchedHistory = await stored.fetchHistory(key, ClosedRange(numbers))
+        for numbers in Records.versionPages(from: (stored.local(new)?.version.number ?? 0) + 1, to: last.number) {
+            let history: FetchedHistory = await stored.fetchHistory(key, numbers)
             guard history.isFinal, stored.local(key)?.version.number ?? 0 >= last.number - 1 else { return false }
             for number in numbers {
                 // A version that no node has is filled with the next one, so that all keep their numbers.
@@ -116,10 +116,7 @@ struct AccountMove: Sendable {
     }
 
     private func isAgreed(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Bool {
-        switch await stored.propose(key, change, timeout: timeout) {
-        case .chosen, .unchanged: true
-        case .refused, .unknown: false
-        }
+        await Answer.of { try await stored.propose(key, change, timeout: timeout).agreedVersion() }.value != nil
     }
 }
 
@@ -135,8 +132,10 @@ extension Registers {
     /// miss such an account in both of its registers.
     package func accountPlaces() async -> [Int]? {
         let stage: SealingStage = FeaturesInUse(in: self).sealingStage
+        // The last stage begins only after all have moved.
+        guard stage == .everything else { return [stage == .newValues ? 0 : 1, 0] }
         var unmoved: Int = 0
-        for await page in scan(records: RegisterKeys.prefix(.account)).whole where stage == .everything {
+        for await page in scan(records: RegisterKeys.prefix(.account)).whole {
             for register in page where RegisterKeys.plainAddress(register.key) != nil {
                 let version: Version = register.accepted.version
                 guard !RegisterKeys.isVacated(register.key, version) else { continue }
@@ -144,8 +143,7 @@ extension Registers {
                 unmoved += 1
             }
         }
-        // The last stage begins only after all have moved.
-        return [stage == .newValues ? 0 : 1, unmoved]
+        return [1, unmoved]
     }
 }
 

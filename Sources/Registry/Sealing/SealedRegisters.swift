@@ -36,14 +36,16 @@ final class SealedRegisters: Registers {
     }
 
     func propose(_ key: RegisterKey, _ change: Change, timeout: Duration) async -> Outcome {
-        guard let place = await accounts.settledPlace(of: key, timeout: timeout) else { return .refused(.noQuorum) }
+        guard let place = await accounts.settledPlace(of: key, for: change, timeout: timeout) else {
+            return .refused(.noQuorum)
+        }
         let written = Written()
         let outcome = await stored.propose(place, sealing(key, change, at: 0, written), timeout: timeout)
         return opened(key, outcome, written: written.contents.withLock { $0[0] })
     }
 
     func propose(_ changes: [(key: RegisterKey, change: Change)], timeout: Duration) async -> [Outcome] {
-        guard let places = await accounts.settledPlaces(of: changes.map(\.key), timeout: timeout) else {
+        guard let places = await accounts.settledPlaces(for: changes, timeout: timeout) else {
             return changes.map { _ in .refused(.noQuorum) }
         }
         let written = Written()
@@ -79,12 +81,14 @@ final class SealedRegisters: Registers {
     }
 
     func read(_ key: RegisterKey, timeout: Duration) async -> Outcome {
-        guard let place = await accounts.settledPlace(of: key, timeout: timeout) else { return .refused(.noQuorum) }
+        guard let place = await accounts.settledPlace(of: key, for: .identity, timeout: timeout) else {
+            return .refused(.noQuorum)
+        }
         return opened(key, await stored.read(place, timeout: timeout))
     }
 
     func read(_ keys: [RegisterKey], timeout: Duration) async -> [Outcome] {
-        guard let places = await accounts.settledPlaces(of: keys, timeout: timeout) else {
+        guard let places = await accounts.settledPlaces(for: keys.map { ($0, .identity) }, timeout: timeout) else {
             return keys.map { _ in .refused(.noQuorum) }
         }
         return zip(keys, await stored.read(places, timeout: timeout)).map { opened($0, $1) }

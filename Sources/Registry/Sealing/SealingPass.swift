@@ -178,9 +178,8 @@ extension Sealer {
 
     /// Another node may have a version that this one lacks.
     private func mayHavePlainHistory(before version: Version, at key: RegisterKey, in view: any LocalView) -> Bool {
-        stride(from: Redaction(key, current: version).sealedThrough + 1, to: version.number, by: 240).contains {
-            first in
-            let numbers: ClosedRange<UInt64> = first...min(first + 239, version.number - 1)
+        Records.versionPages(from: Redaction(key, current: version).sealedThrough + 1, to: version.number).contains {
+            numbers in
             let found: [Version] = view.history(key, numbers)
             return found.count < numbers.count || found.contains { sealing($0.content, of: key) != nil }
         }

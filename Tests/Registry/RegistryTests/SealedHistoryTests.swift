@@ -179,6 +179,30 @@ struct SealedHistoryTests {
         #expect(await restarted().records.tables.account(clerk)?.record.name == "Moved")
     }
 
+    @Test("Of two nodes that create one account as the sealing begins, one is refused", arguments: [true, false])
+    func creationDuringMove(isStaleFirst: Bool) async throws {
+        let (stale, mail) = (await fixture.peer(NodeID(2)), SharedCluster.mail("new@clerk.example"))
+        _ = try await registry.companies.found(
+            MemberCompany(name: "alpha", carriers: [RegistryFixture.verizon]),
+            RegistryFixture.request("found", fixture.administrator)
+        )
+        stale.registers.fallBehind()
+        try await admit()
+        var created: [String] = []
+        for (name, node) in zip(
+            ["First", "Second"],
+            isStaleFirst ? [stale.registry, registry] : [registry, stale.registry]
+        ) {
+            var draft = AccountDraft()
+            (draft.name, draft.role, draft.ocn) = (name, .carrier, RegistryFixture.verizon)
+            let request = RegistryFixture.request(name, fixture.administrator)
+            if (try? await node.accounts.make(mail, draft, request)) != nil { created.append(name) }
+        }
+        #expect(created == ["First"])
+        await finish(at: registry)
+        #expect(await restarted().records.tables.account(mail)?.record.name == "First")
+    }
+
     @Test("Nobody gets an account, or takes its place, by its pseudonym")
     func impostor() async throws {
         var draft = AccountDraft()
