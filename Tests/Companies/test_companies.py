@@ -342,6 +342,7 @@ class Pair(CompanyTest):
             beta.wait_for_voters({1: "alpha", node: "beta"})
         self.assertEqual(alpha.attempt(f"whoami --api-key {planted}").returncode, 77)
 
+        self.assertIn("The nodes that are removed: 3.", beta.run("company remove beta --dry-run").stderr)
         beta.run("company remove beta --yes")
         alpha.wait_for_voters({1: "alpha"})
         self.assertEqual([company["name"] for company in alpha.json("company list")], ["alpha"])

@@ -71,7 +71,7 @@ package struct Admissions: Sendable {
         }
         if !join.company.carriers.isEmpty {
             preview.append(.init("carriers", new: join.company.carriers.listed))
-            preview += ending.inherited(by: join.company, under: charter).summary
+            preview += ending.inherited(by: join.company, under: charter).summary(isDryRun: records.isDryRun)
         }
         guard let administrator = join.administrator else { return preview }
         let trial = await records.dryRun([accountCommand(administrator.account, join, request)])[0]

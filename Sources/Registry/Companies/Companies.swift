@@ -55,8 +55,10 @@ package struct Companies: Sendable {
         try await records.checkCarriers(of: company)
         let update: Command<Charter> = records.command(.update(company), request)
         let ended: [Proposal.Difference] =
-            try await records.charter().map { ending.inherited(by: company, under: $0).summary } ?? []
-        ChangePreview.current?.add(remarks: ended.map { "The \($0.field): \($0.new ?? "")." })
+            try await records.charter().map {
+                ending.inherited(by: company, under: $0).summary(isDryRun: records.isDryRun)
+            } ?? []
+        ChangePreview.current?.add(remarksOn: ended)
         let notes: [Proposal.Difference] = ended + records.notes(onUpdating: company)
         let allowed = try await records.approved(update, or: .updateCompany(company), noting: notes, request)
         if !records.isDryRun, try await !records.dryRun([allowed])[0].get().isReplay {
@@ -92,8 +94,10 @@ package struct Companies: Sendable {
         let remove: Command<Charter> = records.command(.remove(name), request).cleared
         _ = records.isDryRun ? try await records.run(remove) : try await records.dryRun([remove])[0].get()
         let nodes: String = nodes(of: name).map(\.node.rawValue).listed
-        ChangePreview.current?.add(remarks: ["These nodes leave the cluster with \(name): \(nodes)."])
-        return [.init("nodes that are removed", new: nodes)] + notes(onRemoving: name, charter)
+        let notes: [Proposal.Difference] =
+            [.init("nodes that are removed", new: nodes)] + notes(onRemoving: name, charter)
+        ChangePreview.current?.add(remarksOn: notes)
+        return notes
     }
 
     func nodes(of name: String) -> [Membership.Member] {
@@ -145,6 +149,17 @@ package struct Companies: Sendable {
             sealing: cluster.sealingState(of: company.name, under: charter),
             endingCredentials: isVoter && charter.company(of: caller) == company.name
                 ? SharedCredentials(records)?.credentials(of: company.name).names ?? [] : []
+        )
+    }
+}
+
+extension ChangePreview {
+    fileprivate func add(remarksOn notes: [Proposal.Difference]) {
+        add(
+            remarks: notes.map {
+                let text: String = $0.new ?? ""
+                return text.hasSuffix(".") ? text : "The \($0.field): \(text)."
+            }
         )
     }
 }

@@ -17,11 +17,13 @@ struct Credentials: Sendable {
             + hooks.map { "webhook:\($0.id)" }
     }
 
-    /// One line for each kind. Every company reads a proposal and no erasure finds an address in it, so accounts are counted.
-    var summary: [Proposal.Difference] {
+    /// One line for each kind. Every company reads a proposal and no erasure finds an address in it, so only a dry run
+    /// names the accounts.
+    func summary(isDryRun: Bool) -> [Proposal.Difference] {
+        let people: String? = isDryRun ? RecordFact.text(accounts.map(\.mail.text)) : "\(accounts.count)"
         let lists: [(String, String?)] = [
             ("API keys that end", RecordFact.text(keys.map(\.id))),
-            ("accounts that are disabled", accounts.isEmpty ? nil : "\(accounts.count)"),
+            ("accounts that are disabled", accounts.isEmpty ? nil : people),
             ("identity providers that are removed", RecordFact.text(providers.map(\.ocn.description))),
             ("webhooks that are removed", RecordFact.text(hooks.map(\.id))),
         ]

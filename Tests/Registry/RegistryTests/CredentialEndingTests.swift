@@ -87,6 +87,22 @@ struct CredentialEndingTests {
         #expect(previews.count { $0.field.hasSuffix("that are removed") } == 2)
     }
 
+    @Test("A dry run names the accounts that are disabled")
+    func named() async throws {
+        try await addAccount()
+        _ = try await registry.accounts.invite(mail, request)
+        _ = try await SharedCluster(fixture)
+        let join = SharedCluster.applicant("delta", carriers: [third], identifiers: registry.records.identifiers)
+            .request
+        let trial = try await registry.dryRun().proposals.admit(
+            join,
+            fingerprint: join.fingerprint,
+            replacing: nil,
+            request
+        )
+        #expect(trial.record.request.preview.contains(.init("accounts that are disabled", new: mail.text)))
+    }
+
     @Test("The founder keeps what it made while it was alone")
     func founder() async throws {
         let token = try await equip()
