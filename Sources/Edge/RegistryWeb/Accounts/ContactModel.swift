@@ -25,6 +25,7 @@ struct ContactModel {
                 }
             },
         ]
+        model["isSealed"] = record.contacts.sealed.mail != nil || record.contacts.sealed.telephone != nil
         model["hasContacts"] = !(record.contacts.addresses.isEmpty)
         if let claim = record.contacts.claim, claim.code.isUsable(at: request.now) {
             model["claim"] =
