@@ -264,6 +264,38 @@ class OneOperator(SealingTest):
 
 
 @unittest.skipUnless("E164_RELEASED_PROGRAM" in os.environ, "Only an earlier release shares a cluster without keys.")
+class Kills(SealingTest):
+    def test_a_node_that_is_killed_while_it_seals_resumes(self):
+        alpha, beta = self.alpha, self.beta
+        self.found()
+        key = self.carrier_key(alpha)
+        rows = {f"+1212{7_370_000 + row}": f"quokka note {row}" for row in range(20_000)}
+        (alpha.folder / "notes.csv").write_text("number,notes\n" + "".join(f"{n},{note}\n" for n, note in rows.items()))
+        alpha.run(f"number import notes.csv {key}")
+        fingerprint = beta.ask_to_join(alpha, self.place(2), "--ocn 073H --administrator ops@beta.example")
+        alpha.launch("admit", f"cluster admit request.txt --fingerprint {fingerprint}")
+        states = []
+
+        def is_admitted():
+            companies = json.loads(alpha.attempt("company list --format json").stdout or "[]")
+            news = re.search(r"\d+%|checking", companies[0]["privateData"]) if len(companies) == 1 else None
+            if news and news[0] not in states:
+                states.append(news[0])
+                alpha.kill("node-1")
+                alpha.start(1)
+            return len(companies) == 2
+
+        wait_for("the admission", is_admitted, seconds=300)
+        self.assertGreater(len(states), 2, states)
+        beta.finish_joining()
+        self.start(beta, 2)
+        self.backup_without_markers(beta)
+        self.assertEqual({row["number"]: row["notes"] for row in alpha.json(f"number list {key}")}, rows)
+        for number in list(rows)[::1000]:
+            self.assertIn(rows[number], alpha.run(f"number history {number} --verify {key}").stdout)
+        alpha.run("cluster verify")
+
+
 class KeyAdoption(SealingTest):
     def test_a_cluster_that_was_shared_without_keys(self):
         released = os.environ["E164_RELEASED_PROGRAM"]
