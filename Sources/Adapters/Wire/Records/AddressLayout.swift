@@ -1,4 +1,3 @@
-import Glibc
 import Numbering
 import Paxos
 import Replication
@@ -10,15 +9,7 @@ package enum AddressLayout {
 
     /// Whether content may have a pseudonym. This is quick enough for every read.
     package static func mayHavePseudonym(_ content: [UInt8]) -> Bool {
-        content.withUnsafeBytes { source in
-            guard var position = source.baseAddress else { return false }
-            let end: UnsafeRawPointer = position + source.count
-            while let found = UnsafeRawPointer(memchr(position, Int32(ending[0]), end - position)) {
-                if end - found >= ending.count, memcmp(found, ending, ending.count) == 0 { return true }
-                position = found + 1
-            }
-            return false
-        }
+        content.withUnsafeBytes { $0.has(ending) }
     }
 
     /// An account's own address.
@@ -57,33 +48,20 @@ package enum AddressLayout {
         hasAuthor: Bool,
         _ replacement: (MailAddress) -> MailAddress?
     ) throws(WireError) -> [UInt8]? {
-        var (reader, result, start, copied) = (ProtobufReader(source), [UInt8](), 0, 0)
-        while let tag = try reader.tag() {
-            defer { start = reader.position }
+        try ProtobufReader.splicing(source) { tag, _, reader throws(WireError) in
             var value: [UInt8]?
             if hasAuthor, tag == .bytes(1) {
                 let provenance: UnsafeRawBufferPointer = try reader.bytes()
-                guard try role(in: provenance)?.hasReadableAddress == false else { continue }
+                let role: UInt64 = ProtobufReader.first(.varint(3), in: provenance) { try $0.varint() } ?? 0
+                guard Role(wireCode: role)?.hasReadableAddress == false else { return nil }
                 value = try rewriting(provenance, field: 2, hasAuthor: false, replacement)
             } else if tag.field == field, tag == .bytes(tag.field) {
                 value = MailAddress(try reader.string()).flatMap(replacement).map { Array($0.text.utf8) }
             } else {
                 try reader.skip(tag)
             }
-            guard let value else { continue }
-            result += source[copied..<start] + PrivateValue.field(tag.field, value)
-            copied = reader.position
+            return value.map { PrivateValue.field(tag.field, $0) }
         }
-        return copied > 0 ? result + source[copied...] : nil
-    }
-
-    private static func role(in provenance: UnsafeRawBufferPointer) throws(WireError) -> Role? {
-        var reader = ProtobufReader(provenance)
-        while let tag = try reader.tag() {
-            if tag == .varint(3) { return Role(wireCode: try reader.varint()) }
-            try reader.skip(tag)
-        }
-        return .carrier
     }
 }
 

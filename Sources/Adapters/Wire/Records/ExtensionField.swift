@@ -8,14 +8,7 @@ package enum ExtensionField: UInt32 {
 
     /// Returns 0 if the content lacks the field.
     package func number(in content: [UInt8]) -> UInt64 {
-        content.withUnsafeBytes { source in
-            var reader = ProtobufReader(source)
-            while let tag = try? reader.tag() {
-                if tag == .varint(rawValue) { return (try? reader.varint()) ?? 0 }
-                guard (try? reader.skip(tag)) != nil else { break }
-            }
-            return 0
-        }
+        content.withUnsafeBytes { ProtobufReader.first(.varint(rawValue), in: $0) { try $0.varint() } } ?? 0
     }
 
     /// Returns the text, which may be `SealedText`.
@@ -35,30 +28,5 @@ package enum ExtensionField: UInt32 {
         writer.fields(ProtobufReader.fields(of: content) { $0 != rawValue })
         write(&writer)
         return writer.bytes
-    }
-}
-
-extension ProtobufReader {
-    /// Returns the encoded top-level fields with the wanted numbers. Reading stops at the first malformed byte.
-    static func fields(of content: [UInt8], where isWanted: (UInt32) -> Bool) -> [UInt8] {
-        content.withUnsafeBytes { source in
-            var (reader, fields, start) = (ProtobufReader(source), [UInt8](), 0)
-            while let tag = try? reader.tag(), (try? reader.skip(tag)) != nil {
-                if isWanted(tag.field) { fields.append(contentsOf: reader.bytes(since: start)) }
-                start = reader.position
-            }
-            return fields
-        }
-    }
-
-    static func string(_ field: UInt32, in content: [UInt8]) -> String? {
-        content.withUnsafeBytes { source in
-            var reader = ProtobufReader(source)
-            while let tag = try? reader.tag() {
-                if tag == .bytes(field) { return try? reader.string() }
-                guard (try? reader.skip(tag)) != nil else { break }
-            }
-            return nil
-        }
     }
 }

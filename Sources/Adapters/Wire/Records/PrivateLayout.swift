@@ -110,18 +110,9 @@ package struct PrivateLayout: Sendable {
         path: UInt32,
         _ replacement: (PrivateValue) -> PrivateValue?
     ) throws(WireError) -> [UInt8]? {
-        var (reader, result, start, copied) = (ProtobufReader(source), [UInt8](), 0, 0)
-        while let tag = try reader.tag() {
-            defer { start = reader.position }
-            guard let fields = try rewriting(tag, at: start, &reader, path: path, replacement) else { continue }
-            result.reserveCapacity(source.count + 256)
-            result.append(contentsOf: UnsafeRawBufferPointer(rebasing: source[copied..<start]))
-            result.append(contentsOf: fields)
-            copied = reader.position
+        try ProtobufReader.splicing(source) { tag, start, reader throws(WireError) in
+            try rewriting(tag, at: start, &reader, path: path, replacement)
         }
-        guard copied > 0 else { return nil }
-        result.append(contentsOf: UnsafeRawBufferPointer(rebasing: source[copied...]))
-        return result
     }
 
     /// Reads a field and any others of its value, and returns the fields that replace them.

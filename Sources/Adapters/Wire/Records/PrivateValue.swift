@@ -1,4 +1,3 @@
-import Glibc
 import Numbering
 
 /// A private value as it is encoded in a record: either plain fields, or one field with `SealedText`.
@@ -38,13 +37,7 @@ package struct PrivateValue: Equatable, Sendable {
 
     /// Whether content may have a sealed value. This is quick enough for every read.
     package static func mayBeSealed(in content: UnsafeRawBufferPointer) -> Bool {
-        guard var position = content.baseAddress else { return false }
-        let (end, first) = (position + content.count, Int32(markBytes[0]))
-        while let found = UnsafeRawPointer(memchr(position, first, end - position)) {
-            if isSealed(UnsafeRawBufferPointer(start: found, count: end - found)) { return true }
-            position = found + 1
-        }
-        return false
+        UnsafeRawBufferPointer(rebasing: content.dropLast()).has(markBytes)
     }
 
     static func isSealed(_ value: UnsafeRawBufferPointer) -> Bool {

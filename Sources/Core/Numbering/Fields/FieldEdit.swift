@@ -61,11 +61,7 @@ package struct FieldEdit: Hashable, Sendable {
 
     /// Whether `text` is of a kind that a shared cluster seals. A customer's reference is, but its ID is not.
     var isPrivate: Bool {
-        switch field {
-        case .notes, .tags, .reference, .locationZIP, .location: true
-        case .customer: !text.isEmpty && CustomerID(text) == nil
-        default: false
-        }
+        field == .customer ? !text.isEmpty && CustomerID(text) == nil : NumberField.sealable.contains(field)
     }
 
     var isTagEdit: Bool {
