@@ -1,5 +1,6 @@
 import Numbering
 import Paxos
+import Registry
 import RegistryTestSupport
 import Replication
 import Wire
@@ -11,13 +12,17 @@ struct RecordWatch {
     private let first: MemoryStore
     private var store: MemoryStore
     private let clock: TestClock
+    /// Every company's keys, because a value that follows a port is sealed again without changing.
+    private let keyring: Keyring
     /// The blocks that the other members had at first.
     private var blocks: [BlockPrefix] = []
     /// The company's proposals, oldest first.
     private(set) var proposals: [Proposal] = []
 
-    init(_ fixture: RegistryFixture, against company: String) throws {
+    init(_ cluster: SharedCluster, against company: String) throws {
+        let fixture = cluster.fixture
         self.company = company
+        keyring = Keyring(cluster.companies.flatMap(\.registry.records.keyring.keys))
         let store = fixture.registers.store
         (first, self.store, clock) = (store, store, fixture.clock)
         charter = try Charter(decoding: store.registers[RegisterKeys.charter]?.last?.content ?? [])
@@ -40,7 +45,8 @@ struct RecordWatch {
             let known = earlier.registers[key] ?? []
             for index in versions.indices.dropFirst(known.count) {
                 let old = index == known.count ? known.last : versions[index - 1]
-                if try !allows(key, from: old?.content, to: versions[index].content, isByTime: isByTime) {
+                let (before, after) = (old.map { keyring.opened(key, $0) }, keyring.opened(key, versions[index]))
+                if try !allows(key, from: before?.content, to: after.content, isByTime: isByTime) {
                     found.insert("changed \(key.text)")
                 }
             }

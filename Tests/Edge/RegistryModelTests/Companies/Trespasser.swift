@@ -27,7 +27,7 @@ final class Trespasser {
     init(_ estate: Estate, seed: UInt64) throws {
         self.estate = estate
         start = estate.now
-        watch = try RecordWatch(estate.cluster.fixture, against: estate.rival.name)
+        watch = try RecordWatch(estate.cluster, against: estate.rival.name)
         random = SplitMix64(seed: SplitMix64.mixed(seed))
         logins = [estate.own, estate.outsider].map { ("manager of \($0.ocn)", estate.managers[$0.ocn]) }
     }
