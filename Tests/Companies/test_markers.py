@@ -81,7 +81,7 @@ class Markers(unittest.TestCase):
         fingerprint = beta.ask_to_join(alpha, "127.0.0.1:7452:8452 --plain-http", options)
         admission = alpha.run(f"cluster admit request.txt --fingerprint {fingerprint} --yes")
         self.assertIn("Private data is being sealed first", admission.stderr)
-        self.assertRegex(admission.stdout, r"your carriers +6529, 9104")
+        self.assertRegex(admission.stdout, r"its carriers +6529, 9104")
         beta.finish_joining()
         beta.start(2)
         beta.log_in("http://127.0.0.1:8452")

@@ -263,7 +263,6 @@ class OneOperator(SealingTest):
         wait_for("the finding", lambda: re.search("WRONG.*is damaged", alpha.attempt(f"doctor {config}").stdout))
 
 
-@unittest.skipUnless("E164_RELEASED_PROGRAM" in os.environ, "Only an earlier release shares a cluster without keys.")
 class Kills(SealingTest):
     def test_a_node_that_is_killed_while_it_seals_resumes(self):
         alpha, beta = self.alpha, self.beta
@@ -296,6 +295,7 @@ class Kills(SealingTest):
         alpha.run("cluster verify")
 
 
+@unittest.skipUnless("E164_RELEASED_PROGRAM" in os.environ, "Only an earlier release shares a cluster without keys.")
 class KeyAdoption(SealingTest):
     def test_a_cluster_that_was_shared_without_keys(self):
         released = os.environ["E164_RELEASED_PROGRAM"]

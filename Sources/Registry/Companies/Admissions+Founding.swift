@@ -27,8 +27,8 @@ extension Admissions {
         // Founding can't be undone, so a request that would be refused must not cause it.
         _ = try await preview(join, replacing: replaced, under: trial, request)
         let notes: [Proposal.Difference] = [
-            .init("your company", new: "\(founder.name), with all present nodes and administrators"),
-            .init("your carriers", new: RecordFact.text(founder.carriers.map(\.description)) ?? "none"),
+            .init("founding company", new: "\(founder.name), with all present nodes and administrators"),
+            .init("its carriers", new: RecordFact.text(founder.carriers.map(\.description)) ?? "none"),
         ]
         try await records.startUsing(SharedCredentials.feature)
         guard !records.isDryRun else { return (trial, notes) }

@@ -10,12 +10,12 @@ public struct CompanyEndpoints: EndpointGroup {
         statuses: [201], problems: [.membership, .ocnUnknown, .upgradeNeeded], scope: .needs(.changeMembership)
     )
     public let update = Endpoint<String, API.CompanyChange, API.Company>(
-        .patch, "/v1/companies/{name}", "Replace a company's carriers", .takesVersion,
+        .patch, "/v1/companies/{name}", "Replace a company's carriers", [.takesVersion, .preview],
         problems: [.ocnUnknown, .approvalNeeded], scope: .needs(.changeMembership)
     )
     public let remove = Endpoint<String, API.Nothing, API.Told>(
         .delete, "/v1/companies/{name}", "Remove a company, and shut out its administrators",
-        .takesVersion, problems: [.membership, .approvalNeeded], scope: .needs(.changeMembership)
+        [.takesVersion, .preview], problems: [.membership, .approvalNeeded], scope: .needs(.changeMembership)
     )
     public let admit = Endpoint<Void, API.AdmissionDraft, API.Proposal>(
         .post, "/v1/admissions", "Admit the node of a join request, with its company if that is new", .dryRun,
