@@ -305,7 +305,7 @@ let adapters: [Target?] = [
     module(
         "Places",
         in: "Adapters",
-        ["CPlaceData", "Formats", "Numbering", algorithms, asyncHTTPClient, nioCore, nioHTTP1]
+        ["CPlaceData", "Formats", "GuardedHTTP", "Numbering", algorithms, asyncHTTPClient, nioCore, nioHTTP1]
     ),
     module(
         "Notification",

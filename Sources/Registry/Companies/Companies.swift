@@ -10,6 +10,7 @@ package struct CompanyOverview: Sendable {
     /// The working accounts and API keys, named as in a history. `nil` if the reader may not see them.
     package let administrators: [String]?
     package let sealing: SealingState
+    package let warnsCarriers: Bool
     /// What ends once every node is upgraded, named as in a history. Only the company's own administrators are told.
     package let endingCredentials: [String]
 }
@@ -147,6 +148,7 @@ package struct Companies: Sendable {
             nodes: nodes(of: company.name),
             administrators: isVoter ? administrators.map(\.actor) : nil,
             sealing: cluster.sealingState(of: company.name, under: charter),
+            warnsCarriers: NoticeSenders(records).warnsCarriers(of: company.name),
             endingCredentials: isVoter && charter.company(of: caller) == company.name
                 ? SharedCredentials(records)?.credentials(of: company.name).names ?? [] : []
         )

@@ -20,10 +20,8 @@ extension Messages {
             // started it.
             var provenance = first.provenance
             provenance.time = end
-            var known: Set<ContactAddress> = []
-            let notices = (addresses(of: merger.scope.source) + addresses(of: merger.scope.target))
-                .filter { known.insert($0).inserted }
-                .map { AddressedNotice(event: event, cause: "merger \(merger.id.uuid)", address: $0) }
+            let notices = (desk(of: merger.scope.source) + desk(of: merger.scope.target)).oncePerAddress { $0 }
+                .map { AddressedNotice(event, cause: "merger \(merger.id.uuid)", to: $0, of: nil) }
             batches.append(NoticeBatch(row: row, provenance: provenance, notices: notices))
         }
         return batches

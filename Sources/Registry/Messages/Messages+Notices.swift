@@ -13,6 +13,16 @@ public struct AddressedNotice: Hashable, Sendable {
     /// The only nodes that send the notice, if its address is sealed.
     package var senders: [UInt16]?
     package var advice: PortAdvice?
+    /// The carrier whose desk or customer reads the notice.
+    package var carrier: OCN?
+}
+
+extension AddressedNotice {
+    /// `holder` is the carrier of the numbers that the notice is about.
+    init(_ event: NotificationEvent, cause: String, to addressee: Addressee, of holder: OCN?) {
+        self.init(event: event, cause: cause, address: addressee.address, senders: addressee.senders)
+        carrier = if case .desk(let ocn) = addressee.reader { ocn } else { holder }
+    }
 }
 
 /// The notices that one version of a number or a port order causes.
@@ -43,14 +53,14 @@ extension Messages {
         return await batches + mergerNotices(since: time, seen: seen, isPatient: isPatient)
     }
 
-    /// Returns the addresses that receive a carrier's notices.
-    package func addresses(of ocn: OCN?) -> [ContactAddress] {
-        ocn.map { Recipients(records).desk(of: $0).map { .mail($0.mail) } } ?? []
+    /// Addresses an event to the people who receive a carrier's notices.
+    package func notices(of event: NotificationEvent, cause: String, to ocn: OCN) -> [AddressedNotice] {
+        desk(of: ocn).map { AddressedNotice(event, cause: cause, to: $0, of: ocn) }
     }
 
     func desk(of ocn: OCN?) -> [Addressee] {
         guard let ocn else { return [] }
-        return addresses(of: ocn).map { Addressee(address: $0, reader: .desk(ocn)) }
+        return Recipients(records).desk(of: ocn).map { Addressee(address: .mail($0.mail), reader: .desk(ocn)) }
     }
 
     func company(_ ocn: OCN) -> String { records.tables.company(of: ocn) ?? "OCN \(ocn)" }
@@ -60,11 +70,12 @@ extension Messages {
         _ event: NotificationEvent,
         cause: String,
         to addressee: Addressee,
+        of holder: OCN?,
         advice: PortAdvice?,
         at time: Timestamp,
         due: Timestamp? = nil
     ) -> AddressedNotice {
-        var notice = AddressedNotice(event: event, cause: cause, address: addressee.address, senders: addressee.senders)
+        var notice = AddressedNotice(event, cause: cause, to: addressee, of: holder)
         notice.advice = advice
         if case .voice(let line) = notice.address {
             notice.notBefore = TimeZones.zone(of: line, in: records).morning(forCallAt: time, due: due)
@@ -84,16 +95,27 @@ extension Messages {
                 }
             let readers = notice.audience.flatMap { addressees(of: $0, notice, cause, isAboutPort: adviser != nil) }
             return readers.oncePerAddress { $0 }.map { addressee -> AddressedNotice in
+                let holder: OCN? = cause.former?.ocn ?? cause.record.ocn
                 guard let adviser else {
-                    return AddressedNotice(
-                        event: event,
-                        cause: notice.cause,
-                        address: addressee.address,
-                        senders: addressee.senders
-                    )
+                    var plain = AddressedNotice(event, cause: notice.cause, to: addressee, of: holder)
+                    if case .desk(let ocn) = addressee.reader {
+                        plain.advice = PortAdvice(
+                            .askCustomer,
+                            link: link(to: "/numbers/\(cause.record.number)", for: ocn)
+                        )
+                    }
+                    return plain
                 }
                 let (advice, time) = (adviser.advice(to: addressee.reader), cause.record.provenance.time)
-                return portNotice(event, cause: notice.cause, to: addressee, advice: advice, at: time, due: announced)
+                return portNotice(
+                    event,
+                    cause: notice.cause,
+                    to: addressee,
+                    of: holder,
+                    advice: advice,
+                    at: time,
+                    due: announced
+                )
             }
         }
     }
@@ -117,7 +139,15 @@ extension Messages {
         let adviser = PortAdviser(event, of: record, losing: port.losing, self)
         return readers.oncePerAddress { $0 }.map {
             let (advice, due) = (adviser?.advice(to: $0.reader), port.portNowFrom ?? port.dueAt)
-            return portNotice(event, cause: notice.cause, to: $0, advice: advice, at: record.updatedAt, due: due)
+            return portNotice(
+                event,
+                cause: notice.cause,
+                to: $0,
+                of: port.losing,
+                advice: advice,
+                at: record.updatedAt,
+                due: due
+            )
         }
     }
 
@@ -136,7 +166,12 @@ extension Messages {
             if case .contactChanged = notice.event, let former = owned.contacts.former { contacts.append(former) }
             return [owned.subscriber(at: isAboutPort ? owned.portAddress : owned.lineAddress)]
                 + Recipients(records).addressees(at: contacts, of: owned)
-        case .customer: return owned.customer.map(Recipients(records).addressees) ?? []
+        case .customer:
+            guard let customer = owned.customer else { return [] }
+            let people: [Addressee] = Recipients(records).addressees(of: customer)
+            // Nobody else is told of a lock.
+            guard case .portLockChanged = notice.event, people.isEmpty else { return people }
+            return Recipients(records).telephone(of: customer)
         case .carrier: return desk(of: cause.record.ocn)
         case .losingCarrier: return desk(of: notice.losing)
         case .gainingCarrier: return desk(of: notice.gaining)
@@ -172,6 +207,7 @@ extension Messages {
                         event,
                         cause: notice.cause,
                         to: listener.addressee,
+                        of: order.losing,
                         advice: adviser.advice(to: listener.addressee.reader),
                         at: order.updatedAt,
                         due: announced

@@ -64,6 +64,7 @@ extension Messages {
                 .portReversal(notice, listener.numbers, gaining: gaining, losing: losing),
                 cause: "port reversal \(reversal.id.uuid)",
                 to: listener.addressee,
+                of: reversal.port.losing,
                 advice: advice(to: listener.addressee.reader, on: reversal, TimeZones.zone(of: first, in: records)),
                 at: reversal.provenance.time
             )

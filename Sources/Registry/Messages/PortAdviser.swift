@@ -7,7 +7,7 @@ struct PortAdviser {
     private enum Stage {
         case unanswered(until: Timestamp, PortSilence)
         case dateProposed(until: Timestamp, agreed: Timestamp)
-        case scheduled(disputeBy: Timestamp?)
+        case scheduled
         case disputed(until: Timestamp)
         case failed
         case canceled
@@ -40,7 +40,7 @@ struct PortAdviser {
                 mismatches = 1
             }
         case .portPending, .portOrderMoved, .portOrderDateKept:
-            stage = .scheduled(disputeBy: port?.disputeDeadline(calendar, at: record.updatedAt))
+            stage = .scheduled
         case .portOrderDateProposed:
             stage = .dateProposed(until: port?.proposalLapsesAt ?? .latest, agreed: port?.dueAt ?? .latest)
         case .portRemark: stage = .remarked
@@ -72,12 +72,7 @@ struct PortAdviser {
                 mismatches = await records.verdict(on: order)?.numbers(where: \.isMismatch).count ?? 0
             }
         case .requested, .approved, .moved, .dateKept, .corrected:
-            stage = .scheduled(
-                disputeBy: records.calendar(of: order.numbers.first).disputeDeadline(
-                    before: order.dueAt,
-                    at: order.updatedAt
-                )
-            )
+            stage = .scheduled
         }
         isUnfinished = order.state == .requested
         announce(portNowFrom: order.portNowFrom, at: order.updatedAt)
@@ -119,7 +114,7 @@ struct PortAdviser {
                 ? .answer(by: zone.words(deadline: end), silence, mismatches: mismatches)
                 : .awaitAnswer(by: zone.words(deadline: end), silence)
         case .dateProposed(let end, let agreed): .answerDate(by: zone.words(end), agreed: zone.words(agreed))
-        case .scheduled(let end): isLosing ? .keepInService(disputeBy: end.map { zone.words($0) }) : .prepare
+        case .scheduled: isLosing ? .keepInService : .prepare
         case .disputed(let end): .resolveDispute(by: zone.words(deadline: end))
         case .failed: isLosing ? .nothing : .correct
         case .canceled: .nothing

@@ -5,6 +5,7 @@ import TestTiers
 /// A real SMTP server, `scripts/smtp-server`, that runs as a separate process during a test.
 final class MailServer: Sendable {
     struct Mail: Decodable, Sendable {
+        var helo: String
         var from: String
         var to: [String]
         var tls: Bool

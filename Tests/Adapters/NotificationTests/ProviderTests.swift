@@ -2,9 +2,10 @@ import AsyncHTTPClient
 import Foundation
 import HTTPTestSupport
 import HTTPTypes
+import NIOCore
+import NIOPosix
 import Notification
 import Numbering
-import Synchronization
 import Testing
 
 /// The expected request formats come from the providers' published API references.
@@ -79,7 +80,7 @@ struct ProviderTests {
             (200, #"[{"status": "invalid"}]"#, "refused"), (200, "[]", "failed"), (200, "<html>", "failed"),
             (200, #"[{"status": "md-s3cret"}]"#, "failed"),
             (500, #"{"status": "error", "code": -1, "name": "Invalid_Key", "message": "md-s3cret"}"#, "failed"),
-            (500, #"{"status": "error", "code": -2, "name": "ValidationError", "message": "x"}"#, "refused"),
+            (500, #"{"status": "error", "code": -2, "name": "ValidationError", "message": "x"}"#, "failed"),
             (500, #"{"status": "error", "code": -99, "name": "GeneralError", "message": "x"}"#, "failed"),
             (503, "", "failed"), (200, String(repeating: "[", count: 1 << 19), "failed"),
         ]
@@ -125,7 +126,7 @@ struct ProviderTests {
         let asked = try #require(server.asked.first)
         #expect(asked.path == "/2010-04-01/Accounts/AC0123456789abcdef/Calls.json")
         let fields = Self.form(asked.body)
-        #expect(Set(fields.keys) == ["To", "From", "Twiml"])
+        #expect(Set(fields.keys) == ["To", "From", "Twiml", "MachineDetection", "Timeout"])
         let twiml = try #require(fields["Twiml"])
         let xml = XMLText(twiml)
         #expect(xml.isWellFormed)
@@ -182,8 +183,8 @@ struct ProviderTests {
     }
 
     @Test(
-        "A blocked destination fails its message at once, is reported without its number, and is not an outage",
-        arguments: [21_215, 21_216, 21_408, 21_612]
+        "A country that the account can't reach is retried, is reported without its number, and is not an outage",
+        arguments: [21_215, 21_408, 21_612]
     )
     func twilioBlockedDestination(code: Int) async throws {
         let explanation = #"Not enabled for 'To' (+447700900123),\nor +44770090XXXX with t0ken:with/odd"#
@@ -191,7 +192,6 @@ struct ProviderTests {
         let server = LocalServer { _, _ in .init(400, body) }
         let message = writer.message(event, cause: "x", to: .sms(Sample.number("447700900123")))
         try await server.run { address in
-            let reasons = Mutex<[String]>([])
             let clock = TestClock()
             let sender = MessageSender(
                 queue: MessageQueue(node: 1),
@@ -199,24 +199,78 @@ struct ProviderTests {
                 provider: twilio(address),
                 services: [.sms: "Twilio"],
                 store: TestStore(),
-                clock: clock,
-                onRefusal: { _, reason in reasons.withLock { $0.append(reason) } }
+                clock: clock
             )
             _ = try await sender.enqueue(message)
             await sender.sendDue()
-            clock.advance(seconds: 60)
+            clock.advance(seconds: 900)
             await sender.sendDue()
             let states = await sender.serviceStates
             let service = try #require(states.first)
-            #expect(service.trouble == nil && service.refusedCount == 1)
-            let reported = reasons.withLock { $0 }
+            #expect(service.trouble == nil && service.failedCount == 2)
+            let reported = await sender.unfinished.map(\.problem)
             let redacted = "Not enabled for 'To' [hidden] or [hidden] with [hidden]"
             #expect(reported == ["Twilio rejected a +44 number with error \(code): \(redacted)"])
         }
-        #expect(server.asked.count == 1)
+        #expect(server.asked.count == 2)
+    }
+
+    @Test(
+        "An unanswered call is placed up to three times",
+        arguments: [("completed", 1), ("in-progress", 1), ("busy", 3), ("no-answer", 3)]
+    )
+    func unansweredCall(status: String, calls: Int) async throws {
+        let server = LocalServer { asked, _ in
+            asked.method == .post
+                ? .init(201, #"{"sid": "CA1", "status": "queued"}"#)
+                : .init(200, #"{"sid": "CA1", "status": "\#(status)"}"#)
+        }
+        let number = Sample.number("12125550123")
+        let warning = writer.message(
+            .portCompleted(number: number, gaining: "B", losing: "A"),
+            cause: "x",
+            to: .voice(number)
+        )
+        try await server.run { address in
+            let clock = TestClock()
+            let sender = MessageSender(
+                queue: MessageQueue(node: 1),
+                members: [1],
+                provider: twilio(address),
+                store: TestStore(),
+                clock: clock
+            )
+            _ = try await sender.enqueue(warning)
+            for _ in 0..<5 {
+                await sender.sendDue()
+                clock.advance(seconds: 600)
+            }
+            #expect(await sender.messages.map(\.problem) == [calls == 1 ? nil : "nobody answered 3 calls"])
+        }
+        #expect(server.asked.count { $0.method == .post } == calls)
+        #expect(server.asked.last?.path == "/2010-04-01/Accounts/AC0123456789abcdef/Calls/CA1.json")
     }
 
     // MARK: - Both
+
+    @Test("A response that stalls after its headers ends at the deadline", .timeLimit(.minutes(1)))
+    func stalledBody() async throws {
+        let listener = try await ServerBootstrap(group: .singletonMultiThreadedEventLoopGroup)
+            .childChannelInitializer { channel in
+                channel.eventLoop.scheduleTask(in: .milliseconds(100)) {
+                    channel.writeAndFlush(
+                        ByteBuffer(string: "HTTP/1.1 201 Created\r\nContent-Length: 99\r\n\r\n{"),
+                        promise: nil
+                    )
+                }
+                return channel.eventLoop.makeSucceededVoidFuture()
+            }
+            .bind(host: "127.0.0.1", port: 0).get()
+        let message = writer.message(event, cause: "x", to: .sms(Sample.number("12125550123")))
+        let delivery = await twilio("http://127.0.0.1:\(listener.localAddress?.port ?? 0)").send(message)
+        #expect(delivery == .failed("Twilio can't be reached"))
+        try await listener.close()
+    }
 
     @Test("An unreachable provider is a retryable failure")
     func unreachable() async throws {

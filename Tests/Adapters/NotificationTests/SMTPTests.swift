@@ -109,6 +109,16 @@ struct SMTPTests {
         #expect(store.entries.map(\.attempts) == [3])
         let mail = try server.next()
         #expect(mail.mail.contains("Message-ID: <\(Sample.message("b").id)@example.net>"))
+        #expect(mail.helo == "example.net")
+    }
+
+    @Test(
+        "A refusal of the whole message is retried",
+        arguments: ["550 no such identity", "554 5.2.252 SendAsDenied", "550 5.1.1 Denied"]
+    )
+    func refusalAfterData(reply: String) async throws {
+        let server = try MailServer(["--refuse", "DATA", "--refusal", reply])
+        #expect(String(describing: try await provider(server.port).send(Sample.message("a"))).hasPrefix("failed"))
     }
 
     @Test(
@@ -117,6 +127,7 @@ struct SMTPTests {
             ("554 5.7.1 <jane@example.net>: Relay access denied", "failed"), ("550 relay not permitted", "failed"),
             ("550 5.7.54 Unable to relay recipient in non-accepted domain", "failed"),
             ("553 5.1.8 Sender address has no MX", "failed"), ("554 Transaction failed", "failed"),
+            ("550 Sender verify failed", "failed"), ("550 Administrative prohibition", "failed"),
             ("550 5.1.1 User unknown", "refused"), ("552 5.2.2 Over quota", "refused"), ("553 no such name", "refused"),
         ]
     )

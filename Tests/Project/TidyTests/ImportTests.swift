@@ -28,7 +28,7 @@ struct ImportTests {
         ("NumberCertificates", ["Numbering", "TextDecoding"]),
         ("GuardedHTTP", ["Numbering", "Networks"]),
         ("OpenIDConnect", ["Numbering", "Formats", "GuardedHTTP"]),
-        ("Places", ["CPlaceData", "Numbering", "Formats"]),
+        ("Places", ["CPlaceData", "Numbering", "Formats", "GuardedHTTP"]),
         ("Notification", ["Numbering", "Formats", "GuardedHTTP", "Networks", "CCurl"]),
         ("Registry", ["Paxos", "Replication", "Numbering", "Formats", "Wire", "CZxcvbn"]),
         (

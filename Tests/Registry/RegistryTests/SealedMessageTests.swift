@@ -169,6 +169,40 @@ struct SealedMessageTests {
         #expect(common.contains { [.sms(number), .voice(number)].contains($0.address) })
     }
 
+    @Test("A company's own node warns its desk and lines, and another only takes over", arguments: [true, false])
+    func senders(hasMail: Bool) async throws {
+        var desk = OCNDraft()
+        desk.contacts = [OCNRecord.Contact(name: "Desk", mail: "ports@alpha.example")]
+        _ = try await own.ocns.put(RegistryFixture.verizon, desk, cluster.alpha.request)
+        try await addCustomer()
+        _ = try await rival.ports.request(of: number, to: nil, pin: nil, telnyx)
+        let (mail, phones) = (["messages.smtp.host": "(set)"], ["messages.twilio.account": "(set)"])
+        for (company, settings) in zip(cluster.companies, [hasMail ? mail.merging(phones) { $1 } : phones, mail, [:]]) {
+            var file = company.registry.nodes.record(of: NodeID(company.registry.records.node))?.file ?? NodeFile()
+            file.settings = settings
+            await company.registry.nodes.announce(file)
+        }
+        for node in [own, rival] {
+            let (senders, all) = (NoticeSenders(node.records), await notices(at: node))
+            let orders = [ContactAddress.mail(SharedCluster.mail("ports@alpha.example")), .voice(number)].map {
+                address in
+                all.first { $0.address == address }.map { senders.order(for: $0, causedBy: 2) }
+            }
+            #expect(orders == [hasMail ? [1, 2] : [2], [1]])
+        }
+        #expect(try own.companies.list(for: cluster.alpha.caller).map(\.warnsCarriers) == [hasMail, true, false])
+    }
+
+    @Test("A customer hears once of a lock on its numbers, and its lines don't")
+    func lock() async throws {
+        let (id, other) = (try await addCustomer(), RegistryFixture.number("+12127360002"))
+        _ = try await own.numbers.allocate(other, to: nil, changes: NumberChanges(["customer": "\(id)"]), verizon)
+        let request = verizon
+        for line in [number, other] { _ = try await own.numbers.lock(line, nil, request) }
+        let sent = await notices(at: own)
+        #expect(sent.map(\.address) == [contact, contact] && Set(sent.map(\.cause)).count == 1)
+    }
+
     @Test("A contact whose address every node knows gets one notice, without sealed text")
     func knownAddress() async throws {
         var desk = OCNDraft()

@@ -13,11 +13,12 @@ public struct Message: Hashable, Sendable {
     /// it and is never displayed. A secret message's content is erased once the message is sent or fails.
     public var isSecret: Bool
     public var priority: Priority
-    /// The only nodes that may send the message, in ascending order, because its recipient is private to their company.
+    /// The only nodes that may send the message, in the order in which they take over.
     package var senders: [UInt16]?
+    /// Whether only their company may know the recipient.
+    package var isPrivate: Bool = false
 
-    /// Decides which of the due messages is sent first. Each priority has its own room in a queue, so that a bulk change
-    /// can neither delay nor displace a message that has a deadline.
+    /// Decides which of the due messages is sent first.
     public enum Priority: Comparable, CaseIterable, Sendable {
         /// A one-time code, or a message about a port.
         case urgent
@@ -25,6 +26,15 @@ public struct Message: Hashable, Sendable {
         case portOrder
         case ordinary
     }
+
+    /// The messages that share a limit in a queue, so that a bulk change displaces neither a code nor a desk's email.
+    package struct Room: Hashable, Sendable {
+        let channel: Channel
+        let priority: Priority
+        let isSecret: Bool
+    }
+
+    package var room: Room { Room(channel: recipient.channel, priority: priority, isSecret: isSecret) }
 
     public init(
         id: MessageID,

@@ -1,5 +1,6 @@
 import AsyncHTTPClient
 import FoundationEssentials
+import GuardedHTTP
 import NIOCore
 import NIOHTTP1
 
@@ -24,18 +25,31 @@ struct HTTPExchange: Sendable {
 
     /// Sends a POST request. Returns `nil` if the provider is unreachable.
     func post(_ url: String, type: String, body: String, authorization: String? = nil) async -> Response? {
-        var request = HTTPClientRequest(url: url)
-        request.method = .POST
-        request.headers.add(name: "Content-Type", value: type)
-        if let authorization { request.headers.add(name: "Authorization", value: authorization) }
-        request.body = .bytes(ByteBuffer(string: body))
+        await send(.POST, url, ["Content-Type": type, "Authorization": authorization], body: .string(body))
+    }
+
+    func get(_ url: String, authorization: String) async -> Response? {
+        await send(.GET, url, ["Authorization": authorization], body: nil)
+    }
+
+    private func send(
+        _ method: HTTPMethod,
+        _ url: String,
+        _ fields: KeyValuePairs<String, String?>,
+        body: HTTPClient.Body?
+    ) async -> Response? {
+        let headers = HTTPHeaders(fields.compactMap { name, value in value.map { (name, $0) } })
         // Discard errors, because their descriptions might reveal addresses.
-        guard let response = try? await client.execute(request, timeout: timeout),
-            let buffer = try? await response.body.collect(upTo: Self.maximumByteCount)
+        guard let request = try? HTTPClient.Request(url: url, method: method, headers: headers, body: body),
+            let response = try? await client.exchange(
+                request,
+                within: Duration(timeout),
+                readingAtMost: Self.maximumByteCount
+            )
         else { return nil }
         return Response(
             status: Int(response.status.code),
-            body: Data(buffer.readableBytesView),
+            body: Data((response.body ?? ByteBuffer()).readableBytesView),
             wait: response.headers.first(name: "Retry-After").flatMap { Int($0) }
         )
     }

@@ -65,7 +65,7 @@ public struct MandrillProvider: MessageProvider {
             switch (try? JSONDecoder().decode(Failure.self, from: answer.body))?.name {
             case "Invalid_Key": return answer.failed("Mandrill rejected the API key")
             case "PaymentRequired": return answer.failed("the Mandrill account requires payment")
-            case "ValidationError": return .refused("Mandrill rejected the message as malformed")
+            case "ValidationError": return .failed("Mandrill rejected the message as malformed")
             default: return answer.failed("Mandrill returned HTTP status \(answer.status)")
             }
         }

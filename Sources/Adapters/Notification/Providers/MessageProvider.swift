@@ -13,6 +13,10 @@ public enum Delivery: Hashable, Sendable {
     /// A retry may succeed: the provider is unavailable, or it rejects this sender for a reason that an administrator
     /// can fix. `wait` is the backoff that the provider requested, in seconds.
     case failed(String, wait: Int? = nil)
-    /// A permanent failure, caused by the recipient or by the message itself.
+    /// The provider works, but this account may not reach the recipient's country or network until an administrator acts.
+    case blocked(String)
+    /// A call rang in vain, or the line was busy.
+    case unanswered
+    /// A permanent failure, caused by the recipient.
     case refused(String)
 }

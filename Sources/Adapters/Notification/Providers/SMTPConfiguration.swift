@@ -52,5 +52,8 @@ public struct SMTPConfiguration: Sendable {
         return nil
     }
 
-    var url: String { "\(security == .implicitTLS ? "smtps" : "smtp")://\(host):\(port)" }
+    /// The path is the name in `EHLO`. libcurl would use the machine's short name, which many servers refuse.
+    var url: String {
+        "\(security == .implicitTLS ? "smtps" : "smtp")://\(host):\(port)/\(sender.address.drop { $0 != "@" }.dropFirst())"
+    }
 }

@@ -33,10 +33,19 @@ enum SMTPTransfer {
             _ = e164_curl_set_listener(handle, SMTPConversation.listen)
             _ = e164_curl_set_pointer(handle, CURLOPT_XFERINFODATA, conversation)
             _ = e164_curl_set_watch(handle, SMTPConversation.watch)
-            let result = curl_easy_perform(handle)
+            let (result, step): (CURLcode, String) = withUnsafeTemporaryAllocation(
+                of: UInt8.self,
+                capacity: Int(CURL_ERROR_SIZE)
+            ) { error in
+                error.initialize(repeating: 0)
+                _ = e164_curl_set_pointer(handle, CURLOPT_ERRORBUFFER, error.baseAddress)
+                defer { _ = e164_curl_set_pointer(handle, CURLOPT_ERRORBUFFER, nil) }
+                // Only libcurl's message says which command failed, as in "RCPT failed: 550".
+                return (curl_easy_perform(handle), String(decoding: error.prefix(4), as: UTF8.self))
+            }
             var code = 0
             _ = e164_curl_response_code(handle, &code)
-            return delivery(result, SMTPReply(code: code, line: conversation.pointee.refusal))
+            return delivery(result, SMTPReply(code: code, line: conversation.pointee.refusal), to: step)
         }
     }
 
@@ -70,7 +79,7 @@ enum SMTPTransfer {
 
     /// Converts libcurl's result code to a delivery outcome. `reply` is the server's last reply, with code 0 if there
     /// was none.
-    private static func delivery(_ result: CURLcode, _ reply: SMTPReply) -> Delivery {
+    private static func delivery(_ result: CURLcode, _ reply: SMTPReply, to step: String) -> Delivery {
         switch result {
         case CURLE_OK: return .accepted(reference: nil)
         case CURLE_LOGIN_DENIED: return .failed("the SMTP server rejected the username or password")
@@ -81,7 +90,7 @@ enum SMTPTransfer {
         default: break
         }
         if (500...599).contains(reply.code) {
-            return reply.isAboutRecipient
+            return step == "RCPT" && reply.isAboutRecipient
                 ? .refused("the SMTP server rejected the recipient with \(reply.codes)")
                 : .failed("the SMTP server rejected this node, the sender address or the message with \(reply.codes)")
         }

@@ -15,6 +15,11 @@ public struct TwilioProvider: MessageProvider {
     private let token: String
     private let senders: TwilioSenders
 
+    /// Voicemail would otherwise get the text during its greeting.
+    private static let callOptions: [(name: String, value: String)] = [
+        ("MachineDetection", "DetectMessageEnd"), ("Timeout", "45"),
+    ]
+
     public static let standardURL = "https://api.twilio.com"
 
     /// Creates a provider.
@@ -60,7 +65,10 @@ public struct TwilioProvider: MessageProvider {
         default:
             return .refused("the message has no content for \(message.recipient.channel.rawValue)")
         }
-        let body = PercentEncoding.form([(name: "To", value: destination.description), sender.field, content])
+        let isCall: Bool = message.recipient.channel == .voice
+        let body = PercentEncoding.form(
+            [(name: "To", value: destination.description), sender.field, content] + (isCall ? Self.callOptions : [])
+        )
         let answer = await exchange.post(
             base + resource,
             type: "application/x-www-form-urlencoded",
@@ -68,7 +76,28 @@ public struct TwilioProvider: MessageProvider {
             authorization: authorization
         )
         guard let answer else { return .failed("Twilio can't be reached") }
-        return delivery(answer, to: destination)
+        let delivery: Delivery = delivery(answer, to: destination)
+        // Somebody who waits for a code asks for another.
+        guard isCall, !message.isSecret, case .accepted(let call?) = delivery else { return delivery }
+        return await isMissed(call) ? .unanswered : delivery
+    }
+
+    /// Follows a call until it is answered or has ended. One whose end is unknown counts as answered.
+    private func isMissed(_ call: String) async -> Bool {
+        let end: ContinuousClock.Instant = .now + .seconds(90)
+        repeat {
+            let answer = await exchange.get(
+                base + "/Calls/\(PercentEncoding.encode(call)).json",
+                authorization: authorization
+            )
+            guard let answer, answer.status == 200,
+                let status = (try? JSONDecoder().decode(Created.self, from: answer.body))?.status
+            else { return false }
+            guard ["queued", "ringing"].contains(status) else {
+                return ["busy", "no-answer", "failed", "canceled"].contains(status)
+            }
+        } while await (try? Task.sleep(for: .seconds(3))) != nil && .now < end
+        return false
     }
 
     /// Returns TwiML that reads the sentences twice.
@@ -86,14 +115,15 @@ public struct TwilioProvider: MessageProvider {
     /// - 21610: The recipient has opted out.
     /// - 21266: The number is the sender's own.
     /// - 21202, 21268: The number is a premium or information service.
-    /// - 21408, 21215, 21216: SMS (21408) or calls (21215) to its country are not enabled, or Twilio blocks calls to it.
-    /// - 21612: Its country or network doesn't accept the sender.
+    /// - 21216: Twilio blocks calls to it.
     ///
     /// All other codes, such as 21606 for a sender that can't send SMS, indicate a problem with the Twilio account or
     /// its sender, which an administrator can fix. Source: twilio.com/docs/api/errors.
     private static let recipientErrors: Set<Int> = [
-        21_202, 21_211, 21_214, 21_215, 21_216, 21_217, 21_265, 21_266, 21_268, 21_408, 21_610, 21_612, 21_614, 21_635,
+        21_202, 21_211, 21_214, 21_216, 21_217, 21_265, 21_266, 21_268, 21_610, 21_614, 21_635,
     ]
+    /// Calls (21215) or SMS (21408) to the country are not enabled, or it doesn't accept the sender (21612).
+    private static let countryErrors: Set<Int> = [21_215, 21_408, 21_612]
 
     private func delivery(_ answer: HTTPExchange.Response, to destination: TelephoneNumber) -> Delivery {
         let failure = try? JSONDecoder().decode(Failure.self, from: answer.body)
@@ -105,12 +135,13 @@ public struct TwilioProvider: MessageProvider {
         case 429: return answer.failed("Twilio's rate limit was exceeded")
         case 400...499:
             guard let code = failure?.code else { return answer.failed("Twilio returned HTTP status \(answer.status)") }
-            guard Self.recipientErrors.contains(code) else {
+            guard Self.recipientErrors.contains(code) || Self.countryErrors.contains(code) else {
                 return answer.failed("Twilio rejected this account or its sender with error \(code)")
             }
-            let reason = "Twilio rejected a +\(destination.callingCode) number with error \(code)"
-            guard let explanation = failure?.message else { return .refused(reason) }
-            return .refused("\(reason): \(redacted(explanation))")
+            let reason =
+                "Twilio rejected a +\(destination.callingCode) number with error \(code)"
+                + ((failure?.message).map { ": " + redacted($0) } ?? "")
+            return Self.countryErrors.contains(code) ? .blocked(reason) : .refused(reason)
         default: return answer.failed("Twilio returned HTTP status \(answer.status)")
         }
     }
@@ -127,6 +158,7 @@ public struct TwilioProvider: MessageProvider {
 
     private struct Created: Decodable {
         var sid: String
+        var status: String?
     }
 
     private struct Failure: Decodable {

@@ -19,7 +19,8 @@ public struct MessageQueue: Sendable {
     /// When each peer was last heard from. For a peer that has never been heard from, the value is the time when the
     /// queue started waiting for that peer.
     private var heard: [UInt16: Timestamp] = [:]
-    private var waitingCount: [Message.Priority: Int] = [:]
+    /// How many unfinished messages this node owns. A peer's backlog must not take their room.
+    private var waitingCount: [Message.Room: Int] = [:]
 
     /// A change that the caller must persist.
     public enum Write: Hashable, Sendable {
@@ -47,7 +48,7 @@ public struct MessageQueue: Sendable {
     /// Adds a message. A message with a malformed address is marked as failed immediately.
     public mutating func enqueue(_ message: Message, expires: Timestamp? = nil, now: Timestamp) -> Enqueued {
         guard entries[message.id] == nil else { return .duplicate }
-        guard waitingCount[message.priority, default: 0] < policy.waitingLimit else { return .full }
+        guard waitingCount[message.room, default: 0] < policy.waitingLimit else { return .full }
         var entry = QueuedMessage(message: message, owner: node, queuedAt: now, expires: expires)
         if !message.recipient.isWellFormed { fail(&entry, "the recipient's address is malformed", now) }
         set(entry)
@@ -76,10 +77,17 @@ public struct MessageQueue: Sendable {
     /// Leaves a lane's unfinished messages to some nodes. Any other node forgets them without failing them.
     package mutating func limit(_ lane: Lane, to senders: [UInt16], now: Timestamp) {
         for var entry in entries.values.filter({ !$0.isDone && $0.message.recipient.lane == lane }) {
-            entries[entry.message.id] = nil
-            waitingCount[entry.message.priority, default: 0] -= 1
+            remove(entry)
             entry.message.senders = senders
             if senders.contains(node) { merge(entry, now: now) }
+        }
+    }
+
+    /// Forgets the waiting messages that can be derived again, without failing them.
+    package mutating func forgetWaiting() {
+        for entry in entries.values.filter({ $0.message.senders != nil }) {
+            guard case .waiting = entry.state else { continue }
+            remove(entry)
         }
     }
 
@@ -92,7 +100,7 @@ public struct MessageQueue: Sendable {
 
     /// Returns the next message to send and marks it as sending, or returns `nil` if none is due.
     ///
-    /// Messages are ordered by priority, then by due time, then by ID, and lanes in `busy` are skipped. Persist the
+    /// Codes are first. The others are ordered by priority, then by due time, then by ID, and lanes in `busy` are skipped. Persist the
     /// result before handing the message to a provider.
     public mutating func next(now: Timestamp, busy: Set<Lane> = []) -> QueuedMessage? {
         let due = entries.values.filter { entry in
@@ -131,8 +139,8 @@ public struct MessageQueue: Sendable {
         }.min()
     }
 
-    private static func order(_ entry: QueuedMessage) -> (Message.Priority, Timestamp, MessageID) {
-        (entry.message.priority, entry.due ?? .latest, entry.message.id)
+    private static func order(_ entry: QueuedMessage) -> (Int, Message.Priority, Timestamp, MessageID) {
+        (entry.message.isSecret ? 0 : 1, entry.message.priority, entry.due ?? .latest, entry.message.id)
     }
 
     // MARK: - Results and expiration
@@ -150,10 +158,15 @@ public struct MessageQueue: Sendable {
         case .refused(let reason):
             fail(&entry, reason, now)
         case .failed(let reason, let wait):
-            let next = now.adding(milliseconds: max(policy.retry(after: entry.attempts), policy.wait(seconds: wait)))
-            entry.problem = reason
-            entry.state = .waiting(until: next)
-            if next >= end(of: entry) { fail(&entry, reason, now) }
+            retry(&entry, reason, after: max(policy.retry(after: entry.attempts), policy.wait(seconds: wait)), now)
+        case .blocked(let reason):
+            retry(&entry, reason, after: policy.longestRetry, now)
+        case .unanswered:
+            entry.unansweredCount += 1
+            retry(&entry, "nobody answered the call", after: policy.callAgain, now)
+            if entry.unansweredCount == policy.callLimit {
+                fail(&entry, "nobody answered \(policy.callLimit) calls", now)
+            }
         }
         set(entry)
         return .put(entry)
@@ -243,6 +256,12 @@ public struct MessageQueue: Sendable {
         entry.expires ?? entry.queuedAt.adding(milliseconds: policy.lifetime)
     }
 
+    private func retry(_ entry: inout QueuedMessage, _ reason: String, after delay: Int64, _ now: Timestamp) {
+        let next = now.adding(milliseconds: delay)
+        (entry.problem, entry.state) = (reason, .waiting(until: next))
+        if next >= end(of: entry) { fail(&entry, reason, now) }
+    }
+
     private func fail(_ entry: inout QueuedMessage, _ reason: String, _ now: Timestamp) {
         entry.state = .failed(at: now)
         entry.problem = reason
@@ -250,8 +269,16 @@ public struct MessageQueue: Sendable {
     }
 
     private mutating func set(_ entry: QueuedMessage) {
-        let before = entries.updateValue(entry, forKey: entry.message.id)
-        if let before, !before.isDone { waitingCount[before.message.priority, default: 0] -= 1 }
-        if !entry.isDone { waitingCount[entry.message.priority, default: 0] += 1 }
+        if let before = entries.updateValue(entry, forKey: entry.message.id) { count(before, -1) }
+        count(entry, 1)
+    }
+
+    private mutating func remove(_ entry: QueuedMessage) {
+        entries[entry.message.id] = nil
+        count(entry, -1)
+    }
+
+    private mutating func count(_ entry: QueuedMessage, _ change: Int) {
+        if !entry.isDone, entry.owner == node { waitingCount[entry.message.room, default: 0] += change }
     }
 }

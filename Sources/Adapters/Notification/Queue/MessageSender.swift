@@ -26,8 +26,10 @@ public actor MessageSender {
     private let onRefusal: @Sendable (Message, String) -> Void
     /// The number of messages in flight in each lane.
     private var inFlight: [Lane: Int] = [:]
-    /// When sending may resume in each lane whose provider requested a backoff.
+    /// When sending may resume in each lane whose provider requested a backoff, or has been given enough.
     private var closed: [Lane: Timestamp] = [:]
+    /// When the provider of each paced lane will have sent what it was given.
+    private var drained: [Lane: Timestamp] = [:]
     /// The continuation that wakes the sleeping `run` loop, or `nil` while the loop is working.
     private var resting: CheckedContinuation<Void, Never>?
     /// Whether new work arrived while `run` was busy.
@@ -105,6 +107,8 @@ public actor MessageSender {
         wakeUp()
     }
 
+    package func forgetWaiting() { queue.forgetWaiting() }
+
     /// Records that a peer is reachable.
     public func heard(_ node: UInt16) { queue.heard(node, at: clock.now) }
 
@@ -168,7 +172,12 @@ public actor MessageSender {
     /// Returns the next message to send, and gives it a place in its lane.
     private func reserveNext() -> QueuedMessage? {
         guard !Task.isCancelled, let entry = queue.next(now: clock.now, busy: busy(at: clock.now)) else { return nil }
-        inFlight[entry.message.recipient.lane, default: 0] += 1
+        let lane: Lane = entry.message.recipient.lane
+        inFlight[lane, default: 0] += 1
+        if let duration = queue.policy.duration(of: entry.message) {
+            let end: Timestamp = max(drained[lane] ?? .epoch, clock.now).adding(milliseconds: duration)
+            (drained[lane], closed[lane]) = (end, end.adding(milliseconds: -queue.policy.burst))
+        }
         return entry
     }
 
@@ -218,7 +227,7 @@ public actor MessageSender {
 
     /// The lanes that are at their concurrency limit or backing off.
     private func busy(at now: Timestamp) -> Set<Lane> {
-        let full = inFlight.filter { $0.value >= QueuePolicy.concurrency }.keys
+        let full = inFlight.filter { $0.value >= queue.policy.concurrency(of: $0.key) }.keys
         return Set(full).union(closed.filter { $0.value > now }.keys)
     }
 

@@ -3,12 +3,13 @@ public import Numbering
 /// A message and its delivery state, as the store persists them.
 public struct QueuedMessage: Hashable, Sendable {
     public var message: Message
-    /// The node that sends the message. The owner is the node that coordinated the triggering change, unless another
-    /// node has taken over.
+    /// The node that sends the message. The owner is the first of the message's senders, unless another has taken over.
     public var owner: UInt16
     public var state: State
     /// The number of delivery attempts so far.
     public var attempts: Int
+    /// How many of this node's calls have rung in vain.
+    var unansweredCount: Int = 0
     public var queuedAt: Timestamp
     /// When the message expires; `nil` if only `QueuePolicy.lifetime` applies.
     public var expires: Timestamp?

@@ -30,6 +30,9 @@ public struct ServiceState: Hashable, Sendable {
         case .refused:
             refusedCount += 1
             trouble = nil
+        case .blocked, .unanswered:
+            failedCount += 1
+            trouble = nil
         case .failed(let reason, _):
             failedCount += 1
             trouble = Trouble(reason: reason, since: trouble?.since ?? now)

@@ -52,6 +52,8 @@ extension EventTemplate {
 
     static let notYou = "If you did not request this, contact your carrier immediately."
 
+    private static let oneOfMany = "If the same request changed more of your numbers, you get no further notice."
+
     private static let notYourPassword = "If this was not you, contact your carrier or administrator immediately."
 
     private static let holdAfterContactChange =
@@ -269,7 +271,8 @@ extension EventTemplate {
     private static let portLocked = EventTemplate(
         subject: "A port lock was set on {number}",
         mail: [
-            "A port lock was set on {number}. No new port to another carrier can start until the lock is removed.",
+            "A port lock was set on {number}. It can't be ported to another carrier until the lock is removed.",
+            oneOfMany,
             notYou,
         ],
         sms: "{service}: a port lock was set on {number}. " + notYou,
@@ -280,6 +283,7 @@ extension EventTemplate {
         subject: "The port lock on {number} was removed",
         mail: [
             "The port lock on {number} was removed. The number can now be ported to another carrier.",
+            oneOfMany,
             notYou,
         ],
         sms: "{service}: the port lock on {number} was removed. " + notYou,

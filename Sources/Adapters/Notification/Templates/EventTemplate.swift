@@ -5,7 +5,7 @@
 /// - `voice` lists the sentences of a call. A voice call reads the sentences twice.
 struct EventTemplate: Hashable, Sendable {
     let subject: Template
-    let mail: [Template]
+    var mail: [Template]
     let sms: Template
     let voice: [Template]
 

@@ -58,7 +58,9 @@ public struct MessageWriter: Sendable {
     }
 
     private func content(_ event: NotificationEvent, advice: PortAdvice?, channel: Channel) -> MessageContent {
-        let template = EventTemplate.english(event)
+        var template = EventTemplate.english(event)
+        // A carrier must not be told to contact its carrier.
+        if advice != nil { template.mail.removeAll { $0 == Template(EventTemplate.notYou) } }
         let values = values(of: event)
         let steps = (advice?.paragraphs ?? []).map(Escaping.plain)
         switch channel {

@@ -36,13 +36,13 @@ extension PortAdvice.Step {
             ]
         case .answerDate(let deadline, let agreed):
             ["Accept or decline the earlier date by \(deadline). If you don't answer, the port stays due on \(agreed)."]
-        case .keepInService(let deadline):
+        case .keepInService:
             [
                 "You don't need to answer. Keep the service running until the port is complete.",
-                deadline.map { "If your customer didn't authorize the port, you can object on its page until \($0)." }
-                    ?? "If your customer didn't authorize the port, ask the gaining carrier or a system administrator to cancel it.",
+                "If your customer didn't authorize the port, stop it on its page.",
             ]
         case .disconnect: ["Calls now go to the other carrier, so you can end the service and its billing."]
+        case .askCustomer: ["If your customer didn't ask for this, lock the number on its page."]
         case .awaitAnswer(let deadline, let silence):
             ["The losing carrier has until \(deadline) to answer. If it doesn't, \(Self.outcome(silence))."]
         case .prepare: ["You don't need to answer. Have your switch and the port's routing ready by the due date."]
@@ -63,6 +63,8 @@ extension PortAdvice.Step {
     }
 
     private static func outcome(_ silence: PortSilence) -> String {
-        silence == .approves ? "the port is approved automatically" : "the request expires"
+        silence == .approves
+            ? "the port is approved automatically, unless it lacks the customer's account number"
+            : "the request expires"
     }
 }

@@ -1,5 +1,6 @@
 public import AsyncHTTPClient
 import Formats
+import GuardedHTTP
 import NIOCore
 import NIOHTTP1
 import Numbering
@@ -33,11 +34,15 @@ public struct GoogleGeocoder: Geocoder {
         let path = "/maps/api/geocode/json?components=\(components)&key=\(PercentEncoding.encode(key))"
         let body: ByteBuffer
         do {
-            let response = try await client.execute(HTTPClientRequest(url: baseURL + path), timeout: timeout)
+            let response = try await client.exchange(
+                HTTPClient.Request(url: baseURL + path),
+                within: Duration(timeout),
+                readingAtMost: Self.maximumByteCount
+            )
             guard response.status == .ok else {
                 throw GeocoderError("the geocoder returned HTTP status \(response.status.code)")
             }
-            body = try await response.body.collect(upTo: Self.maximumByteCount)
+            body = response.body ?? ByteBuffer()
         } catch let error as GeocoderError {
             throw error
         } catch let error as HTTPClientError {

@@ -89,7 +89,10 @@ extension NumberRecord {
         case (.rejected, .rejectPort), (.conflict, .disputePort):
             let reason = (port.cause ?? .general).sentence
             let event = port.state == .conflict ? NotificationEvent.portDisputed : NotificationEvent.portRejected
-            return notice(event(number, gaining, reason), [.subscriber, .customer, .gainingCarrier])
+            let audience: [NumberNotice.Audience] = Self.portAudience.filter {
+                $0 != .losingCarrier || port.changedBy == nil
+            }
+            return notice(event(number, gaining, reason), audience)
         case (.cancelled, .cancelPort), (.cancelled, .lockNumber):
             // If an earlier version canceled the port, adding a lock must not report the cancellation again.
             guard port.changedAt == provenance.time else { return nil }
@@ -122,7 +125,14 @@ extension NumberRecord {
             }
         case .lockNumber, .unlockNumber:
             let isLocked = !locks.isDisjoint(with: Self.portLocks)
-            return notice(.portLockChanged(number: number, isLocked: isLocked), [.subscriber])
+            var notice = notice(.portLockChanged(number: number, isLocked: isLocked), [.subscriber])
+            guard let customer, !hasSubscriber else { return notice }
+            // A customer hears once of a request, however many of its numbers that locks.
+            let hour = provenance.time.millisecondsSinceEpoch / 3_600_000
+            (notice.audience, notice.cause) = (
+                [.customer], "lock \(isLocked) \(customer) \(provenance.requestID) \(hour)"
+            )
+            return notice
         default: return nil
         }
     }

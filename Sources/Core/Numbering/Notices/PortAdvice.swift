@@ -5,8 +5,10 @@ package struct PortAdvice: Hashable, Sendable {
         // For the losing carrier.
         case answer(by: String, PortSilence, mismatches: Int)
         case answerDate(by: String, agreed: String)
-        case keepInService(disputeBy: String?)
+        case keepInService
         case disconnect
+        /// After a new PIN or password.
+        case askCustomer
         // For the gaining carrier.
         case awaitAnswer(by: String, PortSilence)
         case prepare

@@ -190,7 +190,8 @@ extension PortOrderRemoval {
         case (.expired, _): return "The losing carrier did not respond in time."
         case (_, .gaining): return "The gaining carrier canceled the port."
         case (_, .subscriber): return "The subscriber or customer stopped the port."
-        case (_, .losing), (_, .registry), (_, nil): return "The registry stopped the port."
+        case (_, .losing): return "The losing carrier stopped the port for its customer."
+        case (_, .registry), (_, nil): return "The registry stopped the port."
         }
     }
 }

@@ -16,6 +16,9 @@ extension API {
             "isSealed", optional: .boolean, "Whether new private data is sealed under the company's key.")
         public let privateData = Member(
             "privateData", optional: .text, "The same in words, with anything that the company must do.")
+        package let warnsCarriers: Member<Bool?> = Member(
+            "warnsCarriers", optional: .boolean,
+            "Whether one of the company's own nodes can email its carriers about ports.")
         package let endingCredentials: Member<[String]?> = Member(
             "endingCredentials", optional: .list(.text),
             "Your company's credentials that another may have. They end once every node is upgraded from 0.6.0.")

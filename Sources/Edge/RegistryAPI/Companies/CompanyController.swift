@@ -88,6 +88,7 @@ struct CompanyController: Controller {
             $0.nodes = overview.nodes.map { Int($0.node.rawValue) }
             if let administrators = overview.administrators { $0.administrators = administrators }
             if !overview.endingCredentials.isEmpty { $0.endingCredentials = overview.endingCredentials }
+            $0.warnsCarriers = overview.warnsCarriers
             ($0.isSealed, $0.privateData) = (overview.sealing.isSealed, overview.sealing.text)
         }
     }

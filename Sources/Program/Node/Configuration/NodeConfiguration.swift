@@ -184,6 +184,9 @@ public struct NodeConfiguration: Codable, Equatable, Sendable {
         /// The default number that calls come from. It is required unless `from` is a number.
         package var callerID: String?
         package var senders: [CountrySender]?
+        /// How many SMS segments and calls this node gives Twilio in a second. The default is 1.
+        package var segmentsPerSecond: Int?
+        package var callsPerSecond: Int?
     }
 
     /// Allowed webhook destinations.

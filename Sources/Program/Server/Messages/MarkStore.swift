@@ -90,7 +90,9 @@ extension MessageMark {
         var said = entry.problem
         if case .sent(_, let answer) = entry.state, case .webhook = entry.message.recipient { said = answer }
         // Every company reads the mark, and a response can quote the URL or the event. Only its status is harmless.
-        if senders != nil { said = said.map { Int($0.prefix(3))?.description ?? "the delivery failed" } }
+        if entry.message.recipient.channel == .webhook ? senders != nil : entry.message.isPrivate {
+            said = said.map { Int($0.prefix(3))?.description ?? "the delivery failed" }
+        }
         let state: State =
             switch entry.state {
             case .waiting(let until): .waiting(until: until)

@@ -39,7 +39,7 @@ struct MessageDispatcher: Service, MessageDeliveries {
         let kept =
             providers.isAny ? nil : OutboxProvider(writer: writer, clock: { WallClock.now }, isLandline: isLandline)
         sender = MessageSender(
-            queue: MessageQueue(node: UInt16(configuration.node)),
+            queue: MessageQueue(node: UInt16(configuration.node), policy: providers.policy),
             members: configuration.members.map { UInt16($0.node) }.sorted(),
             provider: kept ?? providers.all,
             services: providers.isAny ? providers.names : OutboxProvider.names,

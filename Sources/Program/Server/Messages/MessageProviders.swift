@@ -9,6 +9,7 @@ struct MessageProviders {
     private var providers: [Channel: any MessageProvider] = [:]
     /// The provider names shown to administrators.
     private(set) var names: [Channel: String] = [:]
+    private(set) var policy: QueuePolicy = QueuePolicy()
 
     init(_ configuration: NodeConfiguration) throws {
         guard let messages = configuration.messages else { return }
@@ -29,6 +30,8 @@ struct MessageProviders {
             providers[.voice] = provider
             names[.sms] = "Twilio"
             names[.voice] = "Twilio"
+            policy.rates[.sms] = try Self.rate(twilio.segmentsPerSecond, "messages.twilio.segmentsPerSecond")
+            policy.rates[.voice] = try Self.rate(twilio.callsPerSecond, "messages.twilio.callsPerSecond")
         }
     }
 
@@ -100,6 +103,12 @@ struct MessageProviders {
             byCallingCode[code] = try smsSender(entry.from, key + ".from")
         }
         return TwilioSenders(standard: standard, callerID: callerID, byCallingCode: byCallingCode)
+    }
+
+    /// The default is what Twilio allows a ten-digit number and a new account.
+    private static func rate(_ given: Int?, _ key: String) throws -> Int {
+        guard (1...1_000).contains(given ?? 1) else { throw ConfigurationError("'\(key)' must be from 1 to 1000") }
+        return given ?? 1
     }
 
     private static func smsSender(_ text: String, _ key: String) throws -> TwilioSenders.Sender {

@@ -11,15 +11,18 @@ extension MessageSender {
     }
 
     /// Queues a message that is triggered by time instead of a change. `owner` is the node responsible for sending it.
-    func take(_ message: Message, owner: UInt16, queuedAt time: Timestamp, _ registry: Registry) async {
+    /// Returns `false` if the queue is full.
+    @discardableResult
+    func take(_ message: Message, owner: UInt16, queuedAt time: Timestamp, _ registry: Registry) async -> Bool {
         let entry = QueuedMessage(message: message, owner: owner, queuedAt: time)
         if let mark = registry.messages.mark(message.id.description) {
             merge(entry.marked(mark))
         } else if entry.owner == registry.records.node {
-            _ = try? await enqueue(message)
+            return (try? await enqueue(message)) != .full
         } else {
             merge(entry)
         }
+        return true
     }
 
     /// Applies the delivery statuses that other nodes have recorded. These include messages that other nodes sent for
