@@ -300,7 +300,8 @@ public final class Registry: Sendable {
         [
             deactivations.steps, orders.jobs, mergers.progress, portReversals.completion, ports.completion,
             portOrders.progress, UnroutedPorts(orders: portOrders).postponement,
-            UnroutedPorts(orders: portOrders).marking, numbers.expiration,
+            UnroutedPorts(orders: portOrders).marking, UnansweredPorts(records: records).waits,
+            UnansweredPorts(records: records).verdicts, numbers.expiration,
             numbers.unindexedExpiration, erasures.retention, erasures.oldJobs,
             certificates.expiration, customers.removals, forks.reports,
             sealing, proposals.progress, handover.task,

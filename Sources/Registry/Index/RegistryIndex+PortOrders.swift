@@ -16,7 +16,10 @@ extension RegistryIndex {
             portOrders(.gaining, isEnded: isEnded, of: order.gaining) + time + id,
             portOrders(.losing, isEnded: isEnded, of: order.losing) + time + id,
         ]
-        if let next = nextStep(of: order) { rows.append(duePortOrders + text(of: next.millisecondsSinceEpoch) + id) }
+        // A verdict is due at the response deadline, although the order itself then waits.
+        if let next = nextStep(of: order).map({ order.state == .requested ? min($0, order.respondBy) : $0 }) {
+            rows.append(duePortOrders + text(of: next.millisecondsSinceEpoch) + id)
+        }
         return rows + failureRows(of: order) + routingRows(of: order)
     }
 

@@ -19,7 +19,7 @@ extension RegistryIndex {
         if let losing = port.losing {
             rows.append(ports(.losing, isEnded: !port.isOpen, of: losing) + time(of: port) + digits)
         }
-        if let event = port.nextEventAt { rows.append(timedPorts + text(of: event.millisecondsSinceEpoch) + digits) }
+        if let event = port.deadline { rows.append(timedPorts + text(of: event.millisecondsSinceEpoch) + digits) }
         if let failure = failureRow(of: port, number) { rows.append(failure) }
         return rows + routingRows(of: port, number)
     }
@@ -59,7 +59,7 @@ extension RegistryIndex {
     }
 
     private static func time(of port: NumberPort) -> [UInt8] {
-        guard let event = port.nextEventAt else {
+        guard let event = port.deadline else {
             return newestFirst(port.changedAt)
         }
         return text(of: event.millisecondsSinceEpoch)

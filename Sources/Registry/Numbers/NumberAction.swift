@@ -26,20 +26,6 @@ enum NumberAction: Sendable {
         }
     }
 
-    /// Like `command`, for a request whose answer reports what the action leaves undone.
-    func watchedCommand(
-        on number: TelephoneNumber,
-        _ context: CommandContext,
-        isOnHold: Bool = false,
-        in records: Records
-    ) -> Command<NumberRecord> {
-        let command = command(on: number, context, isOnHold: isOnHold)
-        guard case .lock(let locks) = self, (locks ?? .own(of: context.caller.role)).contains(.carrierPort) else {
-            return command
-        }
-        return command.warningOfPendingPort(in: records)
-    }
-
     var refereedStep: RefereedAct.NumberStep? {
         switch self {
         case .lock(let locks): .lock(locks ?? .own(of: .systemAdministrator))
@@ -81,7 +67,7 @@ extension Numbers {
     ) async throws(RequestFailure) -> Versioned<NumberRecord> {
         let isOnHold = await holds(liftedBy: action, among: [number], request.caller).contains(number)
         let command = {
-            action.watchedCommand(on: number, self.records.context($0), isOnHold: isOnHold, in: self.records)
+            action.command(on: number, self.records.context($0), isOnHold: isOnHold)
         }
         return try await records.refereed(request) { request in
             guard let exit = action.exit(orderBook, request.caller) else {

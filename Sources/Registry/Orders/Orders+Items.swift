@@ -163,7 +163,7 @@ extension Orders {
         return numbers.map {
             Item(
                 number: $0,
-                command: action.watchedCommand(on: $0, context, isOnHold: held.contains($0), in: records),
+                command: action.command(on: $0, context, isOnHold: held.contains($0)),
                 exit: exit
             )
         }

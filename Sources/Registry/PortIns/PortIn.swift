@@ -48,8 +48,6 @@ package struct PortInPlan: Sendable {
         package internal(set) var ignoredFields: [NumberField] = []
         /// Whether the account number comes from the numbers' own rows.
         package internal(set) var hasOwnAccount: Bool = false
-        /// Whether other rows name their accounts, and the losing carrier gets nothing to check for these.
-        package internal(set) var lacksAccount: Bool = false
         package internal(set) var draft: PortOrderDraft
         /// The request that places the order, or `nil` for a single port.
         var orderRequest: RegistryRequest?

@@ -144,7 +144,6 @@ extension PortIn {
 
     /// Gives each group the details of its rows, of which any one can have the name or the postal code.
     fileprivate func applyRows(to groups: inout [PortInPlan.Group]) throws(FieldError) {
-        let hasAccounts = rows.values.contains { $0.account != nil }
         var carriers: [String?: OCN] = [:]
         for (index, group) in groups.enumerated() {
             var own = PortDetails.none
@@ -170,8 +169,6 @@ extension PortIn {
             }
             let details = own.completed(from: group.draft.details)
             (groups[index].draft.details, groups[index].hasOwnAccount) = (details, own.accountNumber != nil)
-            groups[index].lacksAccount =
-                hasAccounts && group.draft.pin == nil && details.accountNumber == nil && details.name == nil
         }
     }
 

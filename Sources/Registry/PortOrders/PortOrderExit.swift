@@ -20,7 +20,10 @@ final class PortOrderExit: Sendable {
     init(_ orderBook: OrderBook, caller: Caller, rememberedAs requestID: RequestID? = nil) {
         self.requestID = requestID
         self.orderBook = orderBook
-        self.caller = caller
+        // The number's own rules have permitted the command, so a key that can lock needs no scope to cancel.
+        var unlimited: Caller = caller
+        unlimited.scopes = nil
+        self.caller = unlimited
     }
 
     // MARK: - One number

@@ -69,7 +69,7 @@ public struct PortEntry: Sendable {
     /// Numbers that wait for the gaining carrier's correction.
     public struct Failure: Sendable {
         public let count: Int
-        /// The state is `.rejected`, `.expired`, or `.cancelled` if the subscriber or customer stopped the port.
+        /// The state is `.rejected`, `.expired`, or `.cancelled` if the number's owner or carrier stopped the port.
         public let state: PortState
         /// When the failure stops asking for attention.
         public let until: Timestamp
@@ -92,7 +92,7 @@ public struct PortEntry: Sendable {
         details = port.details.readable.withoutConversation
         cause = port.cause
         customer = record.customer
-        nextEventAt = port.nextEventAt
+        nextEventAt = port.deadline
         proposalLapsesAt = port.proposal(at: now) == nil ? nil : port.proposalLapsesAt
         portNowFrom = state == .requested ? nil : port.portNowFrom
         lastRemarkBy =

@@ -293,7 +293,7 @@ extension PortOrderRecord {
             if approved > 0, pin == nil {
                 let isByUser = provenance.operation == .approvePort
                 let party = isByUser ? provenance.party(.losing) : nil
-                add(.approved, isByUser ? provenance.time : former.respondBy, party, count: approved)
+                add(.approved, isByUser ? provenance.time : min(silenceAt, provenance.time), party, count: approved)
             }
             if dueAt != former.dueAt {
                 add(isPortNow(after: former) ? .broughtForward : .rescheduled(to: dueAt), provenance.time, changedBy)

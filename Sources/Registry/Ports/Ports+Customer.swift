@@ -108,7 +108,7 @@ extension Ports {
         let action: NumberAction = isLocked ? .lock(nil) : .unlock(nil)
         let all = try await allNumbers(of: id, for: isLocked ? .lockNumber : .unlockNumber, request.caller)
         let context = context(forMany: request)
-        let commands = all.map { action.watchedCommand(on: $0, context, in: records) }
+        let commands = all.map { action.command(on: $0, context) }
         let results = await runInParts(commands, on: all)
         guard let exit = action.exit(orderBook, request.caller) else { return results }
         return await exit.rerun(commands, blockedIn: results)

@@ -6,8 +6,7 @@ import Wire
 extension Ports {
     /// Applies a carrier's action to all or some numbers of an order.
     ///
-    /// A first approval of exactly the matching numbers rejects the mismatched ones, unless it `isForOneNumber`. Any other
-    /// approval can be one of several, so it only keeps silence from approving them.
+    /// A first approval of exactly the matching numbers rejects the mismatched ones, unless it `isForOneNumber`.
     func changeOrder(
         _ id: Identifier,
         _ step: ChangePortOrder.Step,
@@ -21,16 +20,12 @@ extension Ports {
         var change = change(of: order, step, numbers: numbers, request)
         (change.remarks, change.seenReschedulings) = (remarks, seenReschedulings)
         change.customer = await orderBook.customer(of: numbers, for: request.caller)
-        if step == .approve, let approved = change.numbers, order.agreed.isEmpty,
-            request.caller.sides(with: order.losing, against: order.gaining),
-            let verdict = await records.verdict(on: order)
+        if step == .approve, !isForOneNumber, order.agreed.isEmpty,
+            records.mayCompare(request.caller, as: order.losing),
+            let approved = change.numbers, let verdict = await records.verdict(on: order),
+            approved == verdict.numbers(where: { $0 == .match })
         {
-            // A node that can't read the customers would take a mismatch for an unchecked number.
-            let canTell = records.refusalOfPrivateData(of: order.losing) == nil
-            change.mismatched = canTell ? verdict.numbers(where: \.isMismatch) : order.asked
-            change.rejectsMismatched =
-                canTell && !isForOneNumber && records.mayCompare(request.caller, as: order.losing)
-                && approved == verdict.numbers { $0 == .match }
+            change.mismatched = verdict.numbers(where: \.isMismatch)
         }
         let key = RegisterKeys.key(portOrder: id)
         let command = keepingDate(ofUnrouted: order, Command(key: key, decide: change.decide))

@@ -38,29 +38,14 @@ struct UnroutedPorts: Sendable {
             name,
             on: records,
             options,
-            list: .keys { await listed(through: records.now.adding(milliseconds: milliseconds)) },
+            list: .keys {
+                await records.timedPorts(through: records.now.adding(milliseconds: milliseconds)) {
+                    step(for: $0) != nil
+                }
+            },
             due: { item in step(for: item).map { Due(since: $0.since, by: .inTurn(0)) } },
             step: { item in await Setback.of { try await takeStep(for: item) } }
         )
-    }
-
-    private func listed(through end: Timestamp) async -> [RegisterKey] {
-        let lists: [WorkList] = [
-            .index(RegistryIndex.timedPorts, through: { _ in RegistryIndex.timedPorts(through: end) }) { row in
-                RegistryIndex.portNumber(of: row).map { RegisterKeys.key($0) }
-            },
-            .index(RegistryIndex.duePortOrders, through: { _ in RegistryIndex.duePortOrders(through: end) }) { row in
-                RegistryIndex.portOrder(of: row).map { RegisterKeys.key(portOrder: $0) }
-            },
-        ]
-        var keys: [RegisterKey] = []
-        for list in lists {
-            _ = await list.forEachPage(in: records) { items in
-                keys += items.filter { step(for: $0) != nil }.map(\.key)
-                return true
-            }
-        }
-        return keys
     }
 
     private func step(for item: WorkItem) -> (step: Step, since: Timestamp)? {

@@ -13,7 +13,7 @@ extension Routes {
             self.warnings(home: $1.policy.numbering.homeCountry, to: preview.caller)
         }
         // The counts of routes already say the rest.
-        warnings += preview.routes.warnings.filter { $0.kind == .formerLRN || $0.kind.isAboutPort }.map { $0.detail() }
+        warnings += preview.routes.warnings.filter { $0.kind == .formerLRN }.map { $0.detail() }
         for case (let old?, let new) in preview.writes(of: CountryRecord.self) {
             warnings += await self.warnings(replacing: old.plan, with: new.plan)
         }

@@ -213,6 +213,7 @@ extension Maker {
         port.proposedDueAt = optional { $0.time() }
         port.stoppableUntil = optional { $0.time() }
         port.unroutedFrom = optional { $0.time() }
+        port.verdictBy = optional { $0.time() }
         return port
     }
 
@@ -276,7 +277,7 @@ extension Maker {
         record.changedBy = optional { $0.element(PortParty.allCases) }
         record.hasLooseEnds = chance()
         record.hasIdleNumbers = chance()
-        record.needsAnswer = chance()
+        record.verdictBy = optional { $0.time() }
         record.stoppableUntil = optional { $0.time() }
         record.unroutedFrom = optional { $0.time() }
         if record.state == .approved { record.proposedDueAt = time() }

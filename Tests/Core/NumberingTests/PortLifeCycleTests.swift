@@ -29,10 +29,10 @@ struct PortLifeCycleTests {
 
         losing
         idle      nh-self       >completed    port-state port-state port-state   nh            nh            nh            done          done     done
-        cooling   nh-self       port-pending  port-state port-state port-state   nh            nh            nh            port-pending  done     port-pending
-        requested nh-self       port-pending  >approved  >rejected  >conflict    nh            nh            nh            port-pending  done     port-pending
-        approved  nh-self       port-pending  port-state port-state >conflict    nh            nh            nh            port-pending  done     port-pending
-        conflict  nh-self       port-pending  >approved  port-state port-state   nh            nh            nh            port-pending  done     port-pending
+        cooling   nh-self       port-pending  port-state port-state port-state   >cancelled    nh            nh            port-pending  done     port-pending
+        requested nh-self       port-pending  >approved  >rejected  >conflict    >cancelled    nh            nh            port-pending  done     port-pending
+        approved  nh-self       port-pending  port-state port-state >conflict    >cancelled    nh            nh            port-pending  done     port-pending
+        conflict  nh-self       port-pending  >approved  port-state port-state   >cancelled    nh            nh            port-pending  done     port-pending
         completed nh-self       >completed    port-state port-state port-state   nh            nh            nh            done          done     done
         rejected  nh-self       >completed    port-state port-state port-state   nh            nh            nh            done          done     done
         cancelled nh-self       >completed    port-state port-state port-state   nh            nh            nh            done          done     done

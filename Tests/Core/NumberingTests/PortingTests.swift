@@ -193,19 +193,24 @@ struct PortingTests {
         #expect(restore.decide(current: cancel.written, version: 4).written?.portState == state)
     }
 
-    @Test("A subscriber or registry lock stops a port and clears the PIN; a losing carrier's lock does not stop it")
-    func lockWhilePending() throws {
-        for (caller, state) in [
-            (PortFixture.subscriber, PortState.cancelled), (Fixture.administrator, .cancelled),
-            (PortFixture.losing, .cooling),
+    @Test(
+        "Every port lock stops a port and clears the PIN, even one that an earlier release has set",
+        arguments: [false, true]
+    )
+    func lockWhilePending(isSet: Bool) throws {
+        for (caller, party) in [
+            (PortFixture.subscriber, PortParty.subscriber), (Fixture.administrator, .registry),
+            (PortFixture.losing, .losing),
         ] {
+            var current = PortFixture.record(.cooling)
+            if isSet { current.locks = .own(of: caller.role) }
             let lock = LockNumber(
                 context: Fixture.context("lock", caller),
                 number: Fixture.number,
                 locks: .own(of: caller.role)
             )
-            let record = try #require(lock.decide(current: PortFixture.record(.cooling), version: 3).written)
-            #expect(record.portState == state && record.pin == nil)
+            let record = try #require(lock.decide(current: current, version: 3).written)
+            #expect(record.portState == .cancelled && record.port?.changedBy == party && record.pin == nil)
         }
     }
 

@@ -17,13 +17,13 @@ extension ClassificationTests {
         "NumberPort": """
         state gaining losing hasPIN requestedAt respondBy dueAt conflictUntil silence approvedAt cause wasDisputed
         changedAt changedBy cancelledIn order orderReschedulings formerCause isDismissed isSimple routing
-        didSetCallerName proposedDueAt stoppableUntil unroutedFrom
+        didSetCallerName proposedDueAt stoppableUntil unroutedFrom verdictBy
         """,
         "PortDetails": "corrections",
         "PortRemark": "party time",
         "PortOrderRecord": """
         id gaining losing state asked agreed removals placedAt respondBy dueAt silence hasIdleNumbers changedAt
-        changedBy corrects isDismissed routing pin reschedulings hasLooseEnds proposedDueAt needsAnswer stoppableUntil
+        changedBy corrects isDismissed routing pin reschedulings hasLooseEnds proposedDueAt verdictBy stoppableUntil
         unroutedFrom
         """,
         "PortRouting": "routingNumber reachability cnam customer",

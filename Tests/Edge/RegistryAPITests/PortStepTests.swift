@@ -78,14 +78,6 @@ struct PortStepTests: MergerFixture {
         #expect(try await ported() == Array(numbers[..<2]))
     }
 
-    @Test("Silence doesn't approve mismatched numbers that an answer passed over, even with a new date")
-    func passedOver() async throws {
-        let path = try await order()
-        #expect(try await approve(path, first: 1) == ["approved", "requested", "requested", "requested"])
-        #expect(try await move(path, to: 13, as: owned.telnyx)["silence"] == "refuses")
-        #expect(try await ported() == [numbers[0]])
-    }
-
     @Test(
         "A key rejects nothing unless it can reject and see the verdict",
         arguments: ["rejectPort", "manageCustomers"]
@@ -98,7 +90,6 @@ struct PortStepTests: MergerFixture {
         #expect(
             try await approve(order(), first: 2, as: key.token) == ["approved", "approved", "requested", "requested"]
         )
-        #expect(try await ported() == Array(numbers[..<2]))
     }
 
     // MARK: - Dates
@@ -143,41 +134,6 @@ struct PortStepTests: MergerFixture {
         #expect(try await api.must(.get, path, as: owned.telnyx)["dueAt"]?.string == day(12))
     }
 
-    // MARK: - Locks
-
-    @Test("A lock names the step that stops a pending port", arguments: ["reject", "dispute", "cancel"])
-    func lock(step: String) async throws {
-        let path = try await order()
-        if step != "reject" { try await approve(path, first: 4) }
-        if step == "cancel" { api.core.clock.advance(seconds: 12 * 86_400 - 600) }
-        // The second lock changes nothing.
-        for _ in 0..<2 {
-            let locked = try await api.must(.post, OwnedNumber.path + "/lock", as: owned.verizon, "{}")
-            #expect(warning("port-pending", in: locked)?.contains(step + " the port") == true, "\(locked.text)")
-        }
-        let body = step == "cancel" ? "{}" : #"{"cause": "not-authorised"}"#
-        try await api.must(.post, OwnedNumber.path + "/port/" + step, as: step == "cancel" ? root : owned.verizon, body)
-        #expect(try await api.must(.post, OwnedNumber.path + "/lock", as: owned.verizon, "{}")["warnings"] == nil)
-        #expect(try await ported() == Array(numbers[1...]))
-    }
-
-    @Test("A bulk lock, its dry run and a job warn too", arguments: ["", #""dryRun": true,"#, #""job": true,"#])
-    func bulkLock(option: String) async throws {
-        try await api.must(.post, OwnedNumber.path + "/port", as: owned.telnyx, "{}")
-        let selection = option.contains("job") ? #""where": {"all": true}"# : #""numbers": \#(numbers)"#
-        var reply = try await api.must(
-            .post,
-            "/v1/orders",
-            as: owned.verizon,
-            #"{\#(option) "operation": "lock", \#(selection)}"#
-        )
-        if reply.status == 202 {
-            await api.core.registry.runDueWork()
-            reply = try await api.must(.get, "/v1/orders/" + (reply["id"]?.string ?? ""), as: owned.verizon)
-        }
-        #expect(warning("port-pending", in: reply)?.contains("reject the port") == true, "\(reply.text)")
-    }
-
     // MARK: - Rows
 
     private func portIn(_ rows: [String]) async throws -> Reply {
@@ -203,7 +159,6 @@ struct PortStepTests: MergerFixture {
             let groups = try #require(placed["groups"]?.elements, "\(placed.text)")
             try #require(groups.map { $0["accountNumber"]?.string } == ["acme", "bolt", nil])
             #expect(groups[1]["dueAtLocal"]?.string?.hasPrefix(date + " 22:00") == true)
-            #expect(warning("no-account", in: placed)?.contains(numbers[3]) == true)
             let first = try await api.must(
                 .get,
                 "/v1/port-orders/" + (groups[0]["order"]?.string ?? ""),

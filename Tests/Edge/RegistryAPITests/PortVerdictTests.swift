@@ -32,7 +32,7 @@ struct PortVerdictTests: MergerFixture {
         (#""name": "ACME, Inc.","#, "match", "other-customer"),
         (#""name": "Acme", "accountNumber": "7","#, "wrong-account", "other-customer"),
         (#""name": "Zed","#, "wrong-name", "wrong-name"), (#""name": "Acmé","#, "match", "other-customer"),
-        ("", "unchecked", "unchecked"), (#""name": "Zed", "accountNumber": "acme","#, "wrong-name", "other-customer"),
+        ("", "unchecked", "unchecked"), (#""name": "Zed", "accountNumber": "acme","#, "match", "other-customer"),
         (#""name": "Acme", "accountNumber": "bolt","#, "wrong-account", "other-customer"),
     ])
     func verdict(details: String, acme: String, bolt: String) async throws {
@@ -47,31 +47,32 @@ struct PortVerdictTests: MergerFixture {
         }
     }
 
-    @Test("A shared word and a neighbor's account number are no match")
+    @Test("Beside the right account number, another name is only a hint")
     func sharedWord() async throws {
         let id = try #require(try await api.must(.get, OwnedNumber.path, as: owned.verizon)["customer"]?.string)
         try await api.must(.patch, "/v1/customers/" + id, as: owned.verizon, #"{"name": "Acme Dental"}"#)
         let path =
             "/v1/port-orders/"
             + (try await order(#""name": "Town Dental", "accountNumber": "acme","#)["id"]?.string ?? "")
-        #expect(
-            try await api.must(.get, path, as: owned.verizon)["numbers"]?.elements?.first?["verdict"] == "wrong-name"
-        )
+        let shown = try await api.must(.get, path, as: owned.verizon)
+        #expect(shown["numbers"]?.elements?.first?["verdict"] == "match")
+        #expect(shown["verdictDetail"]?.string?.contains("The name differs") == true)
     }
 
     @Test("The rest of an order keeps its verdict after the matching numbers are approved one by one")
     func rest() async throws {
+        let silence = "Silence doesn't approve 3 numbers whose account the request doesn't name."
         let path = "/v1/port-orders/" + (try await order(#""accountNumber": "acme","#)["id"]?.string ?? "")
         #expect(
-            try await api.must(.get, path, as: owned.verizon)["verdictDetail"]
-                == "2 numbers belong to Acme and match. 3 numbers belong to another customer."
+            try await api.must(.get, path, as: owned.verizon)["verdictDetail"]?.string
+                == "2 numbers belong to Acme and match. 3 numbers belong to another customer. " + silence
         )
         for number in numbers[..<2] {
             try await api.must(.post, path + "/approve", as: owned.verizon, #"{"numbers": ["\#(number)"]}"#)
         }
         #expect(
-            try await api.must(.get, path, as: owned.verizon)["verdictDetail"]
-                == "3 numbers belong to another customer."
+            try await api.must(.get, path, as: owned.verizon)["verdictDetail"]?.string
+                == "3 numbers belong to another customer. " + silence
         )
     }
 
@@ -88,7 +89,7 @@ struct PortVerdictTests: MergerFixture {
         let path = "/v1/port-orders/" + (try await order(#""accountNumber": "7","#)["id"]?.string ?? "")
         #expect(
             try await api.must(.get, path, as: owned.verizon)["verdictDetail"]
-                == "4 numbers match the account number. 1 number belongs to another account."
+                == "4 numbers match the account number. 1 number belongs to another account. Silence doesn't approve 1 number whose account the request doesn't name."
         )
     }
 

@@ -22,7 +22,7 @@ struct CrawlTests {
         .subscriber: ["/contact", "/contact/verify", "/update", "/me/password", "/pin", "/ports/new"],
         .customer: ["/contact", "/update", "/me/password", "/pin", "/ports/new"],
         .carrier: [
-            "/customers", "/people", "/contact", "/import", "/numbers/actions", "/update", "/hand-over", "/take",
+            "/customers", "/people", "/contact", "/import", "/numbers/actions", "/update", "/take",
             "/keys",
             "/ports/new",
         ],

@@ -107,7 +107,10 @@ struct PortTests {
         #expect(desk.text.contains("Awaiting response") && desk.text.contains("Approve"))
         let own = path + "/port"
         let answering = try await web.ask(.get, own, as: .carrier).text
-        #expect(desk.text.contains(own) && answering.contains("port/approve") && !answering.contains("port/cancel"))
+        #expect(
+            desk.text.contains(own) && answering.contains("port/approve")
+                && answering.contains("Stop port for the customer")
+        )
         #expect(
             answering.contains("Acme Inc.")
                 && answering.contains(home.choose(us: "11:59 PM ET", gb: "23:59 London time"))

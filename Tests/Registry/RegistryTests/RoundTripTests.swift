@@ -44,7 +44,8 @@ struct RoundTripTests {
         Row("Complete the port orders that are due", 7) { $0.completePortOrders },
         Row("Update the numbers of open port orders at startup", 2) { $0.copyOpenOrders },
         Row("Remove a customer's numbers from a port order", 6) { $0.leavePortOrder },
-        Row("Lock numbers in many port orders", 4) { $0.lockOrdered },
+        // It finds and reads the orders (3), takes the numbers out of them (2) and writes the locks (2).
+        Row("Lock numbers in many port orders", 7) { $0.lockOrdered },
         Row("Reverse a port order of many customers", 17) { $0.reverse },
         Row("Import numbers with new customers", 6) { $0.importNumbers },
         Row("Import numbers with unknown customers", 1) { $0.importStrangers },

@@ -1,25 +1,56 @@
 import Numbering
+import Paxos
 import Registry
 import RegistryTestSupport
+import Replication
 import Testing
+import Wire
 
-@Suite("Answering a port order at a node that can't read the losing carrier's customers")
+@Suite("Only the losing company's nodes judge an unanswered port")
 struct SealedVerdictTests {
-    @Test("After an approval of some numbers, silence approves no others")
-    func partialApproval() async throws {
+    @Test("The port waits for them, and they compare the sealed account numbers", arguments: ["4711", "9999"])
+    func verdict(account: String) async throws {
         let fixture = try await RegistryFixture(hasCompanyKey: true)
         let cluster = try await SharedCluster(fixture)
-        let numbers = ["+12127360001", "+12127360002"].map { RegistryFixture.number($0) }
-        for number in numbers {
-            let request = RegistryFixture.request("take-" + number.digits, fixture.verizonCaller)
-            _ = try await cluster.alpha.registry.numbers.allocate(number, to: nil, changes: .none, request)
+        let (own, number) = (cluster.alpha.registry, RegistryFixture.number("+12127360001"))
+        var draft = CustomerDraft()
+        (draft.name, draft.reference) = ("Acme", "4711")
+        let id = try await own.customers.add(draft, RegistryFixture.request("add", fixture.verizonCaller)).record.id
+        let changes = try NumberChanges(["customer": "\(id)"])
+        _ = try await own.numbers.allocate(
+            number,
+            to: nil,
+            changes: changes,
+            RegistryFixture.request("take", fixture.verizonCaller)
+        )
+        let request = RegistryFixture.request("port", fixture.telnyxCaller)
+        let details = try PortDetails(
+            name: nil,
+            accountNumber: account,
+            postalCode: nil,
+            authorizedOn: nil,
+            documentsURL: nil
+        )
+        let port = try await cluster.beta.registry.ports.request(
+            of: number,
+            to: nil,
+            pin: nil,
+            details: details,
+            request
+        ).record.port
+        let rest = try #require(port?.respondBy).millisecondsSinceEpoch - fixture.clock.now.millisecondsSinceEpoch
+        func stored() throws -> NumberRecord {
+            try NumberRecord(decoding: fixture.registers.local(RegisterKeys.key(number))?.version.content ?? [])
+                .settled(at: fixture.clock.now)
         }
-        let orders = cluster.beta.registry.portOrders
-        let draft = PortOrderDraft(numbers: numbers, dueAt: fixture.clock.now.adding(days: 12))
-        let report = try await orders.place(draft, RegistryFixture.request("place", fixture.telnyxCaller))
-        let placed = try #require(report.order).record
-        let answer = RegistryFixture.request("answer", fixture.verizonCaller)
-        let answered = try await orders.change(placed.id, .approve, numbers: [numbers[0]], answer).record
-        #expect(placed.silence == .approves && answered.silence == .refuses && answered.asked == [numbers[1]])
+        for seconds in [3_600, rest / 1_000] {
+            fixture.clock.advance(seconds: .init(seconds))
+            for rival in [cluster.beta, cluster.gamma] { await rival.registry.runDueWork() }
+            #expect(try stored().portState == .requested)
+        }
+        await own.runDueWork()
+        let record = try stored()
+        #expect(record.portState == (account == "4711" ? .completed : .rejected))
+        #expect(record.port?.changedAt == fixture.clock.now)
     }
 }

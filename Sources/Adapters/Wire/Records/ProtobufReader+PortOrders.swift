@@ -34,10 +34,10 @@ extension ProtobufReader {
             case .varint(27): fields.hasIdleNumbers = try flag()
             case .varint(28): fields.proposedDueAt = try time("proposed_due_at")
             case .varint(29): fields.proposedIn = try number("proposed_in")
-            case .varint(30): fields.needsAnswer = try flag()
             case .varint(31): fields.stoppableUntil = try time("stoppable_until")
             case .varint(32): fields.stoppableFor = try time("stoppable_for")
             case .varint(33): fields.unroutedFrom = try time("unrouted_from")
+            case .varint(34): fields.verdictBy = try time("verdict_by")
             default: try skip(tag)
             }
         }
@@ -86,7 +86,7 @@ private struct PortOrderFields {
     var hasIdleNumbers = false
     var proposedDueAt: Timestamp?
     var proposedIn: UInt32 = 0
-    var needsAnswer: Bool = false
+    var verdictBy: Timestamp?
     var stoppableUntil: Timestamp?
     var stoppableFor: Timestamp?
     var unroutedFrom: Timestamp?
@@ -124,7 +124,7 @@ private struct PortOrderFields {
         record.reschedulings = reschedulings
         record.hasLooseEnds = hasLooseEnds
         record.hasIdleNumbers = hasIdleNumbers
-        record.needsAnswer = needsAnswer
+        record.verdictBy = verdictBy
         // An older node keeps a proposal's bytes when it changes the date or closes the order.
         if proposedIn == reschedulings, state == .requested || state == .approved {
             record.proposedDueAt = proposedDueAt

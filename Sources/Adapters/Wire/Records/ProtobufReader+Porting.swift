@@ -34,6 +34,7 @@ extension ProtobufReader {
             case .varint(88): fields.proposedDueAt = try reader.time("port.proposed_due_at")
             case .varint(89): fields.stoppableUntil = try reader.time("port.stoppable_until")
             case .varint(90): fields.unroutedFrom = try reader.time("port.unrouted_from")
+            case .varint(91): fields.verdictBy = try reader.time("port.verdict_by")
             default: try reader.skip(tag)
             }
         }
@@ -104,6 +105,7 @@ private struct PortFields {
     var proposedDueAt: Timestamp?
     var stoppableUntil: Timestamp?
     var unroutedFrom: Timestamp?
+    var verdictBy: Timestamp?
     var details = PortDetails.none
     var formerCause: PortCause?
     var isDismissed = false
@@ -142,6 +144,7 @@ private struct PortFields {
         port.proposedDueAt = proposedDueAt
         port.stoppableUntil = stoppableUntil
         port.unroutedFrom = unroutedFrom
+        port.verdictBy = verdictBy
         return port
     }
 }

@@ -1,7 +1,7 @@
 import Numbering
 
 extension PortOrderRecord: WireRecord {
-    package static let layout = RecordLayout<Self>(name: "port_order", lastField: 33, write: { $0.write($1) }) {
+    package static let layout = RecordLayout<Self>(name: "port_order", lastField: 34, write: { $0.write($1) }) {
         try $0.portOrderRecord()
     }
 }
@@ -36,10 +36,10 @@ extension ProtobufWriter {
         flag(27, record.hasIdleNumbers)
         time(28, record.proposedDueAt)
         if record.proposedDueAt != nil { varint(29, UInt64(record.reschedulings)) }
-        flag(30, record.needsAnswer)
         time(31, record.stoppableUntil)
         if record.stoppableUntil != nil { time(32, record.dueAt) }
         time(33, record.unroutedFrom)
+        time(34, record.verdictBy)
     }
 
     /// Writes ascending numbers as a packed array of differences, so that consecutive numbers take one byte each.

@@ -28,6 +28,7 @@ extension ProtobufWriter {
         time(88, port.proposedDueAt)
         time(89, port.stoppableUntil)
         time(90, port.unroutedFrom)
+        time(91, port.verdictBy)
     }
 
     mutating func write(_ details: PortDetails) {

@@ -59,6 +59,7 @@ extension NumberRecord {
         // The routing is the gaining carrier's own business.
         before?.routing = port.routing
         before?.unroutedFrom = port.unroutedFrom
+        before?.verdictBy = port.verdictBy
         // A remark has an event of its own.
         before?.details.conversation = port.details.conversation
         return port == before ? nil : port

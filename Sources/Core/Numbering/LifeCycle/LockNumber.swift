@@ -63,16 +63,12 @@ extension NumberRecord {
 }
 
 extension CommandContext {
-    /// Applies the side effects of a new port lock, which are to clear the PIN and cancel any pending port.
-    ///
-    /// The losing carrier's lock does not cancel a port. To stop a port, the losing carrier must reject or dispute it
-    /// and give a permitted cause.
-    private func protect(_ record: inout NumberRecord, _ added: NumberLocks) {
+    /// Applies the side effects of a port lock, which are to clear the PIN and cancel any pending port.
+    private func protect(_ record: inout NumberRecord, _ locks: NumberLocks) {
         record.pin = nil
-        let party: PortParty? =
-            if added.contains(.registryPort) { .registry } else if added.contains(.subscriberPort) { .subscriber } else
-            { nil }
-        if let party { record.cancelPort(at: max(now, record.updatedAt), by: party) }
+        let stopper: PortParty =
+            locks.contains(.registryPort) ? .registry : locks.contains(.subscriberPort) ? .subscriber : party(.losing)
+        record.cancelPort(at: max(now, record.updatedAt), by: stopper)
     }
 
     fileprivate func digest(of operation: Operation, _ locks: NumberLocks) -> RequestDigest {
@@ -123,13 +119,13 @@ extension CommandContext {
             guard foreign.isEmpty else {
                 throw .denied(.otherLock(foreign))
             }
-            guard change(current.locks) != current.locks else {
-                return nil
-            }
             var record = current
             record.locks = change(current.locks)
-            let added = record.locks.subtracting(current.locks).intersection(NumberRecord.portLocks)
-            if !added.isEmpty { protect(&record, added) }
+            // Up to 0.6.0, a carrier's lock left a port pending. Repeating the lock stops it.
+            let added =
+                current.portState.isOpen ? record.locks.intersection(locks) : record.locks.subtracting(current.locks)
+            if !added.isDisjoint(with: NumberRecord.portLocks) { protect(&record, added) }
+            guard record != current else { return nil }
             return record
         }
     }

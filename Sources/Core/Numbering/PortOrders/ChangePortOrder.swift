@@ -8,7 +8,7 @@ package struct ChangePortOrder: Sendable {
         /// approved, and valid for a dispute if they are. For an order that was placed with a PIN, the cause must be
         /// that the carrier does not serve the number or that the subscriber did not authorize the port.
         case reject(PortCause)
-        /// The gaining carrier withdraws numbers, or a subscriber stops the port of a number.
+        /// The gaining carrier withdraws numbers, or their owner or the losing carrier stops their port.
         case cancel
         /// Reschedules the whole order. The gaining carrier can choose any due date, but once numbers are approved, an
         /// earlier one is only proposed. The losing carrier accepts that by naming it, and declines it by naming the
@@ -27,11 +27,8 @@ package struct ChangePortOrder: Sendable {
     package var customer: CustomerID?
     /// The order's `reschedulings` as the caller saw them. Unlike its version, they don't change in the background.
     package var seenReschedulings: UInt32?
-    /// For an approval, the numbers that may not match the losing carrier's records, in ascending order. They are no part
-    /// of the request, because a retry finds others.
+    /// The numbers that an approval rejects, in ascending order. They are no part of the request, because a retry finds others.
     package var mismatched: [TelephoneNumber] = []
-    /// Whether an approval rejects the mismatched numbers that it leaves out. Otherwise, they keep waiting for an answer.
-    package var rejectsMismatched: Bool = false
     package var policy: PortingPolicy
     /// The business calendar of the numbers' location.
     package var calendar: BusinessCalendar
@@ -122,8 +119,9 @@ package struct ChangePortOrder: Sendable {
             try authorize(operation, .init(number: numbers.count == 1 ? first : nil, customer: customer))
             return .subscriber
         case .cancel:
-            try authorize(operation, .init(ocn: order.gaining))
-            return context.party(.gaining)
+            let isLosing = context.caller.sides(with: order.losing, against: order.gaining)
+            try authorize(operation, .init(ocn: isLosing ? order.losing : order.gaining))
+            return context.party(isLosing ? .losing : .gaining)
         case .move:
             let isLosing = context.caller.sides(with: order.losing, against: order.gaining)
             try authorize(isLosing ? .approvePort : operation, .init(ocn: isLosing ? order.losing : order.gaining))
@@ -183,9 +181,7 @@ package struct ChangePortOrder: Sendable {
         }
         order.agree(to: chosen.intersection(order.asked), at: time, by: party)
         let passedOver = mismatched.intersection(order.asked)
-        guard !passedOver.isEmpty else { return }
-        (order.needsAnswer, order.silence) = (true, .refuses)
-        if rejectsMismatched, context.denial(of: .rejectPort, resource: .init(ocn: order.losing)) == nil {
+        if !passedOver.isEmpty, context.denial(of: .rejectPort, resource: .init(ocn: order.losing)) == nil {
             order.remove(passedOver, as: .rejected, cause: order.details.causeOfMismatch, at: time, by: party)
         }
     }

@@ -181,6 +181,6 @@ extension PortingPolicy {
         // A correction moves the response deadline, until which the order can still get an earlier date. The owners
         // must have time to stop the port after they hear of that date.
         let hasNoTime = order.details.corrections > 0 && endOfHold(from: order.respondBy) > order.closesAt
-        return order.dueAt >= earliest && !order.hasIdleNumbers && !order.needsAnswer && !hasNoTime ? silence : .refuses
+        return order.dueAt >= earliest && !order.hasIdleNumbers && !hasNoTime ? silence : .refuses
     }
 }

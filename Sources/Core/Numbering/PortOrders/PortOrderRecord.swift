@@ -44,8 +44,8 @@ package struct PortOrderRecord: RegistryRecord {
     package var silence: PortSilence
     /// Whether the order was placed with released or unregistered numbers, so that silence never approves it (rule T6).
     package var hasIdleNumbers = false
-    /// Whether the losing carrier has approved some numbers and passed over mismatched ones, so that silence approves no more.
-    package var needsAnswer: Bool = false
+    /// See `JudgeSilence`.
+    package var verdictBy: Timestamp?
     /// The PIN that was provided, or `nil` if the order needs the losing carrier's approval.
     package var pin: PortOrderPIN?
     /// When the order entered its current state. `changedBy` is the party that caused the state change, or `nil` if a
@@ -122,11 +122,14 @@ package struct PortOrderRecord: RegistryRecord {
     /// The time by which the losing carrier must answer for the numbers in `asked`.
     package var answerDeadline: Timestamp { min(respondBy, closesAt) }
 
+    /// When silence takes effect, which is after `respondBy` while the losing carrier's nodes owe a verdict.
+    package var silenceAt: Timestamp { max(respondBy, silence == .approves ? verdictBy ?? respondBy : respondBy) }
+
     /// The time of the next time-driven change, or `nil` if there is none.
     package var nextEventAt: Timestamp? {
         switch state {
         case .placing, .approved: min(closesAt, proposalLapsesAt ?? .latest)
-        case .requested: min(answerDeadline, proposalLapsesAt ?? .latest)
+        case .requested: min(silenceAt, closesAt, proposalLapsesAt ?? .latest)
         case .moving, .completed, .rejected, .cancelled, .expired: nil
         }
     }

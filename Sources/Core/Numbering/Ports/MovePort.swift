@@ -9,7 +9,7 @@ package struct MovePort: Sendable {
         case reject(PortCause)
         /// The losing carrier disputes a requested or approved port.
         case dispute(PortCause)
-        /// The gaining carrier withdraws its request, or the subscriber stops the port.
+        /// The gaining carrier withdraws its request, or the subscriber or its carrier stops the port.
         case cancel
         /// Undoes a cancellation. Only the party that canceled the port can undo the cancellation.
         case restore
@@ -82,7 +82,7 @@ package struct MovePort: Sendable {
         routing.combine(into: &digest)
         return context.decideOnce(step.operation, digest, in: current, version: version) { () throws(Refusal) in
             let record = try context.portable(current, for: step.operation)
-            let isAnswer = carrier == .losing
+            let isAnswer = carrier(in: record.port) == .losing
             try context.authorize(
                 step.operation,
                 number,
@@ -118,9 +118,11 @@ package struct MovePort: Sendable {
         }
     }
 
-    /// The carrier (gaining or losing) that is allowed to perform this action on the port.
-    private var carrier: PortParty {
+    /// The carrier (gaining or losing) for which the caller may perform this action on the port.
+    private func carrier(in port: NumberPort?) -> PortParty {
         switch step {
+        case .cancel where port?.isOpen == true && context.caller.sides(with: port?.losing, against: port?.gaining):
+            .losing
         case .approve, .reject, .dispute: .losing
         case .cancel, .restore, .resubmit: .gaining
         }
@@ -129,11 +131,11 @@ package struct MovePort: Sendable {
     // MARK: - Choosing the edge
 
     private func permitted(_ port: NumberPort, at time: Timestamp) throws(Refusal) -> PortMove {
-        let party = context.party(carrier)
+        let party = context.party(carrier(in: port))
         let moves = PortLifeCycle.moves(of: step.operation, from: port.state).filter { $0.parties.contains(party) }
         guard !moves.isEmpty else {
             // An order has its own rules for answering a port that is already approved.
-            if let order = port.order, carrier == .losing { throw .portOrdered(order) }
+            if let order = port.order, carrier(in: port) == .losing { throw .portOrdered(order) }
             throw .portState(port.state)
         }
         var refusal = Refusal.portState(port.state)
@@ -227,7 +229,7 @@ package struct MovePort: Sendable {
             return record
         }
         var port = former
-        let party = context.party(carrier)
+        let party = context.party(carrier(in: former))
         let wasConflict = port.state == .conflict
         port.move(to: move.to, at: time, by: party)
         switch step {

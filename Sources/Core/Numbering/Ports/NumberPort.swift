@@ -23,6 +23,8 @@ package struct NumberPort: Hashable, Sendable {
     package var stoppableUntil: Timestamp?
     /// See `MarkUnrouted`.
     package var unroutedFrom: Timestamp?
+    /// See `JudgeSilence`.
+    package var verdictBy: Timestamp?
     /// When an unresolved conflict expires and ends the port.
     package var conflictUntil: Timestamp?
     /// What happens if the losing carrier does not respond.
@@ -106,7 +108,13 @@ package struct NumberPort: Hashable, Sendable {
 
     /// The time of the port's next time-driven change, or `nil` if there is none. The value is always `nil` for a port
     /// that is part of a port order.
-    package var nextEventAt: Timestamp? {
+    package var nextEventAt: Timestamp? { deadline.map { state == .requested ? silenceAt ?? $0 : $0 } }
+
+    /// When silence takes effect, which is after `respondBy` while the losing carrier's nodes owe a verdict.
+    package var silenceAt: Timestamp? { respondBy.map { max($0, silence == .approves ? verdictBy ?? $0 : $0) } }
+
+    /// The next deadline that the carriers are told of. A port that is part of a port order has none.
+    package var deadline: Timestamp? {
         guard order == nil else {
             return nil
         }
@@ -116,11 +124,6 @@ package struct NumberPort: Hashable, Sendable {
         case .conflict: conflictUntil
         case .idle, .completed, .rejected, .cancelled, .expired: nil
         }
-    }
-
-    /// The time until which the losing carrier can dispute its approval, or `nil` if it can't at `now`.
-    package func disputeDeadline(_ calendar: BusinessCalendar, at now: Timestamp) -> Timestamp? {
-        state == .approved && !wasDisputed ? calendar.disputeDeadline(before: dueAt, at: now) : nil
     }
 
     /// When it becomes too late to accept the proposed date.
@@ -244,13 +247,5 @@ public enum PortCause: String, CaseIterable, Sendable {
     /// Whether only the losing carrier can resolve the conflict. Source: NANC 375, causes 50 and 51.
     package var isForLosingCarrierToEnd: Bool {
         self == .requestNotReceived || self == .notConfirmed
-    }
-}
-
-extension BusinessCalendar {
-    /// Returns `nil` if the time to dispute a port with this due date is over.
-    package func disputeDeadline(before dueAt: Timestamp, at now: Timestamp) -> Timestamp? {
-        let end = noonOfBusinessDay(before: dueAt)
-        return now < end ? end : nil
     }
 }

@@ -55,6 +55,7 @@ extension NumberRecord {
         case .requested where port.silence == .approves:
             self.port?.move(to: .approved, at: time, by: nil)
             self.port?.approvedAt = time
+            if time != port.respondBy { self.port?.dueAt = max(port.dueAt, time) }
         case .requested, .conflict:
             self.port?.move(to: .expired, at: time, by: nil)
         case .idle, .completed, .rejected, .cancelled, .expired:

@@ -1,5 +1,5 @@
-// A port has failed if it ended against the gaining carrier's will: the losing carrier rejected it or let it expire, or
-// the subscriber or customer stopped it.
+// A port has failed if it ended against the gaining carrier's will: it was rejected or has expired, or the number's
+// owner or carrier stopped it.
 
 extension NumberPort {
     /// Whether the port failed and the gaining carrier has not dismissed it.
@@ -34,6 +34,6 @@ extension PortOrderRecord {
 
 extension PortState {
     fileprivate func isFailure(by party: PortParty?) -> Bool {
-        self == .rejected || self == .expired || self == .cancelled && party == .subscriber
+        self == .rejected || self == .expired || self == .cancelled && (party == .subscriber || party == .losing)
     }
 }

@@ -23,7 +23,7 @@ package enum PortLifeCycle {
         move(.rejectPort,   [.requested], .rejected, [.losing, .registry],             [.rejectionCause],                "RFC 5730 transfer reject; T2"),
         move(.disputePort,  [.requested, .approved], .conflict, [.losing, .registry],  [.conflictCause, .beforeNoonOfDayBefore, .firstConflict], "T4"),
 
-        move(.cancelPort,   [.cooling, .requested, .approved, .conflict], .cancelled, [.gaining, .subscriber, .registry], [],  "RFC 5730 transfer cancel; T3: the subscriber stops it"),
+        move(.cancelPort,   [.cooling, .requested, .approved, .conflict], .cancelled, Set(PortParty.allCases), [],  "RFC 5730 transfer cancel; T3: the subscriber or its carrier stops it"),
         move(.restorePort,  [.cancelled], .cooling,   [.gaining, .subscriber, .registry], [.ownCancellation, .wasCooling],   "NANC 388: undo a cancel"),
         move(.restorePort,  [.cancelled], .requested, [.gaining, .subscriber, .registry], [.ownCancellation, .wasRequested], "NANC 388: undo a cancel"),
         move(.restorePort,  [.cancelled], .approved,  [.gaining, .subscriber, .registry], [.ownCancellation, .wasApproved],  "NANC 388: undo a cancel"),

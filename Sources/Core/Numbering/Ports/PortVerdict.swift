@@ -5,15 +5,16 @@ public enum PortMatch: String, CaseIterable, Sendable {
     /// The request fits one customer, and this number has another.
     case otherCustomer = "other-customer"
     case wrongAccount = "wrong-account"
+    /// Only a hint, because names have many spellings and no carrier may require one (47 CFR 52.36).
     case wrongName = "wrong-name"
     /// The request and the record have no detail in common.
     case unchecked
 
-    package var isMismatch: Bool { self != .match && self != .unchecked }
+    package var isMismatch: Bool { self == .otherCustomer || self == .wrongAccount }
 }
 
 /// Compares a port request with the losing carrier's customers. It is never stored and has no effect until that carrier
-/// answers, so the gaining carrier can't use it to guess account numbers.
+/// answers or its time is over, so the gaining carrier can't use it to guess account numbers.
 package struct PortVerdict: Sendable {
     package typealias Line = (number: TelephoneNumber, customer: CustomerRecord?, reference: String?)
 
@@ -25,6 +26,11 @@ package struct PortVerdict: Sendable {
 
     /// Matching groups first, and larger ones before smaller ones.
     package let groups: [Group]
+    /// The numbers that silence doesn't approve, in ascending order: the mismatched ones, and those of an account that the
+    /// request doesn't name.
+    package private(set) var unproven: [TelephoneNumber] = []
+    /// Whether a customer whose account number fits has quite another name.
+    private var hasOtherName: Bool = false
 
     /// `lines` are all requested numbers in ascending order. Those in `answered` only help to find the customer.
     package init(_ details: PortDetails, lines: [Line], answered: Set<TelephoneNumber> = []) {
@@ -50,7 +56,7 @@ package struct PortVerdict: Sendable {
         let results = customers.mapValues { customer -> PortMatch in
             if !meant.isEmpty, meant[customer.id] == nil { return .otherCustomer }
             if account != nil, customer.reference != nil, !fits(customer.reference) { return .wrongAccount }
-            if isStranger(customer) { return .wrongName }
+            if isStranger(customer), !fits(customer.reference) { return .wrongName }
             // If several customers fit, only the losing carrier can tell which one is meant.
             return meant.count == 1 ? .match : meant.isEmpty && name != nil ? .wrongName : .unchecked
         }
@@ -58,8 +64,14 @@ package struct PortVerdict: Sendable {
         for line in lines where !answered.contains(line.number) {
             var result = line.customer.flatMap { results[$0.id] } ?? .unchecked
             if isAccountOnLines, result != .otherCustomer, line.reference != nil, !fits(line.customer?.reference) {
-                result = !fits(line.reference) ? .wrongAccount : isStranger(line.customer) ? .wrongName : .match
+                result = fits(line.reference) ? .match : .wrongAccount
             }
+            if result.isMismatch
+                || line.customer?.reference != nil && !fits(line.customer?.reference) && !fits(line.reference)
+            {
+                unproven.append(line.number)
+            }
+            if result == .match, isStranger(line.customer) { hasOtherName = true }
             if let place = places[line.customer?.id]?[result] {
                 groups[place].numbers.append(line.number)
             } else {
@@ -75,15 +87,26 @@ package struct PortVerdict: Sendable {
     /// The worst result.
     package var result: PortMatch {
         groups.map(\.result).first(where: \.isMismatch)
-            ?? (groups.allSatisfy { $0.result == .match } ? .match : .unchecked)
+            ?? [.wrongName, .unchecked].first(where: groups.map(\.result).contains) ?? .match
     }
 
     package func numbers(where test: (PortMatch) -> Bool) -> [TelephoneNumber] {
         groups.filter { test($0.result) }.flatMap(\.numbers).sorted()
     }
 
-    /// One sentence for each result.
     package var summary: String {
+        let count: Int = unproven.count
+        let notes: [String?] = [
+            hasOtherName ? "The name differs, which is no reason to reject the port." : nil,
+            count == 0
+                ? nil
+                : "Silence doesn't approve \(count == 1 ? "1 number" : "\(count) numbers") whose account the request doesn't name.",
+        ]
+        return (results + notes.compactMap(\.self)).joined(separator: " ")
+    }
+
+    /// One sentence for each result.
+    private var results: [String] {
         PortMatch.allCases.compactMap { result -> String? in
             let found = groups.filter { $0.result == result }
             let (count, names) = (found.reduce(0) { $0 + $1.numbers.count }, found.compactMap(\.customer?.name))
@@ -103,7 +126,7 @@ package struct PortVerdict: Sendable {
             case .unchecked where isOwned: "\(subject) \(belong) to \(owner), which the request doesn't identify."
             case .unchecked: "\(subject) can't be compared with a customer's record."
             }
-        }.joined(separator: " ")
+        }
     }
 
     /// Bills print an account number with other separators and leading zeros than billing systems keep.

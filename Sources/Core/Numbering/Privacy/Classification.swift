@@ -64,7 +64,7 @@ extension PortOrderRecord: ClassifiedRecord {
         .portParties,
         [
             "id", "gaining", "losing", "state", "asked", "agreed", "removals", "placedAt", "respondBy", "dueAt",
-            "proposedDueAt", "needsAnswer", "silence", "hasIdleNumbers", "changedAt", "changedBy", "corrects",
+            "proposedDueAt", "verdictBy", "silence", "hasIdleNumbers", "changedAt", "changedBy", "corrects",
             "isDismissed", "routing", "stoppableUntil", "unroutedFrom",
         ]
     )

@@ -82,7 +82,9 @@ extension AuthorizationTable {
                 !changed.isDisjoint(with: [.registryUpdate, .registryRelease])
                 || operation == .unlockNumber
                     && (changed.contains(.legalHold) || next.provenance.source == LegalHold.liftMark)
-            return isOthers || endsOthersPort || isLasting || hasReferee && changed.contains(.registryPort)
+            // A carrier can stop the port of its own number.
+            let overrules = endsOthersPort && !(next.port?.changedBy == .losing && holder.map(boundary.isOwn) == true)
+            return isOthers || overrules || isLasting || hasReferee && changed.contains(.registryPort)
                 ? .vote : .alone
         case .quarantineNumber,
             .takeOverNumber where next.state == .quarantined && next.ocn == nil,
@@ -133,8 +135,10 @@ extension CompanyBoundary {
     fileprivate func takesSide(in operation: Operation, gaining: OCN, losing: OCN?) -> Bool {
         let (isGaining, isLosing) = (otherCompany(of: gaining) == nil, otherCompany(of: losing) == nil)
         return switch operation {
-        case .cancelPort, .restorePort, .resubmitPort, .setRouting: isGaining
+        case .restorePort, .resubmitPort, .setRouting: isGaining
         case .approvePort, .rejectPort, .disputePort: isLosing
+        // No company speaks for the customers of a carrier that no member has.
+        case .cancelPort: isGaining || losing.map(isOwn) == true
         // Either carrier reschedules an order under this name.
         case .requestPort: isGaining || isLosing
         default: false

@@ -20,7 +20,7 @@ public struct PortOrderEndpoints: EndpointGroup {
         "reject", "Reject numbers in a port order (losing carrier)", scope: .needs(.rejectPort)
     )
     public let cancel: Step<API.PortOrderStep> = step(
-        "cancel", "Cancel numbers in a port order (gaining carrier)", scope: .needs(.cancelPort)
+        "cancel", "Cancel numbers in a port order, or stop their port as the losing carrier", scope: .needs(.cancelPort)
     )
     public let reschedule: Step<API.PortOrderDueDate> = step("move", "Reschedule a port order", scope: .eitherCarrier)
     public let remark: Step<API.PortRemarkDraft> = step("remark", "Add a remark to a port order", scope: .eitherCarrier)

@@ -29,7 +29,7 @@ public struct PortEndpoints: EndpointGroup {
     )
     public let dispute: Step<API.PortDispute> = step("dispute", "Place a port in conflict", scope: .needs(.disputePort))
     public let cancel: Step<API.Nothing> = step(
-        "cancel", "Cancel a port, or stop it as the subscriber", scope: .needs(.cancelPort)
+        "cancel", "Cancel a port, or stop it as the number's owner or carrier", scope: .needs(.cancelPort)
     )
     public let restore: Step<API.Nothing> = step("restore", "Restore a canceled port", scope: .needs(.restorePort))
     public let resubmit: Step<API.PortResubmission> = step(

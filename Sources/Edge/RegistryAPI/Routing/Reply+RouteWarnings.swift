@@ -24,5 +24,5 @@ extension JSONWriter {
 }
 
 extension Model<API.Warning> {
-    init(_ warning: RouteWarning) { self.init(code: warning.kind.code, warning.detail()) }
+    init(_ warning: RouteWarning) { self.init(code: warning.kind.rawValue, warning.detail()) }
 }

@@ -45,18 +45,7 @@ package struct PortWarning: Sendable {
     }
 
     package static func all(of group: PortInPlan.Group) -> [Self] {
-        [
-            losingValues(in: group.ignoredFields), notInService(group.idle),
-            noAccount(group.lacksAccount ? group.numbers : []),
-        ].compactMap(\.self)
-    }
-
-    private static func noAccount(_ numbers: [TelephoneNumber]) -> Self? {
-        guard !numbers.isEmpty else { return nil }
-        return Self(
-            code: "no-account",
-            detail: "The list names no account for \(name(numbers)), so the losing carrier has nothing to check."
-        )
+        [losingValues(in: group.ignoredFields), notInService(group.idle)].compactMap(\.self)
     }
 
     private static func name(_ numbers: [TelephoneNumber]) -> String {

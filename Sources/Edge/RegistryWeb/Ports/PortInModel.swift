@@ -106,7 +106,7 @@ struct PortInModel {
         guard let silence = group.silence else { return "\(due) \(PageCountry.pin) verified, so it needs no approval." }
         return due
             + (silence == .approves
-                ? " The losing carrier reviews it, and without an answer it is auto-approved."
+                ? " The losing carrier reviews it, and without an answer it is auto-approved if it has the customer's account number."
                 : " It needs the losing carrier's approval.")
     }
 

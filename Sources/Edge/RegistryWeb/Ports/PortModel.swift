@@ -82,6 +82,7 @@ struct PortModel {
         case .approved: "The number will be ported to \(gaining)."
         case .conflict: "\(losing) disputes the port. The port expires unless the conflict is resolved."
         case .completed: "The number was ported from \(losing) to \(gaining)."
+        case .rejected where port.changedBy == nil: "The port was rejected at its deadline. The number was not ported."
         case .rejected: "\(losing) rejected the port. The number was not ported."
         case .cancelled where port.isReversed: "The port to \(gaining) was reversed. The number went back to \(losing)."
         case .cancelled: "Canceled by \(PortWords.party(port.changedBy)). The number was not ported."
@@ -91,7 +92,7 @@ struct PortModel {
 
     /// The next deadline and the progress toward it.
     private var deadline: Model? {
-        guard let end = port.nextEventAt else { return nil }
+        guard let end = port.deadline else { return nil }
         let text =
             switch port.state {
             case .requested: "Response due"
@@ -128,7 +129,7 @@ struct PortModel {
             )
         ]
         if let approvedAt = port.approvedAt {
-            let byTime = port.respondBy.map { approvedAt == $0 } ?? false
+            let byTime = approvedAt == port.silenceAt
             steps.append(step("done", byTime ? "Auto-approved" : "Approved", approvedAt))
         }
         switch port.state {
@@ -179,9 +180,11 @@ struct PortModel {
             fields: seen
         )
         let restoration = PortAction(label: "Undo cancellation", path: path + "/restore", style: .plain, fields: seen)
+        let isLosing: Bool = request.caller?.sides(with: port.losing, against: port.gaining) == true
         // Like a rejection, this names no version, or the gaining carrier could make it fail by changing the port.
         let cancellation = PortAction(
-            label: request.caller?.role.isServed == true ? "Stop port" : "Cancel port",
+            label: request.caller?.role.isServed == true
+                ? "Stop port" : isLosing ? "Stop port for the customer" : "Cancel port",
             path: path + "/cancel",
             style: .danger,
             question: "The number stays with its current carrier.",

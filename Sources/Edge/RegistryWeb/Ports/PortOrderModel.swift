@@ -129,11 +129,14 @@ struct PortOrderModel {
     }
 
     private var cancellation: PortAction {
-        PortAction(
-            label: "Cancel order",
+        let isLosing: Bool = request.caller?.sides(with: order.losing, against: order.gaining) == true
+        return PortAction(
+            label: isLosing ? "Stop port for the customer" : "Cancel order",
             path: "/port-orders/\(order.id.uuid)/cancel",
             style: .danger,
-            question: "All numbers stay with their current carrier. To port them later, place a new order.",
+            question: isLosing
+                ? "All numbers stay with you, and the gaining carrier is told."
+                : "All numbers stay with their current carrier. To port them later, place a new order.",
             fields: ["all": "1"]
         )
     }
@@ -161,7 +164,8 @@ struct PortOrderModel {
             open.count < corrections.uncorrected.count ? Self.count(corrections.uncorrected.count) : ""
         form["canDismiss"] = order.needsCorrection
         form["wasStopped"] = order.removals.contains { removal in
-            removal.by == .subscriber && removal.numbers.contains(where: open.isSortedAndContains)
+            removal.isFailure && removal.state == .cancelled
+                && removal.numbers.contains(where: open.isSortedAndContains)
         }
         model["orderCorrection"] = form
         return model

@@ -26,7 +26,7 @@ struct PortTimelineModel {
             case .approved: event.party == nil ? "auto-approved" : "approved"
             case .rejected: "rejected"
             case .disputed: "disputed"
-            case .cancelled: event.party == .subscriber ? "stopped" : "canceled"
+            case .cancelled: [.subscriber, .losing].contains(event.party) ? "stopped" : "canceled"
             case .restored: "cancellation undone"
             case .resubmitted: "resubmitted"
             case .rescheduled(let dueAt): "rescheduled to " + site.clock(dueAt, zone)

@@ -154,7 +154,7 @@ package enum PortWords {
     /// What happens to a port order's numbers if the losing carrier does not respond.
     static func silence(ofOrder silence: PortSilence) -> String {
         switch silence {
-        case .approves: "otherwise they are auto-approved"
+        case .approves: "otherwise they are auto-approved, unless the order lacks their account number"
         case .refuses: "otherwise they are not ported"
         }
     }
@@ -162,7 +162,7 @@ package enum PortWords {
     /// What happens if the losing carrier does not respond.
     static func silence(_ silence: PortSilence) -> String {
         switch silence {
-        case .approves: "otherwise the port is auto-approved"
+        case .approves: "otherwise the port is auto-approved, unless it lacks the account number"
         case .refuses: "otherwise the request expires"
         }
     }

@@ -37,7 +37,10 @@ struct PortingModel {
             record.obstaclesToPorting(to: nil, nil, at: request.now, requestedUnder: request.country.plan).isEmpty
             && isForeign && request.may(.requestPort, resource)
         model["canMove"] = isPortable && caller.isServed(with: record) && request.may(.requestPort, resource)
-        model["canHandOver"] = isPortable && request.may(.handOverNumber, isRivals ? .common : record.resource)
+        // To a clerk, this would look like the way to let a customer leave, which is a PIN.
+        model["canHandOver"] =
+            isPortable && caller.role == .systemAdministrator
+            && request.may(.handOverNumber, isRivals ? .common : record.resource)
         model["isRivals"] = isRivals
         // Everybody can see that a number was ported, even without seeing the port.
         if isRivals, !record.showsPort(to: caller) {
@@ -83,9 +86,7 @@ struct PortingModel {
         if !caller.isBarred(from: record.ocn), record.pin?.isUsable(at: request.now) ?? false {
             consequences.append("The current \(PageCountry.pin) will stop working.")
         }
-        if record.showsPort(to: caller), record.port?.isOpen ?? false, caller.role != .carrier,
-            caller.role != .ocnManager
-        {
+        if record.showsPort(to: caller), record.port?.isOpen ?? false {
             consequences.append("The pending port will be canceled.")
         }
         return [

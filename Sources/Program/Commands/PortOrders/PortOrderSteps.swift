@@ -53,7 +53,8 @@ struct PortOrderOptions: ParsableArguments {
             let status = try await options.send(call, id, asking: question) { body(&$0, shared) }
             PortOrderPrinter(output: options.output).show(status)
             if !chosen.isEmpty, let open = status.order.counts?.unanswered, open > 0, !options.output.quiet {
-                let outcome = status.order.silence == .approves ? "auto-approved" : "not ported"
+                let outcome =
+                    status.order.silence == .approves ? "auto-approved if the order names their account" : "not ported"
                 Terminal.say(
                     "Numbers that still await the losing carrier's answer: \(open). Without one, they are \(outcome)."
                 )
@@ -169,7 +170,7 @@ struct PortOrderReject: AsyncParsableCommand {
 struct PortOrderCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
-        abstract: "Cancel a port-in order, or remove numbers from it, as the gaining carrier.",
+        abstract: "Cancel a port order, or remove numbers from it, as either carrier.",
         example: "e164 port order cancel 0190f3c2-7b1d-7c3a-9d52-6b1c8e4f2a10 --number +12125550123"
     )
 

@@ -6,7 +6,7 @@ import RegistryContract
 struct PortCancel: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cancel",
-        abstract: "Cancel a port request, or stop a port as the subscriber.",
+        abstract: "Cancel a port request, or stop a port as the number's owner or carrier.",
         example: "e164 port cancel +12125550123"
     )
 

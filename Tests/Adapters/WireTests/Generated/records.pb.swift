@@ -1571,6 +1571,16 @@ nonisolated struct WirePort: @unchecked Sendable {
   /// Clears the value of `unroutedFrom`. Subsequent reads from it will return its default value.
   mutating func clearUnroutedFrom() {_uniqueStorage()._unroutedFrom = nil}
 
+  /// Silence waits until then for the verdict of the losing carrier's nodes.
+  var verdictBy: UInt64 {
+    get {_storage._verdictBy ?? 0}
+    set {_uniqueStorage()._verdictBy = newValue}
+  }
+  /// Returns true if `verdictBy` has been explicitly set.
+  var hasVerdictBy: Bool {_storage._verdictBy != nil}
+  /// Clears the value of `verdictBy`. Subsequent reads from it will return its default value.
+  mutating func clearVerdictBy() {_uniqueStorage()._verdictBy = nil}
+
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
   nonisolated enum State: SwiftProtobuf.Enum, Swift.CaseIterable {
@@ -2056,12 +2066,6 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
     set {_uniqueStorage()._proposedIn = newValue}
   }
 
-  /// The losing carrier has approved some numbers and passed over mismatched ones, so silence approves no more.
-  var needsAnswer: Bool {
-    get {_storage._needsAnswer}
-    set {_uniqueStorage()._needsAnswer = newValue}
-  }
-
   /// Until when the owners were told that they can stop the port. Absent: until the order closes.
   var stoppableUntil: UInt64 {
     get {_storage._stoppableUntil ?? 0}
@@ -2091,6 +2095,15 @@ nonisolated struct WirePortOrder: @unchecked Sendable {
   var hasUnroutedFrom: Bool {_storage._unroutedFrom != nil}
   /// Clears the value of `unroutedFrom`. Subsequent reads from it will return its default value.
   mutating func clearUnroutedFrom() {_uniqueStorage()._unroutedFrom = nil}
+
+  var verdictBy: UInt64 {
+    get {_storage._verdictBy ?? 0}
+    set {_uniqueStorage()._verdictBy = newValue}
+  }
+  /// Returns true if `verdictBy` has been explicitly set.
+  var hasVerdictBy: Bool {_storage._verdictBy != nil}
+  /// Clears the value of `verdictBy`. Subsequent reads from it will return its default value.
+  mutating func clearVerdictBy() {_uniqueStorage()._verdictBy = nil}
 
   var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -5649,7 +5662,7 @@ nonisolated extension WirePortProtection: SwiftProtobuf.Message, SwiftProtobuf._
 
 nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".Port"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0\u{3}stoppable_until\0\u{3}unrouted_from\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}state\0\u{1}gaining\0\u{1}losing\0\u{3}has_pin\0\u{3}requested_at\0\u{3}respond_by\0\u{3}due_at\0\u{3}conflict_until\0\u{1}silence\0\u{3}approved_at\0\u{1}cause\0\u{3}was_disputed\0\u{3}changed_at\0\u{3}changed_by\0\u{3}cancelled_in\0\u{2}A\u{1}order\0\u{1}details\0\u{3}former_cause\0\u{3}is_dismissed\0\u{3}order_reschedulings\0\u{3}is_not_simple\0\u{1}routing\0\u{3}did_set_caller_name\0\u{3}proposed_due_at\0\u{3}stoppable_until\0\u{3}unrouted_from\0\u{3}verdict_by\0")
 
   fileprivate class _StorageClass {
     var _state: WirePort.State = .idle
@@ -5678,6 +5691,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
     var _proposedDueAt: UInt64? = nil
     var _stoppableUntil: UInt64? = nil
     var _unroutedFrom: UInt64? = nil
+    var _verdictBy: UInt64? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -5714,6 +5728,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       _proposedDueAt = source._proposedDueAt
       _stoppableUntil = source._stoppableUntil
       _unroutedFrom = source._unroutedFrom
+      _verdictBy = source._verdictBy
     }
   }
 
@@ -5758,6 +5773,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         case 88: try { try decoder.decodeSingularUInt64Field(value: &_storage._proposedDueAt) }()
         case 89: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableUntil) }()
         case 90: try { try decoder.decodeSingularUInt64Field(value: &_storage._unroutedFrom) }()
+        case 91: try { try decoder.decodeSingularUInt64Field(value: &_storage._verdictBy) }()
         default: break
         }
       }
@@ -5848,6 +5864,9 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
       try { if let v = _storage._unroutedFrom {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 90)
       } }()
+      try { if let v = _storage._verdictBy {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 91)
+      } }()
     }
     try unknownFields.traverse(visitor: &visitor)
   }
@@ -5883,6 +5902,7 @@ nonisolated extension WirePort: SwiftProtobuf.Message, SwiftProtobuf._MessageImp
         if _storage._proposedDueAt != rhs_storage._proposedDueAt {return false}
         if _storage._stoppableUntil != rhs_storage._stoppableUntil {return false}
         if _storage._unroutedFrom != rhs_storage._unroutedFrom {return false}
+        if _storage._verdictBy != rhs_storage._verdictBy {return false}
         return true
       }
       if !storagesAreEqual {return false}
@@ -6064,7 +6084,7 @@ nonisolated extension WirePortDetails.Remark: SwiftProtobuf.Message, SwiftProtob
 
 nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   static let protoMessageName: String = _protobuf_package + ".PortOrder"
-  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{3}needs_answer\0\u{3}stoppable_until\0\u{3}stoppable_for\0\u{3}unrouted_from\0")
+  static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{1}provenance\0\u{1}requests\0\u{1}id\0\u{1}gaining\0\u{1}losing\0\u{1}state\0\u{1}asked\0\u{1}agreed\0\u{1}removals\0\u{1}reference\0\u{1}details\0\u{1}remarks\0\u{1}answer\0\u{3}placed_at\0\u{3}respond_by\0\u{3}due_at\0\u{1}silence\0\u{3}changed_at\0\u{3}changed_by\0\u{3}has_loose_ends\0\u{1}pin\0\u{1}corrects\0\u{3}is_dismissed\0\u{1}reschedulings\0\u{1}routing\0\u{3}routing_columns\0\u{3}has_idle_numbers\0\u{3}proposed_due_at\0\u{3}proposed_in\0\u{4}\u{2}stoppable_until\0\u{3}stoppable_for\0\u{3}unrouted_from\0\u{3}verdict_by\0\u{c}\u{1e}\u{1}")
 
   fileprivate class _StorageClass {
     var _provenance: WireProvenance? = nil
@@ -6096,10 +6116,10 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
     var _hasIdleNumbers_p: Bool = false
     var _proposedDueAt: UInt64? = nil
     var _proposedIn: UInt32 = 0
-    var _needsAnswer: Bool = false
     var _stoppableUntil: UInt64? = nil
     var _stoppableFor: UInt64? = nil
     var _unroutedFrom: UInt64? = nil
+    var _verdictBy: UInt64? = nil
 
       // This property is used as the initial default value for new instances of the type.
       // The type itself is protecting the reference to its storage via CoW semantics.
@@ -6139,10 +6159,10 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       _hasIdleNumbers_p = source._hasIdleNumbers_p
       _proposedDueAt = source._proposedDueAt
       _proposedIn = source._proposedIn
-      _needsAnswer = source._needsAnswer
       _stoppableUntil = source._stoppableUntil
       _stoppableFor = source._stoppableFor
       _unroutedFrom = source._unroutedFrom
+      _verdictBy = source._verdictBy
     }
   }
 
@@ -6190,10 +6210,10 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         case 27: try { try decoder.decodeSingularBoolField(value: &_storage._hasIdleNumbers_p) }()
         case 28: try { try decoder.decodeSingularUInt64Field(value: &_storage._proposedDueAt) }()
         case 29: try { try decoder.decodeSingularUInt32Field(value: &_storage._proposedIn) }()
-        case 30: try { try decoder.decodeSingularBoolField(value: &_storage._needsAnswer) }()
         case 31: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableUntil) }()
         case 32: try { try decoder.decodeSingularUInt64Field(value: &_storage._stoppableFor) }()
         case 33: try { try decoder.decodeSingularUInt64Field(value: &_storage._unroutedFrom) }()
+        case 34: try { try decoder.decodeSingularUInt64Field(value: &_storage._verdictBy) }()
         default: break
         }
       }
@@ -6293,9 +6313,6 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       if _storage._proposedIn != 0 {
         try visitor.visitSingularUInt32Field(value: _storage._proposedIn, fieldNumber: 29)
       }
-      if _storage._needsAnswer != false {
-        try visitor.visitSingularBoolField(value: _storage._needsAnswer, fieldNumber: 30)
-      }
       try { if let v = _storage._stoppableUntil {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 31)
       } }()
@@ -6304,6 +6321,9 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
       } }()
       try { if let v = _storage._unroutedFrom {
         try visitor.visitSingularUInt64Field(value: v, fieldNumber: 33)
+      } }()
+      try { if let v = _storage._verdictBy {
+        try visitor.visitSingularUInt64Field(value: v, fieldNumber: 34)
       } }()
     }
     try unknownFields.traverse(visitor: &visitor)
@@ -6343,10 +6363,10 @@ nonisolated extension WirePortOrder: SwiftProtobuf.Message, SwiftProtobuf._Messa
         if _storage._hasIdleNumbers_p != rhs_storage._hasIdleNumbers_p {return false}
         if _storage._proposedDueAt != rhs_storage._proposedDueAt {return false}
         if _storage._proposedIn != rhs_storage._proposedIn {return false}
-        if _storage._needsAnswer != rhs_storage._needsAnswer {return false}
         if _storage._stoppableUntil != rhs_storage._stoppableUntil {return false}
         if _storage._stoppableFor != rhs_storage._stoppableFor {return false}
         if _storage._unroutedFrom != rhs_storage._unroutedFrom {return false}
+        if _storage._verdictBy != rhs_storage._verdictBy {return false}
         return true
       }
       if !storagesAreEqual {return false}

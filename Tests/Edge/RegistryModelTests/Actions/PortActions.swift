@@ -110,7 +110,7 @@ extension World {
         case "resubmit":
             (body, client) = (chance(50) ? portDetails() : [:], staff(of: port?.gaining))
             if chance(30) { body["routing"] = routing(of: number, at: port?.gaining) }
-        default: client = chance(50) ? owner(of: number) : staff(of: port?.gaining)
+        default: client = pick([owner(of: number), holder(of: number), staff(of: port?.gaining)])
         }
         // The gaining carrier is the one with a motive to answer in somebody else's place.
         if chance(15) { client = staff(of: port?.gaining) }
@@ -209,7 +209,7 @@ extension World {
         var client = staff(of: chance(85) ? order.losing : order.gaining)
         switch verb {
         case "reject": body["cause"] = pick(["not-authorised", "account-number-mismatch"])
-        case "cancel": client = chance(65) ? owner(of: number) : staff(of: order.gaining)
+        case "cancel": client = chance(50) ? owner(of: number) : staff(of: pick([order.gaining, order.losing]))
         case "move": (body["dueAt"], client) = (dueTime(), staff(of: chance(70) ? order.gaining : order.losing))
         default: break
         }

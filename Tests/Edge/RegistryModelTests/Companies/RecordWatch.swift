@@ -108,7 +108,13 @@ struct RecordWatch {
     private func allows(number change: (old: NumberRecord?, new: NumberRecord)) throws -> Bool {
         let (new, now) = (change.new, clock.now)
         let isInTheirBlock = blocks.contains { $0.contains(new.number) }
-        guard var old = change.old?.settled(at: now) else { return !isInTheirBlock && !isTheirs(new.ocn) }
+        var former = change.old
+        // The nodes decide what silence means, and no request can.
+        if new.provenance.actor.hasPrefix("node:"), former?.portState == .requested {
+            former?.port?.verdictBy = new.port?.verdictBy
+            if new.portState == .rejected, former?.port?.respondBy ?? .latest <= now { former?.port = new.port }
+        }
+        guard var old = former?.settled(at: now) else { return !isInTheirBlock && !isTheirs(new.ocn) }
         if old.hasLapsed(at: now), new.state == .available { return true }
         if let id = old.boundOrder {
             old = old.settled(at: now, under: try PortOrderRecord(decoding: content(RegisterKeys.key(portOrder: id))))

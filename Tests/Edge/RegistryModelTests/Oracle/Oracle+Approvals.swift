@@ -5,12 +5,6 @@ import Numbering
 extension Oracle {
     func observePort(of facts: NumberFacts, _ model: inout NumberModel, during exchange: Exchange?) {
         let number = facts.number
-        // A job's warnings come later.
-        if facts.locks.contains("carrier_port"), !model.facts.locks.contains("carrier_port"),
-            exchange.map({ $0.reply.status == 202 || $0.reply.text.contains("port-pending") }) ?? true
-        {
-            model.port?.outlastsLock = true
-        }
         guard let old = model.facts.port, let new = facts.port, new.requestedAt == old.requestedAt else { return }
         let party = exchange?.party ?? .stranger
         let isPortNow = exchange?.request.route.hasSuffix("/now") == true && new.dueAt < old.dueAt

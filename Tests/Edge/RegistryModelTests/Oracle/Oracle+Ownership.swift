@@ -179,11 +179,8 @@ extension Oracle {
     /// Why the number must not move to this carrier now; `nil` if it may.
     private func faultOfMove(_ model: NumberModel, to gaining: String?) -> String? {
         guard let port = model.port, port.gaining == gaining else { return "although nobody had asked for that port" }
-        guard !model.facts.locks.contains("subscriber_port"), !model.facts.locks.contains("registry_port") else {
+        guard !["subscriber_port", "carrier_port", "registry_port"].contains(where: model.facts.locks.contains) else {
             return "while it was locked"
-        }
-        if model.facts.locks.contains("carrier_port"), !port.outlastsLock {
-            return "after its carrier had locked it without a warning"
         }
         guard port.stop == nil else { return "after the port had been stopped" }
         if port.isApproved { return nil }

@@ -22,8 +22,6 @@ struct PortModel {
     /// The same once Port now has started an order, which it can on the morning of the day that the notice ends.
     var earlyAutoApproval: Timestamp?
     var stop: Stop?
-    /// Whether the carrier was told that its lock leaves this port pending.
-    var outlastsLock = false
     var routing = RoutingModel()
 }
 
