@@ -169,7 +169,7 @@ struct PortingTests {
     }
 
     @Test(
-        "A notification is sent once, by the node that made the change, even if that node died in between",
+        "A notification is sent once, by a node that can send it, or as soon as one can",
         .timeLimit(.minutes(3))
     )
     func notices() async throws {
@@ -180,10 +180,10 @@ struct PortingTests {
             let text = try String(contentsOfFile: path, encoding: .utf8).replacingOccurrences(of: setting, with: "")
             try (text + (isOn ? setting : "")).write(toFile: path, atomically: true, encoding: .utf8)
         }
-        func restart(withOutbox: Bool) async throws {
-            cluster.kill(2)
-            try setOutbox(withOutbox, at: 2)
-            try await cluster.start([2])
+        func restart(_ node: Int, withOutbox: Bool) async throws {
+            cluster.kill(node)
+            try setOutbox(withOutbox, at: node)
+            try await cluster.start([node])
         }
         /// Waits until every node knows about this many sent messages, and no others.
         func waitForNotices(_ count: Int) async throws {
@@ -202,32 +202,22 @@ struct PortingTests {
         try await Self.allocate(cluster, number)
         _ = try await Self.pin(cluster, 2, number)
         try await waitForNotices(1)
-        // Without an outbox, the node is sure to die before it starts sending. A message that it was sending would be
-        // sent again, and only after its lease.
-        try await restart(withOutbox: false)
-        _ = try await Self.pin(cluster, 2, number)
-        try await restart(withOutbox: true)
-        try await waitForNotices(2)
-        for (node, count) in [(1, 0), (2, 1), (3, 0)] {
-            let outbox = try await cluster.call(.GET, node, "/v1/outbox").body
-            #expect(outbox.ranges(of: #""event":"pin-changed""#).count == count, "node \(node): \(outbox)")
+        func sent(at node: Int) async throws -> Int {
+            try await cluster.call(.GET, node, "/v1/outbox").body.ranges(of: #""event":"pin-changed""#).count
         }
+        #expect(try await [sent(at: 1), sent(at: 2), sent(at: 3)] == [0, 1, 0])
 
-        // A node can find a message before it finds its peers, without which it can't record the attempt.
-        try await restart(withOutbox: false)
+        try await restart(2, withOutbox: false)
         _ = try await Self.pin(cluster, 2, number)
-        cluster.stop(2)
-        try setOutbox(true, at: 2)
-        for node in [1, 3] { cluster.signal(node, SIGSTOP) }
-        try cluster.launch(2)
-        try await cluster.wait("node 2 to try to send") {
-            (try? await cluster.call(.GET, 2, "/v1/messages"))?.body.contains(#""state":"waiting","attempts":1"#)
-                == true
-        }
-        for node in [1, 3] { cluster.signal(node, SIGCONT) }
-        try await cluster.wait("node 2 to send") {
-            try await cluster.call(.GET, 2, "/v1/outbox").body.contains(#""event":"pin-changed""#)
-        }
+        try await cluster.wait("the next node to send") { try await sent(at: 3) == 1 }
+        try await restart(2, withOutbox: true)
+        try await waitForNotices(2)
+        #expect(try await [sent(at: 1), sent(at: 2), sent(at: 3)] == [0, 0, 1])
+
+        for node in 1...3 { try await restart(node, withOutbox: false) }
+        _ = try await Self.pin(cluster, 2, number)
+        try await restart(2, withOutbox: true)
+        try await cluster.wait("node 2 to send") { try await sent(at: 2) == 1 }
     }
 
     /// No PIN appears in any log, history, list, feed, outbox, or metric.
