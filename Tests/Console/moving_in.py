@@ -69,5 +69,5 @@ def move_in(demo, page, country):
     page.log_in(clerk).open(dated).shows("1 number belongs to Town Library and matches.")
     check_page(page, first)
     page.press("Accept earlier date").shows("The order was rescheduled to")
-    page.open(f"/numbers/{e164}15").press("Turn on port lock").shows("To stop it, reject the port")
+    page.open(f"/numbers/{e164}15").press("Turn on port lock").shows("Canceled by the losing carrier")
     page.driver.delete_all_cookies()

@@ -88,7 +88,8 @@ def porting_tests(demo, person, pages):
         other.open("/ports").shows("The subscriber did not authorize the port").shows("Resubmit by")
         other.click(other.find(link)).shows("Ann called us").press("Resubmit port")
         page.open("/numbers/" + number).shows("Awaiting response")
-        assert [b.text for b in page.all(".port-choices button")] == ["Approve port", "Reject port", "Dispute port"]
+        choices = [b.text for b in page.all(".port-choices button")]
+        assert choices == ["Approve port", "Stop port for the customer", "Reject port", "Dispute port"]
         page.press("Approve port").shows("The port is approved")
         assert not page.all(".port-choices form[action$='/approve'], .port-choices form[action$='/reject']")
         assert other.open(f"/numbers/{number}/port").find("main .card-head .tag").text == "Approved"

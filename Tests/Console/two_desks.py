@@ -181,7 +181,7 @@ def work(desks):
     check_page(losing, single, in_dark=False)
     assert_first_screen(losing, "Approve port")
     losing.press("Approve port").shows("The port is approved").open(single)
-    assert [button.text for button in losing.all(".port-choices button")] == ["Dispute port"]
+    assert [button.text for button in losing.all(".port-choices button")] == ["Stop port for the customer", "Dispute port"]
     desks.agree_on_earlier_date(single, "port")
 
     noon = desks.earlier.replace(hour=12)

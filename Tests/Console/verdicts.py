@@ -44,3 +44,16 @@ def verdict_tests(demo, pages):
         assert states == ["approved"] * 6 + ["rejected"] * 2, states
         for number in NUMBERS[8:]:
             demo.call("POST", f"/v1/numbers/{number}/port/cancel", gaining, {})
+
+    @test("A clerk stops an approved port-out for a customer who calls")
+    def _():
+        losing, gaining, number = demo.carrier("9104"), demo.carrier("073H"), "+12125870100"
+        demo.call("POST", "/v1/customers", losing, {"name": "Corner Bakery", "reference": "6103"})
+        demo.call("POST", f"/v1/numbers/{number}/allocate", losing, {"customer": "6103"})
+        demo.call("POST", f"/v1/numbers/{number}/port", gaining, {"name": "Corner Bakery"})
+        page, path = pages["carrier"], f"/numbers/{number}/port"
+        page.open(path).shows("Silence doesn't approve 1 number")
+        demo.call("POST", f"/v1{path}/approve", losing, {})
+        page.open(path).press("Stop port for the customer").shows("Canceled by the losing carrier")
+        assert demo.account("carrier")["mail"] in page.find("#timeline").text, page.find("#timeline").text
+        assert demo.call("GET", f"/v1/numbers/{number}", losing)["ocn"] == "9104"

@@ -83,7 +83,7 @@ struct WriterTests {
     func earlyStart() {
         let numbers = OrderedNumbers(first: Sample.number("12125550123"), count: 1, order: Identifier(high: 1, low: 1))
         let event = NotificationEvent.portRemark(numbers, gaining: "Acme Inc.", author: "X")
-        for step in [PortAdvice.Step.prepare, .keepInService(disputeBy: nil), .stopThrough(carrier: "X")] {
+        for step in [PortAdvice.Step.prepare, .keepInService, .stopThrough(carrier: "X")] {
             var advice = PortAdvice(step, link: nil)
             advice.earlyStart = .from("Monday")
             let text = "\(MessageWriter().message(event, advice: advice, cause: "c", to: .mail("a@b.c")).content)"
