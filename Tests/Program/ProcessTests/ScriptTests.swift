@@ -99,6 +99,10 @@ final class ScriptTests {
         for option in ["--state copy.csv", "--state new.csv --rejects ./new.csv"] {
             try expect("\(load) \(option)", status: 64, "not saved progress")
         }
+        try expect("cp /etc/ssl/certs/ca-certificates.crt trusted.pem", status: 0)
+        for command in ["\(load) --rejects", "e164 number export --ocn 555K --file"] {
+            try expect("\(command) trusted.pem --ca trusted.pem", status: 64, "the CA's certificate")
+        }
         try expect("cmp in.csv copy.csv", status: 0)
         try expect("e164 order place allocate --file out.csv --ocn 555K && \(load)", status: 0)
 

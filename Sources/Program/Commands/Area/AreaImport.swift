@@ -93,19 +93,19 @@ struct AreaImport: AsyncParsableCommand {
                 mapping: try columns.mapping(),
                 confirmation: confirmation
             )
-            let (nodes, replaces) = (client.configuration.nodes.count, replacement.replace)
+            let replaces = replacement.replace
             if self.path != nil, country != nil {
                 run.mapping = try await ClusterPlans(client).mapping(run.mapping, country: country)
             }
             if run.mapping.plan.has(.builtIn) {
                 try await run.run(
                     RecordImport<AreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),
-                    nodes: nodes
+                    through: client
                 )
             } else {
                 try await run.run(
                     RecordImport<CountryAreaCodeList, _, _>(areaCodesOf: client, replaces: replaces),
-                    nodes: nodes
+                    through: client
                 )
             }
         }

@@ -95,7 +95,7 @@ struct BlockImportCommand: AsyncParsableCommand {
                 contested: survey.contested
             )
             format.movesInService = newer.moveInService
-            try await importRun(mapping).run(format, nodes: client.configuration.nodes.count) {
+            try await importRun(mapping).run(format, through: client) {
                 if createOCNs { try await MissingOCNs(client: client, isQuiet: options.quiet).create(survey.holders) }
             }
         }
@@ -110,7 +110,6 @@ struct BlockImportCommand: AsyncParsableCommand {
         async throws
     {
         var run = importRun(mapping)
-        let nodes = client.configuration.nodes.count
         let survey: CountryBlockSurvey
         do {
             survey = try CountryBlockSurvey(path: path, mapping: mapping)
@@ -119,7 +118,7 @@ struct BlockImportCommand: AsyncParsableCommand {
             Terminal.say("This list has area codes and no blocks, so it is loaded as by `e164 area import`.")
             return try await run.run(
                 RecordImport<CountryAreaCodeList, _, _>(areaCodesOf: client, replaces: false),
-                nodes: nodes
+                through: client
             )
         }
         if !options.quiet { Terminal.say(survey.sentence) }
@@ -138,7 +137,7 @@ struct BlockImportCommand: AsyncParsableCommand {
         if !options.quiet { say(comparison.newHolders) }
         if dryRun.isOn || confirmation.hasAudience { say(try await format.free(omitted, isDryRun: true)) }
         if !omitted.isEmpty { run.question = "Import the list, and free the blocks that it omits?" }
-        try await run.run(format, nodes: nodes) {
+        try await run.run(format, through: client) {
             try await comparison.storeNames()
             say(try await format.free(omitted, isDryRun: false))
         }

@@ -75,8 +75,13 @@ struct ImportRun: Sendable {
         """
 
     /// Runs the import. `prepare` writes what the rows depend on, once the user has confirmed.
-    func run<Format: ImportFormat>(_ format: Format, nodes: Int, prepare: () async throws -> Void = {}) async throws {
-        try checkOutputs()
+    func run<Format: ImportFormat>(
+        _ format: Format,
+        through client: RegistryClient,
+        prepare: () async throws -> Void = {}
+    ) async throws {
+        try checkOutputs(client)
+        let nodes: Int = client.configuration.nodes.count
         let steps = await InterruptibleSteps()
         var run = self
         run.examination = try await steps.run { [run] in
@@ -91,7 +96,8 @@ struct ImportRun: Sendable {
 
     private var progressPath: String { options.state ?? path + ".e164-progress" }
 
-    private func checkOutputs() throws {
+    private func checkOutputs(_ client: RegistryClient) throws {
+        try client.refuse(replacingCAWith: options.rejects, option: "--rejects")
         for (option, output) in [("--rejects", options.rejects), ("--state", progressPath)] {
             guard let output, PrivateFile.would(output, replace: path) else { continue }
             throw UsageProblem("\(option) would replace \(output), which is the file to import. Choose another name.")

@@ -59,6 +59,7 @@ struct NumberExport: AsyncParsableCommand {
 
     func run() async throws {
         try await client.run { client in
+            try client.refuse(replacingCAWith: file, option: "--file")
             let columns = try await columns(client)
             let output = try file.map { try PrivateFile(path: $0) }
             var (count, sealedCount) = (0, 0)

@@ -72,7 +72,7 @@ struct NumberImportCommand: AsyncParsableCommand {
                 isDryRun: dryRun.isOn,
                 confirmation: confirmation
             )
-            .run(format, nodes: client.configuration.nodes.count)
+            .run(format, through: client)
         }
     }
 }

@@ -80,7 +80,7 @@ struct NumberMigrate: AsyncParsableCommand {
                 isDryRun: dryRun.isOn,
                 confirmation: confirmation
             )
-            .run(format, nodes: client.configuration.nodes.count)
+            .run(format, through: client)
         }
     }
 }

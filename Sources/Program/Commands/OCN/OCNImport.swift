@@ -36,7 +36,7 @@ struct OCNImport: AsyncParsableCommand {
         try await client.run(change: { $0.prepareForRecordImport(concurrency: options.concurrency) }) { client in
             let format = RecordImport(carriersOf: client, replaces: replacement.replace)
             try await ImportRun(path: path, options: options, mapping: columns.mapping(), confirmation: confirmation)
-                .run(format, nodes: client.configuration.nodes.count)
+                .run(format, through: client)
         }
     }
 }
