@@ -16,8 +16,10 @@ package struct NoticeSenders: Equatable, Sendable {
     private let isUpgraded: Bool
 
     package init(_ records: Records) {
-        nodes = records.roster.members.filter(\.isVoter).sorted { $0.node < $1.node }.map { member in
-            let settings: [String: String]? = records.roster.record(of: member)?.file?.settings
+        let members: [(member: Membership.Member, record: NodeRecord?)] = records.roster.members
+            .sorted { $0.node < $1.node }.map { ($0, records.roster.record(of: $0)) }
+        nodes = members.filter(\.member.isVoter).map { member, record in
+            let settings: [String: String]? = record?.file?.settings
             let mail: Bool = settings?["messages.smtp.host"] != nil || settings?["messages.mandrill.from"] != nil
             let phones: Bool = settings?["messages.twilio.account"] != nil
             // The outbox stands in for all providers. A node that hasn't described its file yet may have any.
@@ -31,9 +33,7 @@ package struct NoticeSenders: Equatable, Sendable {
         }
         owners = records.knownCharter?.owners ?? [:]
         // A node that is down must not change the order, so its last announcement counts.
-        isUpgraded = records.roster.members.allSatisfy {
-            records.roster.record(of: $0)?.program.level ?? .current == .current
-        }
+        isUpgraded = members.allSatisfy { $0.record?.program.level ?? .current == .current }
     }
 
     /// Returns the nodes in the order in which they take over: those of the recipient's company, and then the others.

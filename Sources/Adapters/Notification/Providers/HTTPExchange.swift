@@ -18,7 +18,7 @@ struct HTTPExchange: Sendable {
     }
 
     let client: HTTPClient
-    let timeout: TimeAmount
+    let timeout: Duration
 
     /// The maximum response size, in bytes.
     static let maximumByteCount = 256 << 10
@@ -43,7 +43,7 @@ struct HTTPExchange: Sendable {
         guard let request = try? HTTPClient.Request(url: url, method: method, headers: headers, body: body),
             let response = try? await client.exchange(
                 request,
-                within: Duration(timeout),
+                within: timeout,
                 readingAtMost: Self.maximumByteCount
             )
         else { return nil }

@@ -12,7 +12,7 @@ public struct GoogleGeocoder: Geocoder {
     private let client: HTTPClient
     private let baseURL: String
     private let key: String
-    private let timeout: TimeAmount
+    private let timeout: Duration
 
     /// The base URL of Google's service.
     public static let standardURL = "https://maps.googleapis.com"
@@ -25,7 +25,7 @@ public struct GoogleGeocoder: Geocoder {
         self.client = client
         self.baseURL = baseURL.hasSuffix("/") ? String(baseURL.dropLast()) : baseURL
         self.key = key
-        self.timeout = .nanoseconds(timeout.components.seconds * 1_000_000_000)
+        self.timeout = .seconds(timeout.components.seconds)
     }
 
     package func place(postalCode: String) async throws(GeocoderError) -> Place? {
@@ -36,7 +36,7 @@ public struct GoogleGeocoder: Geocoder {
         do {
             let response = try await client.exchange(
                 HTTPClient.Request(url: baseURL + path),
-                within: Duration(timeout),
+                within: timeout,
                 readingAtMost: Self.maximumByteCount
             )
             guard response.status == .ok else {
